@@ -30,16 +30,16 @@ func main() {
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	go heap.KeepTight(ctx)
-	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.System{}, Crash: setCrashOutput,
-		Window: runWindow, GiveWay: desktop.AllowForeground, Tell: desktop.ShowError}, os.Args[1:])
+	go heap.TuneGC(ctx)
+	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.SystemKeyring{}, Crash: setCrashOutput,
+		Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
 }
 
 // setCrashOutput makes the runtime also write crash reports to a file.
 func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) }
 
 // runWindow runs the desktop application on a data folder until its window is closed.
-func runWindow(ctx context.Context, w command.WindowWish) (err error) {
+func runWindow(ctx context.Context, w command.WindowOptions) (err error) {
 	p, err := program.Open(ctx, program.Config{Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log})
 	if err != nil {
 		return err

@@ -16,7 +16,7 @@ func newTestHandler() http.Handler {
 	return api.New(api.Config{Modules: program.APIModules(), Version: "test", Log: slog.New(slog.DiscardHandler)})
 }
 
-func TestTheAPIDescribesItself(t *testing.T) {
+func TestServesOpenAPIDescription(t *testing.T) {
 	answer := httptest.NewRecorder()
 	newTestHandler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+"/openapi.json", nil))
 	var description struct {
@@ -37,7 +37,7 @@ func TestTheAPIDescribesItself(t *testing.T) {
 }
 
 // A browser's cache is unencrypted on disk, even if the data folder is encrypted.
-func TestBrowsersStoreNoAnswer(t *testing.T) {
+func TestResponsesAreNotCached(t *testing.T) {
 	for _, path := range []string{"/openapi.json", "/nothing", "/records/x/attachments/y/content"} {
 		answer := httptest.NewRecorder()
 		newTestHandler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))

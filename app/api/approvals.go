@@ -57,15 +57,15 @@ type Voter struct {
 }
 
 // PendingApproval is a record that awaits approval.
-type AskedOf struct {
-	Record   Ref          `json:"record"`
-	Approval ApprovalView `json:"approval"`
-	Change   *ChangeBrief `json:"change,omitempty" doc:"present if the record is a change"`
+type PendingApproval struct {
+	Record   Ref            `json:"record"`
+	Approval ApprovalView   `json:"approval"`
+	Change   *ChangeSummary `json:"change,omitempty" doc:"present if the record is a change"`
 }
 
 // PendingApprovals lists the records that await the current user's approval.
-type AskedOfYou struct {
-	Records []AskedOf `json:"records"`
+type PendingApprovals struct {
+	Records []PendingApproval `json:"records"`
 }
 
 type voteInput struct {
@@ -113,21 +113,21 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	return Respond(v.RecordView(state), nil)
 }
 
-func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], error) {
+func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[PendingApprovals], error) {
 	v, err := s.Services("api.approvals")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.Approvals())
+	return Respond(v.PendingApprovals())
 }
 
 // PendingApprovals returns the records that await the actor's vote, earliest deadline first.
-func (v *Services) Approvals() (AskedOfYou, error) {
-	all := AskedOfYou{Records: []AskedOf{}}
-	r := v.NewReading()
+func (v *Services) PendingApprovals() (PendingApprovals, error) {
+	all := PendingApprovals{Records: []PendingApproval{}}
+	r := v.NewReadContext()
 	var tables []*query.Table
 	for _, kind := range v.Kinds {
-		if table := v.Tables.For(kind.Name); kind.Has(trait.Approved) && table != nil && !slices.Contains(tables, table) {
+		if table := v.Tables.For(kind.Name); kind.Has(trait.HasApprovals) && table != nil && !slices.Contains(tables, table) {
 			tables = append(tables, table)
 		}
 	}
@@ -141,15 +141,15 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 				continue
 			}
 			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(v.Actor.Person.String())) {
-				pending := AskedOf{Record: *v.Ref(id), Approval: *view}
-				if brief := v.presenter(state.Kind).ApprovalBrief; brief != nil {
+				pending := PendingApproval{Record: *v.Ref(id), Approval: *view}
+				if brief := v.presenter(state.Kind).ApprovalSummary; brief != nil {
 					pending.Change = brief(r, state)
 				}
 				all.Records = append(all.Records, pending)
 			}
 		}
 	}
-	slices.SortFunc(all.Records, func(a, b AskedOf) int {
+	slices.SortFunc(all.Records, func(a, b PendingApproval) int {
 		return cmp.Or(CompareDeadlines(a.Approval.Until, b.Approval.Until), cmp.Compare(a.Record.ID, b.Record.ID))
 	})
 	return all, nil
@@ -160,13 +160,13 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 func approvalCandidates(v *Services, table *query.Table) []record.ID {
 	var ids []record.ID
 	if people := slices.DeleteFunc(table.Keys(trait.FieldDeciders), func(key string) bool { return key == query.None }); len(people) > 0 {
-		ids = table.Having(map[string][]string{trait.FieldDeciders: people})
+		ids = table.Matching(map[string][]string{trait.FieldDeciders: people})
 	}
 	for kind, presenter := range v.Extensions.kinds {
 		if presenter.UnroutedApprovals == nil || !table.Holds(kind) {
 			continue
 		}
-		for _, id := range table.Having(presenter.UnroutedApprovals) {
+		for _, id := range table.Matching(presenter.UnroutedApprovals) {
 			if !slices.Contains(ids, id) {
 				ids = append(ids, id)
 			}
@@ -223,7 +223,7 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 			return nil, err
 		}
 	}
-	ballot.Alone = v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) && len(v.Desk.Approvals().SpeaksFor(state, ballot.Meeting, v.Actor.Person)) == 0
+	ballot.Alone = v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) && len(v.Desk.Approvals().RepresentedApprovers(state, ballot.Meeting, v.Actor.Person)) == 0
 	if state, err = v.Desk.Approvals().Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
@@ -278,12 +278,12 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 			view.For = v.Ref(status.Seat)
 		}
 	}
-	if status.Open && status.Result.Outcome == approval.Waiting && v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) {
+	if status.Open && status.Result.Outcome == approval.Waiting && v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
 	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && status.Open {
 		view.Assignable = status.NoApprover
-		for _, seat := range status.Result.Open() {
+		for _, seat := range status.Result.PendingSeats() {
 			view.Reassignable = append(view.Reassignable, seat.String())
 		}
 	}
@@ -315,7 +315,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 }
 
 // ChangeSummary holds the facts that an approver needs to decide on a change from a list.
-type ChangeBrief struct {
+type ChangeSummary struct {
 	Risk      string     `json:"risk"`
 	Emergency bool       `json:"emergency"`
 	Start     *time.Time `json:"start"`

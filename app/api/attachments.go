@@ -25,37 +25,37 @@ import (
 type Files interface {
 	// CheckDiskSpace fails if this device has no space for size bytes. The next four methods receive a file in chunks, keyed by its item
 	// id.
-	Room(size int64) error
-	Upload(item record.ID) int64
-	Extend(ctx context.Context, item record.ID, offset int64, chunk []byte) (int64, error)
-	Adopt(ctx context.Context, item record.ID, size int64, want record.Hash) (record.Hash, error)
-	Abandon(item record.ID) error
+	CheckDiskSpace(size int64) error
+	UploadedBytes(item record.ID) int64
+	AppendUpload(ctx context.Context, item record.ID, offset int64, chunk []byte) (int64, error)
+	FinishUpload(ctx context.Context, item record.ID, size int64, want record.Hash) (record.Hash, error)
+	AbandonUpload(item record.ID) error
 	// Open opens a file that is stored locally. Status reports its download progress, and Fetch requests it now.
 	Open(hash record.Hash) (io.ReadSeekCloser, error)
-	Standing(hash record.Hash) FileStanding
+	Status(hash record.Hash) FileStatus
 	Fetch(hash record.Hash) error
 	// Policy returns which files this device stores, and whether the user is barred from changing that.
 	Policy() (policy prefs.Files, fixed bool)
 	SetPolicy(policy prefs.Files) error
-	Figures() (FileFigures, error)
+	Stats() (FileStats, error)
 }
 
 // The download states of a file.
 const (
-	FileHere      = "here"      // complete and verified
-	FileComing    = "coming"    // a peer is sending it
-	FileWaiting   = "waiting"   // it is downloaded as soon as a device that has it is reachable
-	FileElsewhere = "elsewhere" // this device downloads it only on request
+	FileHere        = "here"      // complete and verified
+	FileDownloading = "coming"    // a peer is sending it
+	FileWaiting     = "waiting"   // it is downloaded as soon as a device that has it is reachable
+	FileElsewhere   = "elsewhere" // this device downloads it only on request
 )
 
 // FileStatus is the download status of a file.
-type FileStanding struct {
+type FileStatus struct {
 	State    string
 	Received int64 // bytes received so far, while the file is incomplete
 }
 
 // FileStats counts the attachments of all records.
-type FileFigures struct {
+type FileStats struct {
 	Files int   `json:"files" doc:"the number of attachments on all records"`
 	Here  int   `json:"here" doc:"how many of them are stored on this device"`
 	Bytes int64 `json:"bytes" doc:"the size of those stored on this device"`
@@ -85,7 +85,7 @@ type Attachments struct {
 }
 
 // UploadRequest describes a file that is about to be attached.
-type FileWish struct {
+type UploadRequest struct {
 	Name  string `json:"name"`
 	Size  int64  `json:"size" minimum:"0"`
 	Media string `json:"media,omitempty" doc:"type and subtype; defaults to application/octet-stream"`
@@ -107,7 +107,7 @@ type ByItem struct {
 
 type uploadInput struct {
 	ByItem
-	Body FileWish
+	Body UploadRequest
 }
 
 type bytesInput struct {
@@ -121,7 +121,7 @@ type bytesInput struct {
 type attachInput struct {
 	ByItem
 	Body struct {
-		FileWish
+		UploadRequest
 		SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
 		Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
 		Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
@@ -138,7 +138,7 @@ func (s attachmentRoutes) registerAttachments(router huma.API) {
 	Handle(router, http.MethodPost, one+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
 	huma.Register(router, huma.Operation{
 		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + one + "/content", Summary: "A file's content, whole or by range",
-		Responses: map[string]*huma.Response{"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.Anything: {}}}},
+		Responses: map[string]*huma.Response{"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}}},
 	}, s.attachmentContent)
 	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Which attached files this device keeps", s.getFilePolicy)
 	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
@@ -172,11 +172,11 @@ func attachmentList(v *Services, state *record.State) Attachments {
 	}
 	view, entries := Attachments{Attachments: []Attachment{}}, entryfile.Of(state)
 	for _, f := range attachment.Of(state) {
-		status := v.Files.Standing(f.Blob)
+		status := v.Files.Status(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
 			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: OriginTime(f.Origin),
 			Device: v.deviceName(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
-			State: status.State, Received: status.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
+			State: status.State, Received: status.Received, Picture: attachment.IsSafeImage(f.Media), Signer: f.Signer,
 			Internal: entries.Internal(f.ID),
 		})
 	}
@@ -197,8 +197,8 @@ func (s attachmentRoutes) loadUploadTarget(ctx context.Context, op string, in *B
 }
 
 // toFile converts the request to an attachment with a sanitised name and media type.
-func (w *FileWish) toFile(item record.ID) attachment.File {
-	return attachment.File{ID: item, Name: attachment.Name(w.Name), Size: w.Size, Media: attachment.Media(w.Media)}
+func (w *UploadRequest) toFile(item record.ID) attachment.File {
+	return attachment.File{ID: item, Name: attachment.SanitiseName(w.Name), Size: w.Size, Media: attachment.NormaliseMediaType(w.Media)}
 }
 
 func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
@@ -207,7 +207,7 @@ func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Bo
 		return nil, err
 	}
 	f := in.Body.toFile(item)
-	view := Upload{Item: in.Item, Name: f.Name, Received: v.Files.Upload(item)}
+	view := Upload{Item: in.Item, Name: f.Name, Received: v.Files.UploadedBytes(item)}
 	if _, view.Attached = attachment.Find(state, item); view.Attached {
 		view.Received = f.Size
 		return Respond(view, nil)
@@ -215,7 +215,7 @@ func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Bo
 	if err := v.Desk.MayAttach(v.Actor, state.ID, f); err != nil {
 		return nil, err
 	}
-	return Respond(view, v.Files.Room(f.Size-view.Received))
+	return Respond(view, v.Files.CheckDiskSpace(f.Size-view.Received))
 }
 
 func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
@@ -223,7 +223,7 @@ func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Bod
 	if err != nil {
 		return nil, err
 	}
-	received, err := v.Files.Extend(ctx, item, in.Body.Offset, in.Body.Data)
+	received, err := v.Files.AppendUpload(ctx, item, in.Body.Offset, in.Body.Data)
 	return Respond(Upload{Item: in.Item, Received: received}, err)
 }
 
@@ -249,7 +249,7 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 		}
 		want = record.Hash(raw)
 	}
-	if f.Blob, err = v.Files.Adopt(ctx, item, f.Size, want); err != nil {
+	if f.Blob, err = v.Files.FinishUpload(ctx, item, f.Size, want); err != nil {
 		return nil, err
 	}
 	if state, err = v.Desk.Attach(ctx, v.Actor, state.ID, f); err != nil {
@@ -263,7 +263,7 @@ func (s attachmentRoutes) cancelUpload(ctx context.Context, in *ByItem) (*Body[U
 	if err != nil {
 		return nil, err
 	}
-	return Respond(Upload{Item: in.Item}, v.Files.Abandon(item))
+	return Respond(Upload{Item: in.Item}, v.Files.AbandonUpload(item))
 }
 
 // loadAttachment loads the record and the attachment that a request names. It fails with fault.NotFound if either is missing.
@@ -323,12 +323,12 @@ func serveAttachment(w http.ResponseWriter, r *http.Request, f *attachment.File,
 	if _, err := content.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	disposition, media := "attachment", attachment.Served(f.Media)
-	if attachment.Picture(f.Media) {
+	disposition, media := "attachment", attachment.ServedType(f.Media)
+	if attachment.IsSafeImage(f.Media) {
 		if http.DetectContentType(head[:n]) == f.Media {
 			disposition = "inline"
 		} else {
-			media = attachment.Anything
+			media = attachment.OctetStream
 		}
 	}
 	h := w.Header()
@@ -345,11 +345,11 @@ func serveAttachment(w http.ResponseWriter, r *http.Request, f *attachment.File,
 
 // FilePolicy says which attachments this device stores.
 type FilePolicy struct {
-	Keep      string      `json:"keep" enum:"all,recent,demand"`
-	Days      int         `json:"days" minimum:"1" maximum:"3650" doc:"for recent: the maximum age in days"`
-	Megabytes int         `json:"megabytes" minimum:"1" maximum:"1024" doc:"for recent: the maximum file size"`
-	Fixed     bool        `json:"fixed" doc:"the policy cannot be changed, because other devices rely on this one to store all files"`
-	Figures   FileFigures `json:"figures"`
+	Keep      string    `json:"keep" enum:"all,recent,demand"`
+	Days      int       `json:"days" minimum:"1" maximum:"3650" doc:"for recent: the maximum age in days"`
+	Megabytes int       `json:"megabytes" minimum:"1" maximum:"1024" doc:"for recent: the maximum file size"`
+	Fixed     bool      `json:"fixed" doc:"the policy cannot be changed, because other devices rely on this one to store all files"`
+	Figures   FileStats `json:"figures"`
 }
 
 type filePolicyInput struct {
@@ -362,7 +362,7 @@ type filePolicyInput struct {
 
 func filePolicyView(v *Services) (FilePolicy, error) {
 	policy, fixed := v.Files.Policy()
-	stats, err := v.Files.Figures()
+	stats, err := v.Files.Stats()
 	view := FilePolicy{Keep: policy.Keep, Days: max(policy.Days, 1), Megabytes: max(policy.Megabytes, 1), Fixed: fixed, Figures: stats}
 	if view.Keep != prefs.KeepRecent && view.Keep != prefs.KeepDemand {
 		view.Keep = prefs.KeepAll

@@ -9,17 +9,17 @@ import (
 )
 
 // RuleDryRun reports what an automation rule would have done to the records on this device.
-type Rehearsal struct {
-	Records  int         `json:"records" doc:"the number of records examined, newest first"`
-	Since    time.Time   `json:"since" doc:"when the oldest of them was created"`
-	Left     int         `json:"left" doc:"the number of records not examined; see the parameter all"`
-	Met      int         `json:"met" doc:"the number of records on which the rule would have fired"`
-	Times    int         `json:"times" doc:"how often it would have fired in total"`
-	Examples []Rehearsed `json:"examples" doc:"the newest matching records"`
+type RuleDryRun struct {
+	Records  int               `json:"records" doc:"the number of records examined, newest first"`
+	Since    time.Time         `json:"since" doc:"when the oldest of them was created"`
+	Skipped  int               `json:"left" doc:"the number of records not examined; see the parameter all"`
+	Matched  int               `json:"met" doc:"the number of records on which the rule would have fired"`
+	Times    int               `json:"times" doc:"how often it would have fired in total"`
+	Examples []RuleDryRunMatch `json:"examples" doc:"the newest matching records"`
 }
 
 // RuleDryRunMatch is a record on which the rule would have fired.
-type Rehearsed struct {
+type RuleDryRunMatch struct {
 	ID     string    `json:"id"`
 	Kind   string    `json:"kind"`
 	Number string    `json:"number"`
@@ -33,8 +33,8 @@ func (s configRoutes) registerAutomation(router huma.API) {
 		s.dryRunRule)
 }
 
-func (s configRoutes) dryRunRule(ctx context.Context, in *ConfigEffectsInput) (*Body[Rehearsal], error) {
-	return withConfiguration(s.Server, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
-		return c.Rehearse(ctx, in.Body.Path, in.Body.Text, in.Body.All)
+func (s configRoutes) dryRunRule(ctx context.Context, in *ConfigEffectsInput) (*Body[RuleDryRun], error) {
+	return withConfiguration(s.Server, "api.configRehearsal", func(c Configuration) (RuleDryRun, error) {
+		return c.DryRunRule(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // BulkSelection selects the records of a list. Its fields match the list's query parameters.
-type ManyChoice struct {
+type BulkSelection struct {
 	Kind   []string `json:"kind" minItems:"1"`
 	View   string   `json:"view,omitempty"`
 	Filter []string `json:"filter,omitempty"`
@@ -21,25 +21,25 @@ type ManyChoice struct {
 	Zone   string   `json:"zone,omitempty"`
 }
 
-type changeManyInput struct {
+type bulkEditInput struct {
 	Body struct {
-		Records []string     `json:"records,omitempty" doc:"record ids; give either these or list"`
-		List    *ManyChoice  `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
-		Action  string       `json:"action,omitempty"`
-		Changes []ChangeWish `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
-		Reply   string       `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
-		Macro   string       `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
-		Dry     bool         `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
+		Records []string          `json:"records,omitempty" doc:"record ids; give either these or list"`
+		List    *BulkSelection    `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
+		Action  string            `json:"action,omitempty"`
+		Changes []MutationRequest `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
+		Reply   string            `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
+		Macro   string            `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
+		Dry     bool              `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
 	}
 }
 
 // BulkEditResult is the result of a bulk edit.
-type ManyChanged struct {
-	Changed int       `json:"changed"`
-	Same    int       `json:"same" doc:"records that already had the values"`
-	Refused int       `json:"refused"`
-	Reasons []Refusal `json:"reasons" doc:"why records were skipped, most frequent first"`
-	Edits   []MadeOn  `json:"edits" doc:"the edits that were made, for undoing them"`
+type BulkEditResult struct {
+	Changed   int             `json:"changed"`
+	Unchanged int             `json:"same" doc:"records that already had the values"`
+	Refused   int             `json:"refused"`
+	Reasons   []BulkRejection `json:"reasons" doc:"why records were skipped, most frequent first"`
+	Edits     []RecordEditRef `json:"edits" doc:"the edits that were made, for undoing them"`
 
 	Fields []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
 }
@@ -56,7 +56,7 @@ type FieldEffect struct {
 }
 
 // BulkRejection is a reason why a bulk edit skipped some records.
-type Refusal struct {
+type BulkRejection struct {
 	Code     string `json:"code"`
 	Sentence string `json:"sentence"`
 	Count    int    `json:"count"`
@@ -64,14 +64,14 @@ type Refusal struct {
 }
 
 // RecordEditRef identifies an edit and its record.
-type MadeOn struct {
+type RecordEditRef struct {
 	Record string `json:"record"`
 	Edit   string `json:"edit"`
 }
 
-type takeBackInput struct {
+type bulkUndoInput struct {
 	Body struct {
-		Edits []MadeOn `json:"edits" minItems:"1"`
+		Edits []RecordEditRef `json:"edits" minItems:"1"`
 	}
 }
 
@@ -80,7 +80,7 @@ func (s *Server) registerBulkEdit(router huma.API) {
 	Handle(router, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoBulkEdit)
 }
 
-func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyChanged], error) {
+func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEditResult], error) {
 	const op = "api.changeMany"
 	v, err := s.Services(op)
 	if err != nil {
@@ -97,7 +97,7 @@ func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyC
 	if err != nil {
 		return nil, err
 	}
-	var rejected []desk.Unfit
+	var rejected []desk.BulkRefusal
 	intents := make([]desk.Intent, 0, len(ids))
 	for _, id := range ids {
 		state, err := v.Store.View(id)
@@ -126,9 +126,9 @@ func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyC
 			}
 		}
 		if macro != nil {
-			done, err := v.Desk.Automation().MacroChanges(v.Actor, state, macro, placeholderResolver(v, state))
+			done, err := v.Desk.Automation().MacroMutations(v.Actor, state, macro, placeholderResolver(v, state))
 			if err != nil {
-				rejected = append(rejected, desk.Unfit{Record: id, Why: err})
+				rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 				continue
 			}
 			preset = append(preset, done...)
@@ -138,9 +138,9 @@ func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyC
 		intent := desk.Intent{Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo)}
 		intents = append(intents, intent)
 	}
-	result := &desk.Together{}
+	result := &desk.BulkResult{}
 	if len(intents) > 0 || len(rejected) == 0 {
-		if result, err = v.Desk.ChangeTogether(ctx, v.Actor, intents, in.Body.Dry); err != nil {
+		if result, err = v.Desk.BulkEdit(ctx, v.Actor, intents, in.Body.Dry); err != nil {
 			return nil, err
 		}
 	}
@@ -149,14 +149,14 @@ func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyC
 }
 
 // SelectedIDs returns the records of a bulk operation. Exactly one of named and list must be given.
-func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *ManyChoice) ([]record.ID, error) {
+func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
 	}
 	if list == nil {
 		return ParseIDs(named)
 	}
-	choice := RecordsChoice{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
+	choice := RecordSelection{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
 	kind, q, _, err := v.BuildQuery(ctx, op, &choice)
 	if err != nil {
 		return nil, err
@@ -180,8 +180,8 @@ func ParseIDs(texts []string) ([]record.ID, error) {
 const maxRejectedShown = 20
 
 // BulkResult converts the desk's result to its JSON form, grouping the rejected records by reason.
-func (v *Services) BulkResult(result *desk.Together) ManyChanged {
-	view := ManyChanged{Changed: len(result.Changed), Same: result.Same, Refused: len(result.Refused), Reasons: []Refusal{}, Edits: []MadeOn{}}
+func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
+	view := BulkEditResult{Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{}, Edits: []RecordEditRef{}}
 	view.Fields = fieldEffects(v, result.Fields)
 	indexByReason := map[string]int{}
 	for _, rejected := range result.Refused {
@@ -190,7 +190,7 @@ func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 		if !seen {
 			at = len(view.Reasons)
 			indexByReason[sentence] = at
-			view.Reasons = append(view.Reasons, Refusal{Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{}})
+			view.Reasons = append(view.Reasons, BulkRejection{Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{}})
 		}
 		reason := &view.Reasons[at]
 		reason.Count++
@@ -198,10 +198,10 @@ func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 			reason.Records = append(reason.Records, *ref)
 		}
 	}
-	slices.SortStableFunc(view.Reasons, func(a, b Refusal) int { return b.Count - a.Count })
+	slices.SortStableFunc(view.Reasons, func(a, b BulkRejection) int { return b.Count - a.Count })
 	for _, touched := range result.Changed {
 		if touched.Edit != (record.EditID{}) {
-			view.Edits = append(view.Edits, MadeOn{Record: touched.Record.String(), Edit: touched.Edit.String()})
+			view.Edits = append(view.Edits, RecordEditRef{Record: touched.Record.String(), Edit: touched.Edit.String()})
 		}
 	}
 	return view
@@ -223,14 +223,14 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 	return views
 }
 
-func (s *Server) undoBulkEdit(ctx context.Context, in *takeBackInput) (*Body[ManyChanged], error) {
+func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[BulkEditResult], error) {
 	const op = "api.undoMany"
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
 	var intents []desk.Intent
-	var rejected []desk.Unfit
+	var rejected []desk.BulkRefusal
 	for _, made := range in.Body.Edits {
 		id, err := ParseID(made.Record)
 		if err != nil {
@@ -244,21 +244,21 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *takeBackInput) (*Body[Man
 		if err != nil {
 			return nil, err
 		}
-		intent, changed, err := v.Desk.TakingBack(id, edits[0], rows, v.isReadOnly)
+		intent, changed, err := v.Desk.UndoIntent(id, edits[0], rows, v.isReadOnly)
 		if err != nil {
 			return nil, err
 		}
 		if changed != "" {
-			rejected = append(rejected, desk.Unfit{Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is.")})
+			rejected = append(rejected, desk.BulkRefusal{Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is.")})
 			continue
 		}
 		if len(intent.Mutations) > 0 {
 			intents = append(intents, intent)
 		}
 	}
-	result := &desk.Together{}
+	result := &desk.BulkResult{}
 	if len(intents) > 0 {
-		if result, err = v.Desk.ChangeTogether(ctx, v.Actor, intents, false); err != nil {
+		if result, err = v.Desk.BulkEdit(ctx, v.Actor, intents, false); err != nil {
 			return nil, err
 		}
 	}

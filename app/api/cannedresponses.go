@@ -16,34 +16,34 @@ import (
 )
 
 // CannedResponse is a predefined reply or note, with the edits that accompany it.
-type ReadyReply struct {
-	File    string       `json:"-"`
-	Key     string       `json:"key"`
-	Label   string       `json:"label"`
-	Text    string       `json:"text" doc:"with the record's requester, number, title and service filled in"`
-	Note    bool         `json:"note,omitempty" doc:"it is an internal note"`
-	Changes []ChangeWish `json:"changes" doc:"the accompanying edits, which the client must send"`
-	Says    []string     `json:"says" doc:"a description of each edit"`
+type CannedResponse struct {
+	File    string            `json:"-"`
+	Key     string            `json:"key"`
+	Label   string            `json:"label"`
+	Text    string            `json:"text" doc:"with the record's requester, number, title and service filled in"`
+	Note    bool              `json:"note,omitempty" doc:"it is an internal note"`
+	Changes []MutationRequest `json:"changes" doc:"the accompanying edits, which the client must send"`
+	Effects []string          `json:"says" doc:"a description of each edit"`
 }
 
 // CannedResponses lists the canned responses for one record.
-type ReadyReplies struct {
-	Replies []ReadyReply `json:"replies"`
+type CannedResponses struct {
+	Replies []CannedResponse `json:"replies"`
 }
 
 func (s *Server) registerCannedResponses(router huma.API) {
 	Handle(router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.listCannedResponses)
 }
 
-func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[ReadyReplies], error) {
+func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[CannedResponses], error) {
 	v, state, err := s.LoadRecord(ctx, "api.readyReplies", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	all := ReadyReplies{Replies: []ReadyReply{}}
+	all := CannedResponses{Replies: []CannedResponse{}}
 	resolve := placeholderResolver(v, state)
 	for _, reply := range cannedResponses(v, state.Kind) {
-		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), resolve), describeMutations(v, state.Kind, reply.Changes)
+		reply.Text, reply.Effects = automation.ExpandPlaceholders(strings.TrimSpace(reply.Text), resolve), describeMutations(v, state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
 	return Respond(all, nil)
@@ -53,8 +53,8 @@ func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[Ready
 func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
 	replies := cannedResponses(v, kind.Name)
-	at := slices.IndexFunc(replies, func(reply ReadyReply) bool { return reply.Key == key })
-	if at < 0 || !kind.Has(trait.Discussed) {
+	at := slices.IndexFunc(replies, func(reply CannedResponse) bool { return reply.Key == key })
+	if at < 0 || !kind.Has(trait.HasComments) {
 		return nil, fault.Newf(fault.Invalid, op, "There is no ready text %q for records such as %s.", key, kind.Label)
 	}
 	var mutations []record.Mutation
@@ -69,7 +69,7 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 	if replies[at].Note {
 		list = trait.FieldNotes
 	}
-	text := automation.Fill(strings.TrimSpace(replies[at].Text), placeholderResolver(v, state))
+	text := automation.ExpandPlaceholders(strings.TrimSpace(replies[at].Text), placeholderResolver(v, state))
 	return append(mutations, record.Mutation{
 		Op: record.OpAppend, Field: list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}), nil
@@ -77,7 +77,7 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 
 // placeholderResolver returns a function that resolves template placeholders for a record and the actor.
 func placeholderResolver(v *Services, state *record.State) func(placeholder string) string {
-	words := v.Desk.Automation().Words(state)
+	words := v.Desk.Automation().Placeholders(state)
 	return func(placeholder string) string {
 		switch placeholder {
 		case "number":
@@ -92,7 +92,7 @@ func placeholderResolver(v *Services, state *record.State) func(placeholder stri
 }
 
 // describeMutations returns one line for each mutation, such as "Status: On hold".
-func describeMutations(v *Services, kindName string, changes []ChangeWish) []string {
+func describeMutations(v *Services, kindName string, changes []MutationRequest) []string {
 	lines := []string{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {

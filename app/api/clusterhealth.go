@@ -13,7 +13,7 @@ import (
 )
 
 // ClusterHealth reports whether the cluster can be recovered, and which problems of this device or the cluster need attention.
-type Care struct {
+type ClusterHealth struct {
 	Recoveries  []Recovery `json:"recoveries" doc:"past recoveries of the cluster, oldest first"`
 	RecoveryKey *time.Time `json:"recoveryKey" doc:"when the recovery key was made; null when there is none"`
 	MakesKeys   bool       `json:"makesKeys" doc:"the recovery key can be created on this device"`
@@ -38,16 +38,16 @@ type Renumbering struct {
 }
 
 // RenumberedRecords lists the renumbered records, ordered by their current number.
-type Renumbered struct {
+type RenumberedRecords struct {
 	Records []Renumbering `json:"records"`
 }
 
-func (s syncRoutes) listRenumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
+func (s syncRoutes) listRenumbered(_ context.Context, _ *None) (*Body[RenumberedRecords], error) {
 	v, err := s.Services("api.renumbered")
 	if err != nil {
 		return nil, err
 	}
-	list := Renumbered{Records: []Renumbering{}}
+	list := RenumberedRecords{Records: []Renumbering{}}
 	for _, one := range v.Tables.Renumbered() {
 		if former := numbersOfSite(one.Row.Space.Site(), one.Former); len(former) > 0 {
 			list.Records = append(list.Records, Renumbering{*v.Ref(one.Row.ID), former})
@@ -91,7 +91,7 @@ const (
 // maxBackupAgeDays is the age at which the newest backup fails its check.
 const maxBackupAgeDays = 7
 
-func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[Care], error) {
+func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[ClusterHealth], error) {
 	v, err := s.Services("api.care")
 	if err != nil {
 		return nil, err
@@ -100,8 +100,8 @@ func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[Care],
 }
 
 // buildClusterHealth returns the cluster's health with all recovery, membership and device checks.
-func buildClusterHealth(ctx context.Context, v *Services) (Care, error) {
-	cluster, err := v.Sync.Care(ctx)
+func buildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error) {
+	cluster, err := v.Sync.ClusterHealth(ctx)
 	if err != nil {
 		return cluster, err
 	}
@@ -110,7 +110,7 @@ func buildClusterHealth(ctx context.Context, v *Services) (Care, error) {
 		return cluster, err
 	}
 	health := v.Store.Health()
-	if !v.Sync.Status().ShutOut { // a revoked device must neither be backed up nor recover the cluster
+	if !v.Sync.Status().Revoked { // a revoked device must neither be backed up nor recover the cluster
 		cluster.Checks = slices.Concat(cluster.Checks, cluster.recoveryChecks(v.Now()), members.checks(v.Device.String()))
 	}
 	cluster.Checks = slices.Concat(cluster.Checks, deviceChecks(&health), newerVersionChecks(v))
@@ -144,7 +144,7 @@ func newerVersionChecks(v *Services) []Check {
 const newerVersionScanLimit = 200
 
 // recoveryChecks checks that there is a recovery key and a recent backup. Only nodes need them.
-func (c *Care) recoveryChecks(now time.Time) []Check {
+func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
@@ -166,7 +166,7 @@ func (c *Care) recoveryChecks(now time.Time) []Check {
 
 // checks reports unreachable nodes, a missing leader and a risky cluster size. own is this device's id.
 func (m *Members) checks(own string) []Check {
-	if m.Seen {
+	if m.ObservedOnly {
 		return nil // a device outside the Raft cluster has too little information
 	}
 	leader := slices.IndexFunc(m.Members, func(one Member) bool { return one.Leader })

@@ -21,17 +21,17 @@ func failedChecks(checks []Check) (names []string) {
 	return names
 }
 
-func TestChecksSayWhatNeedsAPerson(t *testing.T) {
+func TestHealthChecksReportProblems(t *testing.T) {
 	now := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
 	before := func(days int) *Backup { return &Backup{At: now.AddDate(0, 0, -days)} }
 	for name, c := range map[string]struct {
-		care Care
+		care ClusterHealth
 		want []string
 	}{
-		"a desktop that agrees on nothing": {Care{}, nil},
-		"a new node":                       {Care{Node: true}, []string{checkRecoveryKey, checkBackup}},
-		"a node that is looked after":      {Care{Node: true, RecoveryKey: &now, Backup: before(6)}, nil},
-		"a node with an old backup":        {Care{Node: true, RecoveryKey: &now, Backup: before(7)}, []string{checkBackupAge}},
+		"a desktop that agrees on nothing": {ClusterHealth{}, nil},
+		"a new node":                       {ClusterHealth{Node: true}, []string{checkRecoveryKey, checkBackup}},
+		"a node that is looked after":      {ClusterHealth{Node: true, RecoveryKey: &now, Backup: before(6)}, nil},
+		"a node with an old backup":        {ClusterHealth{Node: true, RecoveryKey: &now, Backup: before(7)}, []string{checkBackupAge}},
 	} {
 		if got := failedChecks(c.care.recoveryChecks(now)); !slices.Equal(got, c.want) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
@@ -53,7 +53,7 @@ func TestChecksSayWhatNeedsAPerson(t *testing.T) {
 		t.Errorf("nodes without a leader yet: %v", got)
 	}
 	members.Starting = false
-	members.Seen = true
+	members.ObservedOnly = true
 	if got := failedChecks(members.checks("1")); len(got) > 0 {
 		t.Errorf("nodes that are only seen: %v", got)
 	}

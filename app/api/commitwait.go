@@ -12,15 +12,15 @@ import (
 )
 
 // CommitWaitResult reports whether this device's edits are committed.
-type Settled struct {
-	Agreed   bool          `json:"agreed" doc:"the cluster has decided on all edits of this device"`
-	Waiting  int           `json:"waiting" doc:"the number of tentative edits of all devices"`
-	Sentence string        `json:"sentence" doc:"the sync status as text"`
-	Inactive bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
-	Refused  []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
+type CommitWaitResult struct {
+	Committed bool          `json:"agreed" doc:"the cluster has decided on all edits of this device"`
+	Waiting   int           `json:"waiting" doc:"the number of tentative edits of all devices"`
+	Sentence  string        `json:"sentence" doc:"the sync status as text"`
+	Inactive  bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
+	Refused   []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
 }
 
-type settleInput struct {
+type commitWaitInput struct {
 	Body struct {
 		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
 		Mark    *EditMark `json:"mark,omitempty" doc:"taken before writing; with it the answer lists the refused edits"`
@@ -39,7 +39,7 @@ func (s syncRoutes) registerCommitWait(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
 }
 
-func (s syncRoutes) waitForCommit(ctx context.Context, in *settleInput) (*Body[Settled], error) {
+func (s syncRoutes) waitForCommit(ctx context.Context, in *commitWaitInput) (*Body[CommitWaitResult], error) {
 	v, err := s.Services("api.settle")
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (s syncRoutes) waitForCommit(ctx context.Context, in *settleInput) (*Body[S
 	}
 	committed, err := awaitCommit(ctx, v, timeout)
 	status := v.Sync.Status()
-	result := Settled{Agreed: committed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
+	result := CommitWaitResult{Committed: committed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
 	if err == nil && in.Body.Mark != nil {
 		result.Refused, err = refusedAfter(ctx, v, in.Body.Mark)
 	}

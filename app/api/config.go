@@ -10,12 +10,12 @@ import (
 
 // ConfigProblem is an error or a warning in a configuration file.
 type ConfigProblem struct {
-	File    string `json:"file"`
-	Line    int    `json:"line"`
-	Column  int    `json:"column"`
-	What    string `json:"what"`
-	Allowed string `json:"allowed,omitempty"`
-	Meant   string `json:"meant,omitempty" doc:"the most similar valid value"`
+	File       string `json:"file"`
+	Line       int    `json:"line"`
+	Column     int    `json:"column"`
+	What       string `json:"what"`
+	Allowed    string `json:"allowed,omitempty"`
+	Suggestion string `json:"meant,omitempty" doc:"the most similar valid value"`
 }
 
 // ConfigStatus is the published configuration and the draft on top of it.
@@ -28,13 +28,13 @@ type ConfigStatus struct {
 	Problems    []ConfigProblem  `json:"problems"`
 	Notices     []ConfigProblem  `json:"notices" doc:"ignored content, such as keys of a newer version"`
 	Files       []ConfigFileInfo `json:"files"`
-	Unused      []ConfigPlace    `json:"unused" doc:"supported files that the draft does not have"`
+	Unused      []ConfigLocation `json:"unused" doc:"supported files that the draft does not have"`
 }
 
 // ConfigLocation is a file or folder that the configuration supports.
-type ConfigPlace struct {
+type ConfigLocation struct {
 	Pattern string `json:"pattern" doc:"the file's path, where * stands for a name of your choice"`
-	Means   string `json:"means"`
+	Purpose string `json:"means"`
 }
 
 // DraftStatus summarises the unpublished edits.
@@ -60,21 +60,21 @@ type ConfigFile struct {
 }
 
 // ConfigFileSchema describes what a configuration file may contain.
-type ConfigShape struct {
-	Means   string `json:"means" doc:"the file's purpose; empty if the path is not supported"`
-	Outline string `json:"outline" doc:"every key that it may contain, with its type"`
-	Begin   string `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
+type ConfigFileSchema struct {
+	Purpose  string `json:"means" doc:"the file's purpose; empty if the path is not supported"`
+	Outline  string `json:"outline" doc:"every key that it may contain, with its type"`
+	Template string `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
 }
 
 // ConfigEditResult is the result of editing the draft.
-type ConfigEdited struct {
+type ConfigEditResult struct {
 	Commit   string          `json:"commit"`
 	Problems []ConfigProblem `json:"problems"`
 	Notices  []ConfigProblem `json:"notices" doc:"ignored content, such as keys of a newer version"`
 }
 
 // StarterUpdates lists the starter pack's files that the configuration does not have.
-type StarterNews struct {
+type StarterUpdates struct {
 	Files []string `json:"files"`
 }
 
@@ -162,12 +162,12 @@ func (s configRoutes) configStatus(ctx context.Context, _ *None) (*Body[ConfigSt
 	return withConfiguration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
-func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[StarterNews], error) {
-	return withConfiguration(s.Server, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
+func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[StarterUpdates], error) {
+	return withConfiguration(s.Server, "api.starterNews", func(c Configuration) (StarterUpdates, error) { return c.StarterUpdates(ctx) })
 }
 
-func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
-	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
+func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEditResult], error) {
+	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) { return c.ApplyStarterUpdates(ctx) })
 }
 
 type configFileInput struct {
@@ -183,8 +183,8 @@ type configFileSchemaInput struct {
 	Path string `query:"path" required:"true"`
 }
 
-func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigShape], error) {
-	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
+func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigFileSchema], error) {
+	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) { return c.FileSchema(in.Path), nil })
 }
 
 type editConfigInput struct {
@@ -195,8 +195,8 @@ type editConfigInput struct {
 	}
 }
 
-func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEdited], error) {
-	return withConfiguration(s.Server, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
+func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEditResult], error) {
+	return withConfiguration(s.Server, "api.editConfig", func(c Configuration) (ConfigEditResult, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 	})
 }
@@ -240,8 +240,8 @@ type versionInput struct {
 	}
 }
 
-func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEdited], error) {
-	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
+func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEditResult], error) {
+	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) { return c.Revert(ctx, in.Body.Commit) })
 }
 
 func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {

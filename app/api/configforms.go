@@ -13,12 +13,12 @@ type ConfigForm struct {
 	Text     string          `json:"text" doc:"the file's text; parts that the form did not change are preserved, including comments"`
 	Value    map[string]any  `json:"value" doc:"the parsed content; empty if the file is invalid"`
 	Problems []ConfigProblem `json:"problems"`
-	Opens    []OpenSpan      `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
+	Opens    []TimeSpan      `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
 	Zone     string          `json:"zone,omitempty" doc:"the time zone of these times"`
 }
 
 // TimeSpan is an interval, such as a calendar's opening hours.
-type OpenSpan struct {
+type TimeSpan struct {
 	From time.Time `json:"from"`
 	To   time.Time `json:"to"`
 }
@@ -80,7 +80,7 @@ type ConfigEffectsInput struct {
 }
 
 // AgreementTarget is the resolution time agreed with a supplier or a team.
-type AgreedTarget struct {
+type AgreementTarget struct {
 	Level      string   `json:"level" doc:"the service level that it is part of"`
 	Within     string   `json:"within" doc:"such as 4 hours"`
 	Calendar   string   `json:"calendar" doc:"the calendar whose business hours count"`

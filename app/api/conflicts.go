@@ -19,21 +19,21 @@ import (
 
 // ConflictView is a field with conflicting concurrent values.
 type ConflictView struct {
-	Record Ref      `json:"record"`
-	Field  string   `json:"field"`
-	Label  string   `json:"label"`
-	Type   string   `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
-	Rule   string   `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
-	Shown  Held     `json:"shown"`
-	Others []Held   `json:"others"`
-	Seen   []string `json:"seen" doc:"send it back with the edit that resolves the conflict"`
-	Mine   bool     `json:"mine"`
+	Record Ref               `json:"record"`
+	Field  string            `json:"field"`
+	Label  string            `json:"label"`
+	Type   string            `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule   string            `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
+	Shown  ConcurrentValue   `json:"shown"`
+	Others []ConcurrentValue `json:"others"`
+	Seen   []string          `json:"seen" doc:"send it back with the edit that resolves the conflict"`
+	Mine   bool              `json:"mine"`
 }
 
 // ConflictReview lists the sync conflicts and parked edits that need a decision.
-type Review struct {
+type ConflictReview struct {
 	Conflicts []ConflictView `json:"conflicts"`
-	Parked    []Parked       `json:"parked"`
+	Parked    []ParkedEdit   `json:"parked"`
 	Total     int            `json:"total"`
 }
 
@@ -46,12 +46,12 @@ func (s *Server) registerConflicts(router huma.API) {
 	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.listRecentActivity)
 }
 
-func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[Review], error) {
+func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[ConflictReview], error) {
 	v, err := s.Services("api.review")
 	if err != nil {
 		return nil, err
 	}
-	review := Review{Conflicts: []ConflictView{}, Parked: []Parked{}}
+	review := ConflictReview{Conflicts: []ConflictView{}, Parked: []ParkedEdit{}}
 	fields, err := conflictedFields(ctx, v)
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[Revi
 	}
 	if in.Mine {
 		review.Conflicts = slices.DeleteFunc(review.Conflicts, func(c ConflictView) bool { return !c.Mine })
-		review.Parked = slices.DeleteFunc(review.Parked, func(p Parked) bool { return !p.Mine })
+		review.Parked = slices.DeleteFunc(review.Parked, func(p ParkedEdit) bool { return !p.Mine })
 	}
 	review.Total = len(review.Conflicts) + len(review.Parked)
 	return Respond(review, nil)
@@ -95,7 +95,7 @@ func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, erro
 		if !known {
 			continue
 		}
-		for _, definition := range kind.Contested(state) {
+		for _, definition := range kind.ConflictedFields(state) {
 			all = append(all, conflictedField{state, definition})
 		}
 	}
@@ -119,14 +119,14 @@ func conflictView(v *Services, one conflictedField) ConflictView {
 }
 
 // ParkedEdits returns the parked edits of a record, except quarantined ones.
-func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]Parked, error) {
+func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]ParkedEdit, error) {
 	return parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		return !isQuarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
 	})
 }
 
 // reviewableEdits returns the parked edits that the actor can review. Edits from compromised devices need permission to revoke devices.
-func reviewableEdits(ctx context.Context, v *Services) ([]Parked, error) {
+func reviewableEdits(ctx context.Context, v *Services) ([]ParkedEdit, error) {
 	may, err := v.Desk.May(v.Actor.Person, []string{policy.DeviceRevoke})
 	if err != nil {
 		return nil, err
@@ -140,8 +140,8 @@ func isQuarantined(p store.ParkedEdit) bool {
 }
 
 // parkedViews calls keep for every parked edit and returns views of those that it accepts.
-func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]Parked, error) {
-	views := []Parked{}
+func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]ParkedEdit, error) {
+	views := []ParkedEdit{}
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		edits, next, err := v.Store.Parked(ctx, cursor)
 		if err != nil {
@@ -154,7 +154,7 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 				if view.Proposed, err = proposedValues(v, parked.Edit); err != nil {
 					return nil, err
 				}
-				if view.Reason.Code == string(desk.JudgedChanged) || view.Reason.Code == string(desk.RoundClosed) {
+				if view.Reason.Code == string(desk.SubjectChanged) || view.Reason.Code == string(desk.RoundClosed) {
 					if view.Changed, err = v.EditsSinceDecision(ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit); err != nil {
 						return nil, err
 					}
@@ -166,8 +166,8 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 	return views, nil
 }
 
-func parkedView(v *Services, parked store.ParkedEdit) Parked {
-	view := Parked{
+func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
+	view := ParkedEdit{
 		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
 		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.deviceName(parked.Edit.ID.Device).Name,
 		Texts: typedTexts(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
@@ -184,19 +184,19 @@ type recentActivityInput struct {
 }
 
 // ActivityEntry is a history entry with its record.
-type NewestChange struct {
-	ChangeView
+type ActivityEntry struct {
+	HistoryEntry
 	Record Ref `json:"record"`
 }
 
 // RecentActivity lists the newest history entries of all records, newest first.
-type Newest struct {
-	Changes []NewestChange `json:"changes"`
+type RecentActivity struct {
+	Changes []ActivityEntry `json:"changes"`
 }
 
 // kindsHiddenFromActivity returns the kinds whose edits are of no interest to users.
 func kindsHiddenFromActivity(v *Services) []string {
-	kinds := append(v.Kinds.Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite)
+	kinds := append(v.Kinds.Having(trait.Internal), desk.Repository, identity.Device, identity.Invite)
 	for kind, presenter := range v.Extensions.kinds {
 		if presenter.HiddenFromActivity {
 			kinds = append(kinds, kind)
@@ -206,22 +206,22 @@ func kindsHiddenFromActivity(v *Services) []string {
 }
 
 // listRecentActivity merges the histories of the most recently edited records.
-func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[Newest], error) {
+func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[RecentActivity], error) {
 	v, err := s.Services("api.newest")
 	if err != nil {
 		return nil, err
 	}
-	newest := Newest{Changes: []NewestChange{}}
+	newest := RecentActivity{Changes: []ActivityEntry{}}
 	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), kindsHiddenFromActivity(v)...) {
 		changes, err := v.Store.History(ctx, row.ID)
 		if err != nil {
 			return nil, err
 		}
 		for i := range changes {
-			newest.Changes = append(newest.Changes, NewestChange{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
+			newest.Changes = append(newest.Changes, ActivityEntry{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
 		}
 	}
-	slices.SortStableFunc(newest.Changes, func(a, b NewestChange) int { return b.At.Compare(a.At) })
+	slices.SortStableFunc(newest.Changes, func(a, b ActivityEntry) int { return b.At.Compare(a.At) })
 	newest.Changes = newest.Changes[:min(len(newest.Changes), in.Limit)]
 	return Respond(newest, nil)
 }
@@ -229,7 +229,7 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 // EditsSinceDecision returns the field changes that a decision on a record did not take into account. If decision is nil, it uses the
 // last applied one.
 func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
-	if !v.Desk.Approvals().Judged(kind) {
+	if !v.Desk.Approvals().HasApprovalFields(kind) {
 		return nil, nil
 	}
 	changes, err := v.Store.History(ctx, id)
@@ -237,7 +237,7 @@ func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind st
 		return nil, err
 	}
 	var views []DifferenceView
-	for _, one := range v.Desk.Approvals().Differences(kind, changes, decision) {
+	for _, one := range v.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
 		views = append(
 			views,
 			DifferenceView{

@@ -48,13 +48,13 @@ func (v *Services) Conversation(state *record.State) []ConversationEntry {
 	}
 	for _, list := range []struct{ field, kind string }{{trait.FieldReplies, "reply"}, {trait.FieldNotes, "note"}} {
 		items := state.Fields[list.field].Items
-		retracted := trait.TakenBack(items)
+		retracted := trait.Retracted(items)
 		for _, item := range items {
 			takenBack, doesNotCount := retracted[item.ID]
 			if doesNotCount && !takenBack {
 				continue
 			}
-			text, quoted := trait.Said(item.Value)
+			text, quoted := trait.SplitComment(item.Value)
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
 				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author), At: OriginTime(item.Origin),

@@ -46,7 +46,7 @@ type Check struct {
 }
 
 // DoctorReport holds the results of a full check of this device.
-type Checkup struct {
+type DoctorReport struct {
 	Checks []Check `json:"checks"`
 }
 
@@ -110,7 +110,7 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 	return Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
 }
 
-func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], error) {
+func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport], error) {
 	v, err := s.Services("api.doctor")
 	if err != nil {
 		return nil, err
@@ -124,7 +124,7 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], erro
 		return nil, err
 	}
 	findings = append(findings, lost...)
-	checkup := Checkup{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
+	checkup := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
 		checkup.Checks = append(checkup.Checks, Check{Name: "damage", Sentence: finding.What})
 	}

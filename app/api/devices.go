@@ -11,18 +11,18 @@ import (
 // Device is an enrolled device.
 type Device struct {
 	NamedID
-	Role     string     `json:"role"`
-	Person   *Ref       `json:"person,omitempty"`
-	Site     string     `json:"site,omitempty"`
-	Sites    []string   `json:"sites" doc:"further sites whose data it receives"`
-	Enrolled time.Time  `json:"enrolled"`
-	LastSeen *time.Time `json:"lastSeen"`
-	Revoked  string     `json:"revoked,omitempty" doc:"the reason why it was revoked"`
-	ShutOut  string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
-	Wipe     bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
-	ClockOff int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`
-	Version  string     `json:"version,omitempty" doc:"the program version that a node last saw; version 0.1 reports none"`
-	Copied   bool       `json:"copied,omitempty" doc:"two copies of the device wrote under the same identity, and this is not resolved yet"`
+	Role        string     `json:"role"`
+	Person      *Ref       `json:"person,omitempty"`
+	Site        string     `json:"site,omitempty"`
+	Sites       []string   `json:"sites" doc:"further sites whose data it receives"`
+	Enrolled    time.Time  `json:"enrolled"`
+	LastSeen    *time.Time `json:"lastSeen"`
+	Revoked     string     `json:"revoked,omitempty" doc:"the reason why it was revoked"`
+	RevokedAs   string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
+	Wipe        bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
+	ClockOffset int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`
+	Version     string     `json:"version,omitempty" doc:"the program version that a node last saw; version 0.1 reports none"`
+	Cloned      bool       `json:"copied,omitempty" doc:"two copies of the device wrote under the same identity, and this is not resolved yet"`
 	// LeftBehind is set on nodes that were not included in a recovery of the cluster and have not rejoined it.
 	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was recovered without this node; it no longer votes"`
 }
@@ -33,7 +33,7 @@ type Devices struct {
 }
 
 // RevokeDeviceRequest says why and how a device is revoked.
-type ShutOutWish struct {
+type RevokeDeviceRequest struct {
 	As   string `json:"as" enum:"left,compromised" doc:"left: its tentative edits go to review; compromised: they are quarantined"`
 	Why  string `json:"why" minLength:"1" maxLength:"500"`
 	Wipe bool   `json:"wipe,omitempty" doc:"erase its data the next time it reaches a node"`
@@ -56,7 +56,7 @@ func (s syncRoutes) listDevices(ctx context.Context, _ *None) (*Body[Devices], e
 
 type revokeDeviceInput struct {
 	ID   string `path:"id"`
-	Body ShutOutWish
+	Body RevokeDeviceRequest
 }
 
 func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*Body[Devices], error) {
@@ -64,7 +64,7 @@ func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*B
 	if err != nil {
 		return nil, err
 	}
-	if err := v.Sync.ShutOut(ctx, in.ID, in.Body); err != nil {
+	if err := v.Sync.Revoke(ctx, in.ID, in.Body); err != nil {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)
@@ -78,7 +78,7 @@ func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	if err := v.Sync.LetIn(ctx, in.ID); err != nil {
+	if err := v.Sync.Reinstate(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	devices, err := v.Sync.Devices(ctx)

@@ -8,18 +8,18 @@ import (
 )
 
 // DeviceSitesRequest assigns a device to sites.
-type SitesWish struct {
+type DeviceSitesRequest struct {
 	Site  string   `json:"site" minLength:"1" maxLength:"32" doc:"the code of the device's home site"`
 	Sites []string `json:"sites" maxItems:"7" doc:"codes of further sites whose data it receives"`
 }
 
 // NodeAddressRequest sets the address of a node.
-type AddressWish struct {
+type NodeAddressRequest struct {
 	Address string `json:"address" minLength:"3" maxLength:"255" doc:"host:port"`
 }
 
 // RenameDeviceRequest sets the name of a device.
-type NameWish struct {
+type RenameDeviceRequest struct {
 	Name string `json:"name" minLength:"1" maxLength:"64"`
 }
 
@@ -38,7 +38,7 @@ func (s syncRoutes) registerDeviceSettings(router huma.API) {
 
 type sitesInput struct {
 	ID   string `path:"id"`
-	Body SitesWish
+	Body DeviceSitesRequest
 }
 
 func (s syncRoutes) setSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
@@ -55,7 +55,7 @@ func (s syncRoutes) setSites(ctx context.Context, in *sitesInput) (*Body[Devices
 
 type nameInput struct {
 	ID   string `path:"id"`
-	Body NameWish
+	Body RenameDeviceRequest
 }
 
 func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devices], error) {
@@ -72,7 +72,7 @@ func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devi
 
 type addressInput struct {
 	ID   string `path:"id"`
-	Body AddressWish
+	Body NodeAddressRequest
 }
 
 func (s syncRoutes) setAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {

@@ -44,10 +44,10 @@ func Diagnose(version, data string, statusLines []string, failed error) Diagnost
 	if failed != nil {
 		lines = append(lines, "", "The data cannot be read: "+logfile.Cause(failed))
 	}
-	if places := logfile.LastEnding(data, maxCrashFrames); len(places) > 0 {
+	if places := logfile.LastCrashLocations(data, maxCrashFrames); len(places) > 0 {
 		lines = slices.Concat(lines, []string{"", "Where it last ended by a fault"}, places)
 	}
-	lines = append(lines, "", "Log", strings.Join(logfile.Last(data, maxLogLines), ""))
+	lines = append(lines, "", "Log", strings.Join(logfile.Tail(data, maxLogLines), ""))
 	return Diagnostics{strings.Join(lines, "\n")}
 }
 
@@ -73,7 +73,7 @@ func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err 
 	}
 	addLine("\nDevices")
 	for i, device := range devices.Body.Devices {
-		addLine("  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "not told"), device.ClockOff, status.describeConnection(&device))
+		addLine("  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "not told"), device.ClockOffset, status.describeConnection(&device))
 	}
 	addLine("\nChecks")
 	for _, check := range status.Checks {

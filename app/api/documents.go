@@ -33,7 +33,7 @@ type localizedInput interface {
 
 // WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer.
 func WithDocument[I localizedInput](
-	s *Server, write func(context.Context, *Reading, I, Localizer) (*huma.StreamResponse, error),
+	s *Server, write func(context.Context, *ReadContext, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
 		v, err := s.Services("api.laidOut")
@@ -44,9 +44,9 @@ func WithDocument[I localizedInput](
 		if err != nil {
 			return nil, ProblemFrom(err)
 		}
-		r := v.NewReading()
+		r := v.NewReadContext()
 		file, err := write(ctx, r, in, localizer)
-		if err := cmp.Or(r.Shelf.Err(), err); err != nil {
+		if err := cmp.Or(r.Cache.Err(), err); err != nil {
 			return nil, ProblemFrom(err)
 		}
 		return file, nil
@@ -99,8 +99,8 @@ func (ref *Ref) TitleOrEmpty() string {
 
 // Localized supplies a Localizer to a handler. The time zone defaults to the site's, so that colleagues get the same metrics wherever
 // they are.
-func Localized[I localizedInput, O any](handle func(context.Context, *Reading, I, Localizer) (O, error)) func(context.Context, *Reading, I) (O, error) {
-	return func(ctx context.Context, r *Reading, in I) (out O, err error) {
+func Localized[I localizedInput, O any](handle func(context.Context, *ReadContext, I, Localizer) (O, error)) func(context.Context, *ReadContext, I) (O, error) {
+	return func(ctx context.Context, r *ReadContext, in I) (out O, err error) {
 		localizer, err := in.Localizer(r.Services)
 		if err != nil {
 			return out, err
@@ -112,5 +112,5 @@ func Localized[I localizedInput, O any](handle func(context.Context, *Reading, I
 // LocalizedByID is the input of an operation that takes a record id and locale parameters.
 type LocalizedByID struct {
 	ByID
-	Reader
+	LocaleParams
 }

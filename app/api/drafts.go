@@ -25,7 +25,7 @@ type Drafts struct {
 }
 
 // RecentRecords lists the records most recently opened on this device.
-type Opened struct {
+type RecentRecords struct {
 	Records []Ref `json:"records"`
 }
 
@@ -53,26 +53,26 @@ type draftInput struct {
 	}
 }
 
-func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
-	stored, turn := s.program.Drafts(), drafts.Turn{Page: in.Body.Page, Number: in.Body.Turn}
+func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[emptyResponse], error) {
+	stored, turn := s.program.Drafts(), drafts.Sequence{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
-		return Respond(nothing{}, stored.Drop(in.Body.Key, turn))
+		return Respond(emptyResponse{}, stored.Delete(in.Body.Key, turn))
 	}
 	raw, err := json.Marshal(in.Body.Value)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", "This draft cannot be written down.")
 	}
-	return Respond(nothing{}, stored.Keep(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
+	return Respond(emptyResponse{}, stored.Save(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
 }
 
 // listRecentRecords returns the recently opened records with their current titles. It omits records that no longer exist.
-func (s deviceRoutes) listRecentRecords(context.Context, *None) (*Body[Opened], error) {
-	found := Opened{Records: []Ref{}}
+func (s deviceRoutes) listRecentRecords(context.Context, *None) (*Body[RecentRecords], error) {
+	found := RecentRecords{Records: []Ref{}}
 	v := s.program.Services()
 	if v == nil {
 		return Respond(found, nil)
 	}
-	ids, err := s.program.Drafts().Opened()
+	ids, err := s.program.Drafts().RecentRecords()
 	for _, text := range ids {
 		if id, err := ParseID(text); err == nil {
 			if ref := v.Ref(id); ref != nil && ref.Kind != "" && v.HasRecord(text) {
@@ -83,13 +83,13 @@ func (s deviceRoutes) listRecentRecords(context.Context, *None) (*Body[Opened], 
 	return Respond(found, err)
 }
 
-type openedInput struct {
+type recentRecordInput struct {
 	Body struct {
 		ID string `json:"id"`
 	}
 }
 
-func (s deviceRoutes) addRecentRecord(_ context.Context, in *openedInput) (*Body[nothing], error) {
+func (s deviceRoutes) addRecentRecord(_ context.Context, in *recentRecordInput) (*Body[emptyResponse], error) {
 	v, err := s.Services("api.noteOpened")
 	if err != nil {
 		return nil, err
@@ -98,8 +98,8 @@ func (s deviceRoutes) addRecentRecord(_ context.Context, in *openedInput) (*Body
 	if err != nil {
 		return nil, err
 	}
-	return Respond(nothing{}, s.program.Drafts().NoteOpened(id.String(), v.Now()))
+	return Respond(emptyResponse{}, s.program.Drafts().AddRecentRecord(id.String(), v.Now()))
 }
 
 // emptyResponse is the body of a response that only signals success.
-type nothing struct{}
+type emptyResponse struct{}

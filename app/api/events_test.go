@@ -30,7 +30,7 @@ func (o flushSpy) Flush() {
 }
 
 // A client loads the current data when the stream opens, and must receive every event after that.
-func TestNothingIsMissedBetweenTheOpeningOfTheStreamAndItsFirstNews(t *testing.T) {
+func TestEventStreamSubscribesBeforeItOpens(t *testing.T) {
 	program := &subscriptionSpy{changes: make(chan ChangeEvent)}
 	ctx, end := context.WithCancel(t.Context())
 	defer end()

@@ -1,7 +1,7 @@
 package api
 
 // ImportRequest describes a file that is about to be imported.
-type ImportWish struct {
+type ImportRequest struct {
 	As   string `json:"as" enum:"auto,servicenow-log,csv,jsonl" doc:"auto: detect the format; csv: a table, including workbooks"`
 	Name string `json:"name"`
 	Size int64  `json:"size" minimum:"0"`
@@ -19,13 +19,13 @@ type ImportError struct {
 
 // ImportTable is the detected structure and mapping of a table, which the user can review and correct.
 type ImportTable struct {
-	Kind      string           `json:"kind"`
-	Tool      string           `json:"tool,omitempty" doc:"the tool that exported the table, if its headings identify it"`
-	Key       string           `json:"key,omitempty" doc:"the column that identifies a row"`
-	Columns   []ImportColumn   `json:"columns"`
-	Fields    []Choice         `json:"fields" doc:"the fields to which a column can be mapped"`
-	Words     []ImportWord     `json:"words" doc:"the values found for choice fields"`
-	Questions []ImportQuestion `json:"questions" doc:"ambiguities in the file"`
+	Kind      string               `json:"kind"`
+	Tool      string               `json:"tool,omitempty" doc:"the tool that exported the table, if its headings identify it"`
+	Key       string               `json:"key,omitempty" doc:"the column that identifies a row"`
+	Columns   []ImportColumn       `json:"columns"`
+	Fields    []Choice             `json:"fields" doc:"the fields to which a column can be mapped"`
+	Words     []ImportValueMapping `json:"words" doc:"the values found for choice fields"`
+	Questions []ImportQuestion     `json:"questions" doc:"ambiguities in the file"`
 }
 
 // ImportColumn is a column with some of its values.
@@ -37,7 +37,7 @@ type ImportColumn struct {
 }
 
 // ImportValueMapping maps a value in the table to a choice.
-type ImportWord struct {
+type ImportValueMapping struct {
 	Field string `json:"field"`
 	Word  string `json:"word"`
 	Key   string `json:"key,omitempty" doc:"the choice to which it is mapped"`
@@ -79,18 +79,18 @@ type ImportMatch struct {
 
 // ImportPlan summarises what an import would do, or has done.
 type ImportPlan struct {
-	Create  map[string]int            `json:"create" doc:"new records by kind"`
-	Change  int                       `json:"change"`
-	Skip    int                       `json:"skip"`
-	Steps   int                       `json:"steps" doc:"rows that become entries in a record's history"`
-	Reasons map[string]int            `json:"reasons" doc:"why records are skipped"`
-	Errors  []ImportError             `json:"errors" doc:"the first errors"`
-	Failed  int                       `json:"failed" doc:"how many lines could not be read"`
-	Samples []string                  `json:"samples" doc:"titles of the first records"`
-	Matches []ImportMatch             `json:"matches,omitempty" doc:"the first names that refer to existing records"`
-	Lacking map[string]int            `json:"lacking" doc:"the number of new records with a missing required value, by field"`
-	LeftOut map[string]map[string]int `json:"leftOut" doc:"the number of new records with data that their kind has no field for, by kind and field"`
-	Kept    map[string]int            `json:"kept" doc:"the number of records whose local edits are kept although the file differs, by field"`
+	Create        map[string]int            `json:"create" doc:"new records by kind"`
+	Change        int                       `json:"change"`
+	Skip          int                       `json:"skip"`
+	Steps         int                       `json:"steps" doc:"rows that become entries in a record's history"`
+	Reasons       map[string]int            `json:"reasons" doc:"why records are skipped"`
+	Errors        []ImportError             `json:"errors" doc:"the first errors"`
+	Failed        int                       `json:"failed" doc:"how many lines could not be read"`
+	Samples       []string                  `json:"samples" doc:"titles of the first records"`
+	Matches       []ImportMatch             `json:"matches,omitempty" doc:"the first names that refer to existing records"`
+	MissingFields map[string]int            `json:"lacking" doc:"the number of new records with a missing required value, by field"`
+	LeftOut       map[string]map[string]int `json:"leftOut" doc:"the number of new records with data that their kind has no field for, by kind and field"`
+	Kept          map[string]int            `json:"kept" doc:"the number of records whose local edits are kept although the file differs, by field"`
 
 	Warnings []ImportWarning `json:"warnings,omitempty" doc:"cells that are not imported although their rows are, by cause and column"`
 

@@ -13,21 +13,21 @@ import (
 // KindDetail describes a kind of record with its workflow and the filters and sort orders of its lists.
 type KindDetail struct {
 	KindView
-	States        []StateDetail `json:"states" doc:"empty for a kind without a workflow"`
-	Asked         []string      `json:"asked" doc:"fields that a new record needs"`
-	Filters       []string      `json:"filters" doc:"the fields by which lists can be filtered"`
-	Sorts         []string      `json:"sorts" doc:"the fields by which lists can be sorted"`
-	Dates         []string      `json:"dates" nullable:"true" doc:"the date fields that accept range filters"`
-	NumericFields []string      `json:"figures" doc:"the number and money fields that accept range filters"`
-	Count         int           `json:"count" doc:"the number of records on this device"`
-	May           KindRights    `json:"may"`
-	Traits        []string      `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
+	States        []StateDetail   `json:"states" doc:"empty for a kind without a workflow"`
+	Asked         []string        `json:"asked" doc:"fields that a new record needs"`
+	Filters       []string        `json:"filters" doc:"the fields by which lists can be filtered"`
+	Sorts         []string        `json:"sorts" doc:"the fields by which lists can be sorted"`
+	Dates         []string        `json:"dates" nullable:"true" doc:"the date fields that accept range filters"`
+	NumericFields []string        `json:"figures" doc:"the number and money fields that accept range filters"`
+	Count         int             `json:"count" doc:"the number of records on this device"`
+	May           KindPermissions `json:"may"`
+	Traits        []string        `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
 	// Templates prefill the form for a new record.
 	Templates []FormTemplate `json:"templates"`
 }
 
 // KindPermissions says what the current user may do with records of a kind. Individual records may be more restricted.
-type KindRights struct {
+type KindPermissions struct {
 	Create bool `json:"create"`
 	Edit   bool `json:"edit"`
 	Import bool `json:"import" doc:"tables can be imported as records of this kind"`
@@ -36,12 +36,12 @@ type KindRights struct {
 // StateDetail is a workflow state with its outgoing transitions.
 type StateDetail struct {
 	StatusView
-	Initial bool        `json:"initial"`
-	Steps   []StateStep `json:"steps"`
+	Initial bool              `json:"initial"`
+	Steps   []StateTransition `json:"steps"`
 }
 
 // StateTransition is a transition to another state.
-type StateStep struct {
+type StateTransition struct {
 	To       string   `json:"to"`
 	Label    string   `json:"label"`
 	Required []string `json:"required" doc:"the fields that the transition requires"`
@@ -78,9 +78,9 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 			Filters:       table.Facets(),
 			Sorts:         withoutInapplicableDue(kind, table.Orders()),
 			Dates:         withoutInapplicableDue(kind, table.Dates()),
-			NumericFields: append([]string{}, table.Figures()...),
+			NumericFields: append([]string{}, table.NumericFields()...),
 			Count:         counts[kind.Name],
-			May:           KindRights{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
+			May:           KindPermissions{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
 			Traits:        traitsOf(kind),
 			Templates:     v.Templates(kind.Name),
 		})
@@ -96,7 +96,7 @@ func requiredFields(v *Services, kind *record.Kind) []string {
 			required = append(required, field.Name)
 		}
 	}
-	for _, name := range v.Desk.Asked(kind.Name) {
+	for _, name := range v.Desk.RequiredOnCreation(kind.Name) {
 		if !slices.Contains(required, name) {
 			required = append(required, name)
 		}
@@ -106,7 +106,7 @@ func requiredFields(v *Services, kind *record.Kind) []string {
 
 // withoutInapplicableDue removes the SLA due date from names if the kind has no SLA targets.
 func withoutInapplicableDue(kind *record.Kind, names []string) []string {
-	if kind.Has(trait.Promised) {
+	if kind.Has(trait.HasSLA) {
 		return names
 	}
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == query.OrderDue })
@@ -123,16 +123,16 @@ func traitsOf(kind *record.Kind) []string {
 // workflowStates returns a kind's states in the order of their definition.
 func workflowStates(v *Services, kind string) []StateDetail {
 	states := []StateDetail{}
-	machine, ok := v.Desk.Machine(kind)
+	machine, ok := v.Desk.Workflow(kind)
 	if !ok {
 		return states
 	}
 	for _, state := range machine.States() {
-		detail := StateDetail{StatusView: StatusView{state.Key, machine.Label(state.Key), string(state.Phase)}, Initial: state.Initial, Steps: []StateStep{}}
+		detail := StateDetail{StatusView: StatusView{state.Key, machine.Label(state.Key), string(state.Phase)}, Initial: state.Initial, Steps: []StateTransition{}}
 		for _, step := range machine.Next(state.Key) {
 			detail.Steps = append(
 				detail.Steps,
-				StateStep{To: step.To, Label: step.Label, Required: append([]string{}, machine.Required(state.Key, step.To)...)},
+				StateTransition{To: step.To, Label: step.Label, Required: append([]string{}, machine.Required(state.Key, step.To)...)},
 			)
 		}
 		states = append(states, detail)
@@ -221,14 +221,14 @@ func visibilityConditions(field record.Definition) []ShownWhen {
 // kindView describes a kind with its fields.
 func kindView(v *Services, kind *record.Kind) KindView {
 	view := KindView{
-		Name: kind.Name, Label: kind.Label, Plural: kind.Several(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
+		Name: kind.Name, Label: kind.Label, Plural: kind.PluralLabel(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),
 	}
 	for _, field := range kind.Fields {
 		view.Fields = append(view.Fields, FieldMeta{
 			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
 			Required: field.Required, ReadOnly: v.isReadOnly(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
-			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.OwnPrefix), ShownWhen: visibilityConditions(field),
+			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.CustomFieldPrefix), ShownWhen: visibilityConditions(field),
 		})
 	}
 	return view

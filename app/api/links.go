@@ -16,13 +16,13 @@ import (
 
 // LinkView is a linked record with the type of the link.
 type LinkView struct {
-	As     string     `json:"as" doc:"the link type, from the point of view of the requested record"`
-	Label  string     `json:"label" doc:"completes “this record …”"`
-	Record LinkedView `json:"record"`
+	As     string        `json:"as" doc:"the link type, from the point of view of the requested record"`
+	Label  string        `json:"label" doc:"completes “this record …”"`
+	Record RecordSummary `json:"record"`
 }
 
 // RecordSummary identifies a record and shows its status.
-type LinkedView struct {
+type RecordSummary struct {
 	ID          string `json:"id"`
 	Kind        string `json:"kind"`
 	Number      string `json:"number,omitempty"`
@@ -35,7 +35,7 @@ type LinkedView struct {
 }
 
 // LinkType is a relationship that two records can have.
-type LinkMeaning struct {
+type LinkType struct {
 	As        string   `json:"as"`
 	Label     string   `json:"label"`
 	UsualWith []string `json:"usualWith,omitempty" doc:"the kinds for which this link type is typical"`
@@ -43,8 +43,8 @@ type LinkMeaning struct {
 
 // LinkList holds a record's links from its own point of view, whichever record stores them.
 type LinkList struct {
-	Links    []LinkView    `json:"links"`
-	Meanings []LinkMeaning `json:"meanings" doc:"the link types available for a new link"`
+	Links    []LinkView `json:"links"`
+	Meanings []LinkType `json:"meanings" doc:"the link types available for a new link"`
 }
 
 type linkInput struct {
@@ -100,10 +100,10 @@ func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList]
 }
 
 func linkList(v *Services, state *record.State) (LinkList, error) {
-	list := LinkList{Links: []LinkView{}, Meanings: []LinkMeaning{}}
+	list := LinkList{Links: []LinkView{}, Meanings: []LinkType{}}
 	usual := typicalLinkTargets(v, state.Kind)
-	for _, meaning := range v.Desk.Meanings(state) {
-		list.Meanings = append(list.Meanings, LinkMeaning{As: meaning.Key, Label: meaning.Label, UsualWith: usual[meaning.Key]})
+	for _, meaning := range v.Desk.LinkTypes(state) {
+		list.Meanings = append(list.Meanings, LinkType{As: meaning.Key, Label: meaning.Label, UsualWith: usual[meaning.Key]})
 	}
 	linked, err := v.Desk.Links(state)
 	if err != nil {
@@ -111,7 +111,7 @@ func linkList(v *Services, state *record.State) (LinkList, error) {
 	}
 	for _, l := range linked {
 		meaning, _ := link.Of(l.As)
-		list.Links = append(list.Links, LinkView{As: l.As, Label: meaning.Label, Record: v.LinkedView(l.To)})
+		list.Links = append(list.Links, LinkView{As: l.As, Label: meaning.Label, Record: v.RecordSummary(l.To)})
 	}
 	return list, nil
 }
@@ -125,7 +125,7 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 		return usual
 	}
 	for _, other := range kinds {
-		if as := link.Usual(kind, &other); as != link.RelatesTo && other.Has(trait.Linked) {
+		if as := link.DefaultType(kind, &other); as != link.RelatesTo && other.Has(trait.Linked) {
 			usual[as] = append(usual[as], other.Name)
 		}
 	}
@@ -133,8 +133,8 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 }
 
 // RecordSummary returns a record's summary from its list row. For a record that is not on this device, only the id is set.
-func (v *Services) LinkedView(id record.ID) LinkedView {
-	view := LinkedView{ID: id.String()}
+func (v *Services) RecordSummary(id record.ID) RecordSummary {
+	view := RecordSummary{ID: id.String()}
 	row, ok := v.LookupRow(id)
 	if !ok {
 		return view

@@ -111,7 +111,7 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 		}
 	}
 	if in.Import != "" {
-		imported, err := v.Exchange.Brought(in.Import)
+		imported, err := v.Exchange.ImportedRecords(in.Import)
 		if err != nil {
 			return nil, err
 		}
@@ -127,7 +127,7 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 // searchIDs returns all records that match a search, so that lists can count and filter them. A record matches if it contains the text
 // or refers to a person whom the text names.
 func searchIDs(ctx context.Context, v *Services, text string, kinds ...string) ([]record.ID, error) {
-	ids, err := v.Search.All(ctx, search.Request{Text: v.Desk.Sought(text), Kinds: kinds})
+	ids, err := v.Search.All(ctx, search.Request{Text: v.Desk.NormaliseNumberQuery(text), Kinds: kinds})
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +163,7 @@ func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kind
 		table := v.Tables.For(name)
 		for _, field := range kind.Fields {
 			if field.Target == identity.Person && slices.Contains(table.Facets(), field.Name) {
-				theirs = append(theirs, table.Having(map[string][]string{field.Name: who, query.FacetKind: {name}})...)
+				theirs = append(theirs, table.Matching(map[string][]string{field.Name: who, query.FacetKind: {name}})...)
 			}
 		}
 	}
@@ -230,7 +230,7 @@ func (v *Services) MyTeams() []string {
 			mine = append(mine, team.String())
 		}
 	}
-	for _, id := range v.Tables.For(identity.Team).Having(nil) {
+	for _, id := range v.Tables.For(identity.Team).Matching(nil) {
 		team, err := v.Store.View(id)
 		if err != nil || team == nil || slices.Contains(mine, id.String()) {
 			continue

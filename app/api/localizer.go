@@ -16,7 +16,7 @@ import (
 )
 
 // LocaleParams holds the query parameters that select a document's language, time zone and label overrides.
-type Reader struct {
+type LocaleParams struct {
 	Language string   `query:"language" enum:"en,de" default:"en" doc:"the language of dates and built-in texts"`
 	Zone     string   `query:"zone" doc:"the time zone, such as Europe/Berlin; defaults to the site's"`
 	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
@@ -29,7 +29,7 @@ type Localizer struct {
 	Overrides map[string]string
 }
 
-func (in *Reader) Localizer(v *Services) (Localizer, error) {
+func (in *LocaleParams) Localizer(v *Services) (Localizer, error) {
 	zone, err := v.ZoneByName(in.Zone)
 	s := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	return s, err
@@ -60,9 +60,9 @@ func (s Localizer) Translate(word string) string {
 // Override applies only the requested overrides and does not translate, because programs read exported tables back.
 func (s Localizer) Override(word string) string { return cmp.Or(s.Overrides[word], word) }
 
-func (s Localizer) DateTime(at time.Time) string { return pdf.Moment(at.In(s.Location), s.German) }
+func (s Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(s.Location), s.German) }
 
-func (s Localizer) Date(at time.Time) string { return pdf.Day(at.In(s.Location), s.German) }
+func (s Localizer) Date(at time.Time) string { return pdf.FormatDate(at.In(s.Location), s.German) }
 
 // TimeOfDay formats a time of day. It adds the date if that differs from day, and returns a dash for no time.
 func (s Localizer) TimeOfDay(at *time.Time, day time.Time) string {

@@ -15,13 +15,13 @@ import (
 
 // Macro is a predefined set of edits that a user applies with one key press.
 type Macro struct {
-	Key   string   `json:"key"`
-	Label string   `json:"label"`
-	Digit int      `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
-	Kinds []string `json:"kinds"`
-	Says  []string `json:"says" doc:"a description of each edit"`
-	Reply string   `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
-	Note  string   `json:"note,omitempty" doc:"the internal note"`
+	Key     string   `json:"key"`
+	Label   string   `json:"label"`
+	Digit   int      `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
+	Kinds   []string `json:"kinds"`
+	Effects []string `json:"says" doc:"a description of each edit"`
+	Reply   string   `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
+	Note    string   `json:"note,omitempty" doc:"the internal note"`
 }
 
 // Macros lists the macros for some kinds.
@@ -43,9 +43,9 @@ func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], 
 		return nil, err
 	}
 	all := Macros{Macros: []Macro{}}
-	for _, macro := range automation.Offered(v.Config.Words().Macros(), in.Kind) {
+	for _, macro := range automation.MacrosFor(v.Config.Published().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
-			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Says: describeAction(v, macro.Kinds[0], &macro.Do),
+			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Effects: describeAction(v, macro.Kinds[0], &macro.Do),
 			Reply: macro.Do.Reply, Note: macro.Do.Note,
 		})
 	}
@@ -86,7 +86,7 @@ func findMacro(v *Services, key string) (*automation.Macro, error) {
 	if key == "" {
 		return nil, nil
 	}
-	macros := v.Config.Words().Macros()
+	macros := v.Config.Published().Macros()
 	at := slices.IndexFunc(macros, func(macro automation.Macro) bool { return macro.Key == key })
 	if at < 0 {
 		return nil, fault.Newf(fault.Invalid, "api.macroCalled", "There is no macro %q. It may have been taken out of the configuration.", key)

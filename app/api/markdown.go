@@ -14,14 +14,14 @@ type previewInput struct {
 }
 
 // RenderedMarkdown is Markdown converted to HTML.
-type Rendered struct {
+type RenderedMarkdown struct {
 	HTML string `json:"html" doc:"sanitised"`
 }
 
-func (s *Server) previewMarkdown(_ context.Context, in *previewInput) (*Body[Rendered], error) {
+func (s *Server) previewMarkdown(_ context.Context, in *previewInput) (*Body[RenderedMarkdown], error) {
 	v, err := s.Services("api.preview")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(Rendered{v.RenderMarkdown(in.Body.Text)}, nil)
+	return Respond(RenderedMarkdown{v.RenderMarkdown(in.Body.Text)}, nil)
 }

@@ -16,10 +16,10 @@ import (
 
 // MentionView is a record on which the user was mentioned.
 type MentionView struct {
-	Record LinkedView `json:"record"`
-	Text   string     `json:"text" doc:"the reply or note as plain text; empty if there is none"`
-	By     *Ref       `json:"by"`
-	At     *time.Time `json:"at,omitempty"`
+	Record RecordSummary `json:"record"`
+	Text   string        `json:"text" doc:"the reply or note as plain text; empty if there is none"`
+	By     *Ref          `json:"by"`
+	At     *time.Time    `json:"at,omitempty"`
 }
 
 // MentionList lists the mentions that the user has not seen yet.
@@ -38,7 +38,7 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 		return nil, err
 	}
 	list := MentionList{Mentions: []MentionView{}}
-	for _, id := range v.Tables.Naming(trait.FieldMentioned, v.Actor.Person) {
+	for _, id := range v.Tables.ReferringTo(trait.FieldMentioned, v.Actor.Person) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -58,7 +58,7 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 
 // mentionView returns the reply or note in which the actor was last mentioned on a record.
 func mentionView(v *Services, state *record.State) MentionView {
-	view := MentionView{Record: v.LinkedView(state.ID)}
+	view := MentionView{Record: v.RecordSummary(state.ID)}
 	var by []record.EditID
 	for _, element := range state.Fields[trait.FieldMentioned].Elements {
 		if element.Value.AsRef() == v.Actor.Person {

@@ -66,19 +66,19 @@ type Presenter struct {
 	PreferredByNumber bool
 
 	// DescribeTransition adds the consequences of a workflow transition to its view.
-	DescribeStep func(v *Services, step *desk.Step, view *Step)
+	DescribeTransition func(v *Services, step *desk.OfferedTransition, view *Transition)
 
 	// UnroutedApprovals is a list filter for records that can be approved before the leader has named their approvers.
 	UnroutedApprovals map[string][]string
 	// ApprovalSummary summarises a record in the list of pending approvals.
-	ApprovalBrief func(r *Reading, state *record.State) *ChangeBrief
+	ApprovalSummary func(r *ReadContext, state *record.State) *ChangeSummary
 	// HostsVotes says that the records are meetings in which votes can be cast.
 	HostsVotes bool
 
 	// PDF replaces the generic PDF of a record.
-	PDF func(ctx context.Context, r *Reading, in *PDFInput, localizer Localizer) (*huma.StreamResponse, error)
+	PDF func(ctx context.Context, r *ReadContext, in *PDFInput, localizer Localizer) (*huma.StreamResponse, error)
 	// PDFSection adds to the generic PDF of a record, after its fields and texts.
-	PDFSection func(ctx context.Context, r *Reading, d Document, state *record.State, localizer Localizer) error
+	PDFSection func(ctx context.Context, r *ReadContext, d Document, state *record.State, localizer Localizer) error
 }
 
 // Extensions is what all modules add to the generic routes, indexed for look-up. The zero value adds nothing.

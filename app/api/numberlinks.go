@@ -67,7 +67,7 @@ func (v *Services) recordLinkHTML(number string) string {
 		return ""
 	}
 	tooltip := row.Title
-	linked := v.LinkedView(row.ID)
+	linked := v.RecordSummary(row.ID)
 	if linked.StatusLabel != "" {
 		tooltip += " · " + linked.StatusLabel
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // NumberLookup is the result of looking up a record by its number.
-type Numbered struct {
+type NumberLookup struct {
 	Record *Ref `json:"record,omitempty" doc:"absent if this device has no such record"`
 }
 
@@ -21,11 +21,11 @@ func (s *Server) registerNumbers(router huma.API) {
 	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.lookUpNumber)
 }
 
-func (s *Server) lookUpNumber(_ context.Context, in *numberInput) (*Body[Numbered], error) {
+func (s *Server) lookUpNumber(_ context.Context, in *numberInput) (*Body[NumberLookup], error) {
 	v, err := s.Services("api.numbered")
 	if err != nil {
 		return nil, err
 	}
 	row, _ := v.RowByNumber(strings.ToUpper(in.Number))
-	return Respond(Numbered{v.Ref(row.ID)}, nil)
+	return Respond(NumberLookup{v.Ref(row.ID)}, nil)
 }

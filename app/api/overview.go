@@ -29,7 +29,7 @@ type BoardColumn struct {
 }
 
 type boardInput struct {
-	RecordsChoice
+	RecordSelection
 	By    string `query:"by" required:"true" doc:"a filterable field with one value per record"`
 	Sort  string `query:"sort" default:"-changedAt"`
 	Limit int    `query:"limit" default:"20" minimum:"1" maximum:"200" doc:"the maximum number of records per column"`
@@ -56,7 +56,7 @@ type CalendarEntry struct {
 }
 
 type calendarInput struct {
-	RecordsChoice
+	RecordSelection
 	By    string `query:"by" required:"true" doc:"one of the kind's dates"`
 	From  string `query:"from" required:"true" doc:"the first day, such as 2026-12-01"`
 	Days  int    `query:"days" default:"42" minimum:"1" maximum:"100"`
@@ -74,7 +74,7 @@ func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], er
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
+	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
+	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, err
 	}

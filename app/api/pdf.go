@@ -26,12 +26,12 @@ const MediaPDF = "application/pdf"
 // PDFInput is the input of an operation that returns a record as a PDF.
 type PDFInput struct {
 	ByID
-	Reader
+	LocaleParams
 	Notes bool `query:"notes" doc:"include internal notes"`
 }
 
 type runbookPDFInput struct {
-	Reader
+	LocaleParams
 	Path string `query:"path" required:"true" doc:"the runbook's path, such as runbooks/restore.md"`
 }
 
@@ -41,19 +41,19 @@ func (s *Server) registerPDFs(router huma.API) {
 }
 
 // DownloadPDF responds with a PDF. It renders the document before the response starts, so that errors can still be reported.
-func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
+func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
 		return nil, ProblemFrom(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
 	}
-	return DownloadBytes(MediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
+	return DownloadBytes(MediaPDF, attachment.SanitiseName(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
 
 // Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
 // the site, which defaults to the actor's.
-func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Letter, error) {
-	letter := pdf.Letter{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
-	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
+func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
+	letter := pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
+	if letter.Organisation, letter.Address = v.Config.Published().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
 		return letter, nil
 	}
 	state, err := v.SiteByCode(cmp.Or(site, v.Actor.Site))
@@ -70,7 +70,7 @@ func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Lett
 }
 
 // BeginPDF loads a record and starts a PDF with its letterhead.
-func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Services, *record.State, Localizer, *pdf.Paper, error) {
+func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Services, *record.State, Localizer, *pdf.Document, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, nil, Localizer{}, nil, err
@@ -114,7 +114,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		p.Markdown(text.Value, true)
 	}
 	if presenter.PDFSection != nil {
-		if err := presenter.PDFSection(ctx, v.NewReading(), p, state, localizer); err != nil {
+		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
 			return nil, ProblemFrom(err)
 		}
 	}
@@ -201,7 +201,7 @@ func localizeFieldValue(v *Services, localizer Localizer, definition record.Defi
 }
 
 // PrintTasks adds a record's tasks to a PDF as a checklist.
-func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, localizer Localizer) error {
+func (v *Services) PrintTasks(p *pdf.Document, state *record.State, localizer Localizer) error {
 	list, err := taskList(v, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
@@ -224,7 +224,7 @@ var markdownEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", 
 
 // printConversation adds the replies of a record and its merged tickets. If notes is true, it includes internal notes and retracted
 // entries.
-func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, localizer Localizer, notes bool) {
+func printConversation(v *Services, p *pdf.Document, state *record.State, merged []*record.State, localizer Localizer, notes bool) {
 	entries := append(v.Conversation(state), v.MergedConversation(merged)...)
 	slices.SortStableFunc(entries, CompareEntryTimes)
 	hasHeading := false
@@ -246,7 +246,7 @@ func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []
 		if entry.On != nil {
 			who += " · " + entry.On.Number
 		}
-		p.Said(who, localizer.DateTime(entry.At))
+		p.Byline(who, localizer.DateTime(entry.At))
 		p.Markdown(entry.Text, true)
 	}
 }

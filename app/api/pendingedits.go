@@ -11,22 +11,22 @@ import (
 )
 
 // PendingEdit is a tentative edit.
-type WaitingEdit struct {
-	Edit   string      `json:"edit"`
-	Record Ref         `json:"record"`
-	Action string      `json:"action"`
-	At     time.Time   `json:"at"`
-	By     *Ref        `json:"by"`
-	Device string      `json:"device"`
-	Texts  []TypedText `json:"texts" doc:"what was typed"`
-	Newer  bool        `json:"newer" doc:"made by a newer Holdfast; it is kept, and takes effect after an update"`
-	Lacks  []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
-	Behind string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
+type PendingEdit struct {
+	Edit           string      `json:"edit"`
+	Record         Ref         `json:"record"`
+	Action         string      `json:"action"`
+	At             time.Time   `json:"at"`
+	By             *Ref        `json:"by"`
+	Device         string      `json:"device"`
+	Texts          []TypedText `json:"texts" doc:"what was typed"`
+	Newer          bool        `json:"newer" doc:"made by a newer Holdfast; it is kept, and takes effect after an update"`
+	MissingRecords []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
+	BlockedBy      string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
 }
 
 // PendingEdits lists the tentative edits, oldest first.
-type Waiting struct {
-	Edits []WaitingEdit `json:"edits"`
+type PendingEdits struct {
+	Edits []PendingEdit `json:"edits"`
 	Total int           `json:"total"`
 }
 
@@ -34,7 +34,7 @@ type pendingEditsInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
-func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (*Body[Waiting], error) {
+func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (*Body[PendingEdits], error) {
 	v, err := s.Services("api.waiting")
 	if err != nil {
 		return nil, err
@@ -42,8 +42,8 @@ func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (
 	return Respond(pendingEdits(v, in.Limit))
 }
 
-func pendingEdits(v *Services, maxEdits int) (Waiting, error) {
-	waiting := Waiting{Edits: []WaitingEdit{}, Total: v.Store.PendingCount()}
+func pendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
+	waiting := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
 	for _, space := range v.Store.Spaces() {
 		stuck := map[record.Incarnation]string{}
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, maxEdits) {
@@ -51,52 +51,52 @@ func pendingEdits(v *Services, maxEdits int) (Waiting, error) {
 			if err != nil {
 				return waiting, err
 			}
-			if view.Behind = stuck[edit.ID.Incarnation]; view.Behind == "" && len(view.Lacks) > 0 {
+			if view.BlockedBy = stuck[edit.ID.Incarnation]; view.BlockedBy == "" && len(view.MissingRecords) > 0 {
 				stuck[edit.ID.Incarnation] = view.Edit
 			}
 			waiting.Edits = append(waiting.Edits, view)
 		}
 	}
-	slices.SortStableFunc(waiting.Edits, func(a, b WaitingEdit) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(waiting.Edits, func(a, b PendingEdit) int { return a.At.Compare(b.At) })
 	waiting.Edits = waiting.Edits[:min(len(waiting.Edits), maxEdits)]
 	return waiting, nil
 }
 
-func pendingEditView(v *Services, edit *record.Edit) (WaitingEdit, error) {
-	view := WaitingEdit{
+func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
+	view := PendingEdit{
 		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.deviceName(edit.ID.Device).Name,
-		Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit), Lacks: []string{},
+		Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit), MissingRecords: []string{},
 	}
 	if len(edit.Mutations) > 0 {
 		view.Record = *v.Ref(edit.Mutations[0].Record)
 	}
 	missing, err := missingRecords(v, edit)
 	for _, id := range missing {
-		view.Lacks = append(view.Lacks, id.String())
+		view.MissingRecords = append(view.MissingRecords, id.String())
 	}
 	return view, err
 }
 
 // isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
 func (v *Services) isFromNewerVersion(edit *record.Edit) bool {
-	return record.Newer(edit) || !v.Kinds.Understands(edit)
+	return record.NeedsNewerRelease(edit) || !v.Kinds.Understands(edit)
 }
 
 // missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.
 func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
-	missing, err := record.Lacks(v.Store, edit)
+	missing, err := record.MissingRecords(v.Store, edit)
 	return slices.DeleteFunc(missing, func(id record.ID) bool {
 		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
 	}), err
 }
 
-type giveUpInput struct {
+type discardEditsInput struct {
 	Body struct {
 		Edits []string `json:"edits" minItems:"1" maxItems:"200"`
 	}
 }
 
-func (s syncRoutes) discardEdits(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
+func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*Body[PendingEdits], error) {
 	const op = "api.giveUp"
 	v, err := s.Services(op)
 	if err != nil {

@@ -32,22 +32,22 @@ type Program interface {
 	DataFolder() string
 	Version() string
 	// UnconfirmedSecrets returns the recovery secrets that the user has not yet confirmed writing down.
-	Unwritten() (drafts.Secrets, error)
+	UnconfirmedSecrets() (drafts.Secrets, error)
 	// CreateSite starts a new site, and Join enrols this device with an invite. After either, Services is usable. Both return the
 	// recovery code of a newly encrypted data folder, which cannot be retrieved later unless Keep is set.
-	Found(ctx context.Context, f FirstSite) (recovery string, err error)
-	Join(ctx context.Context, j Joining) (recovery string, err error)
+	CreateSite(ctx context.Context, f SiteOptions) (recovery string, err error)
+	Join(ctx context.Context, j JoinOptions) (recovery string, err error)
 	// ComputerZone returns this computer's time zone under its IANA name.
 	ComputerZone() *time.Location
 	// Locked returns the reason why the encrypted data folder needs Unlock, or "" if it is open.
 	Locked() fault.Code
-	Unlock(ctx context.Context, with Unlocking) error
+	Unlock(ctx context.Context, with UnlockOptions) error
 	// Changes reports updates to records, sync status and configuration until ctx is cancelled.
 	Changes(ctx context.Context) <-chan ChangeEvent
 }
 
 // SiteOptions holds the settings for creating a new site.
-type FirstSite struct {
+type SiteOptions struct {
 	Name, Code, Person string
 	Device             string // the device's name; defaults to the computer's name
 	Zone               string // the site's IANA time zone; this computer's when empty
@@ -64,16 +64,16 @@ type FirstSite struct {
 }
 
 // JoinOptions holds the settings for joining a site.
-type Joining struct {
+type JoinOptions struct {
 	Invite, Person, Device string
 	Encrypt                bool   // encrypt the data folder
 	Passphrase             string // as in SiteOptions
 	Keep                   bool   // store the recovery code until it is written down
-	AskAlike               bool   // fail without using the invite if a person with a similar name exists
+	RejectSimilarName      bool   // fail without using the invite if a person with a similar name exists
 }
 
 // UnlockOptions holds the secret that unlocks an encrypted data folder. If both fields are empty, the keyring is tried again.
-type Unlocking struct {
+type UnlockOptions struct {
 	Passphrase   string // together with RecoveryCode, this is the new passphrase
 	RecoveryCode string
 }
@@ -91,13 +91,13 @@ type Services struct {
 	Audit    Audit
 	Bundles  Bundles
 	Files    Files
-	Company  Company
+	Presence Presence
 	// Seal encrypts a connection's secret so that only nodes can read it.
-	Seal   func(of *record.State, secret string) (record.Value, error)
-	Tally  *metriccache.Tally
-	Pack   *emergencypack.Keeper
-	Actor  desk.Actor
-	Device record.DeviceID
+	Seal          func(of *record.State, secret string) (record.Value, error)
+	MetricCache   *metriccache.Cache
+	EmergencyPack *emergencypack.Writer
+	Actor         desk.Actor
+	Device        record.DeviceID
 	// Provisional returns a record's provisional number, "" for kinds without numbers.
 	Provisional func(*record.State) string
 	Now         func() time.Time
@@ -135,22 +135,22 @@ type Store interface {
 // Configuration is the versioned repository of configuration files and runbooks, with this device's draft.
 type Configuration interface {
 	// Published returns the configuration that is in effect.
-	Words() Words
+	Published() PublishedConfig
 	Status(ctx context.Context) (ConfigStatus, error)
 	File(ctx context.Context, path, commit string) (ConfigFile, error)
 	// FileSchema describes what a file may contain, whether or not it exists.
-	Shape(path string) ConfigShape
-	Edit(ctx context.Context, path, text, base string) (ConfigEdited, error)
+	FileSchema(path string) ConfigFileSchema
+	Edit(ctx context.Context, path, text, base string) (ConfigEditResult, error)
 	// StarterUpdates lists the starter pack's files that the draft lacks, and ApplyStarterUpdates adds them.
-	StarterNews(ctx context.Context) (StarterNews, error)
-	TakeStarterNews(ctx context.Context) (ConfigEdited, error)
+	StarterUpdates(ctx context.Context) (StarterUpdates, error)
+	ApplyStarterUpdates(ctx context.Context) (ConfigEditResult, error)
 	// Form parses a file for a form, or writes a form's value into its text.
 	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
 	// DraftDesks returns read-only desks that work by the draft, with the file at path replaced by text. draft applies it from now on.
 	// retroactive applies it to the past too, and is nil if the draft changes no workflow or SLA.
 	DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error)
 	// DryRunRule reports what a rule would have done, based on the histories of the records on this device.
-	Rehearse(ctx context.Context, path, text string, all bool) (Rehearsal, error)
+	DryRunRule(ctx context.Context, path, text string, all bool) (RuleDryRun, error)
 	// Holidays reads the days of an iCalendar file.
 	Holidays(text string) (Holidays, error)
 	Log(ctx context.Context, limit int) ([]ConfigCommit, error)
@@ -158,7 +158,7 @@ type Configuration interface {
 	Publish(ctx context.Context, message string) (Publication, error)
 	// Merge merges a superseded version into the draft.
 	Merge(ctx context.Context, commit string) (Publication, error)
-	Revert(ctx context.Context, commit string) (ConfigEdited, error)
+	Revert(ctx context.Context, commit string) (ConfigEditResult, error)
 	Discard(ctx context.Context) error
 	Runbooks(ctx context.Context) ([]Runbook, error)
 	// Verify reads the whole configuration repository, repairs any damage and returns the results.
@@ -173,38 +173,38 @@ type Sync interface {
 	Members(ctx context.Context) (Members, error)
 	Promote(ctx context.Context, id string) error
 	Remove(ctx context.Context, id string) error
-	Invite(ctx context.Context, request InviteWish) (Invite, error)
+	Invite(ctx context.Context, request InviteRequest) (Invite, error)
 	Invites(ctx context.Context) ([]Invite, error)
 	// WithdrawInvite cancels an unused invite.
 	WithdrawInvite(ctx context.Context, id string) error
 	Devices(ctx context.Context) ([]Device, error)
 	// Rename and SetSites change a device's name and sites. SetAddress changes a node's address.
 	Rename(ctx context.Context, id, name string) error
-	SetSites(ctx context.Context, id string, request SitesWish) error
+	SetSites(ctx context.Context, id string, request DeviceSitesRequest) error
 	SetAddress(ctx context.Context, id, address string) error
 	// ClusterHealth returns the cluster's recovery status, without the checks.
-	Care(ctx context.Context) (Care, error)
+	ClusterHealth(ctx context.Context) (ClusterHealth, error)
 	// Backup writes a verified backup to a local file.
 	Backup(ctx context.Context, file string) (Backup, error)
 	// RecoveryKey creates a new recovery key and invalidates the previous one. If keep is true, UnconfirmedSecrets returns it until it
 	// is written down.
 	RecoveryKey(ctx context.Context, keep bool) (string, error)
 	// Revoke revokes a device. It takes effect when the edit is committed.
-	ShutOut(ctx context.Context, id string, request ShutOutWish) error
+	Revoke(ctx context.Context, id string, request RevokeDeviceRequest) error
 	// Reinstate undoes Revoke.
-	LetIn(ctx context.Context, id string) error
+	Reinstate(ctx context.Context, id string) error
 }
 
 // Exchange imports and exports records.
 type Exchange interface {
-	Begin(ctx context.Context, request ImportWish) (Import, error)
+	Begin(ctx context.Context, request ImportRequest) (Import, error)
 	Chunk(ctx context.Context, id string, number int, chunk []byte) error
 	Plan(ctx context.Context, id string, mapping string, corrections ImportCorrections) error
 	Run(ctx context.Context, id string) error
 	Cancel(id string) error
 	Import(id string) (Import, error)
 	// ImportedRecords returns the records that an import created or matched. Imports are forgotten when the program exits.
-	Brought(id string) ([]record.ID, error)
+	ImportedRecords(id string) ([]record.ID, error)
 	Export(ctx context.Context, w io.Writer, files bool) error
 }
 

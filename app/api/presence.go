@@ -11,13 +11,13 @@ import (
 )
 
 // Presence tells other devices which records are open on this one. Nothing is stored.
-type Company interface {
+type Presence interface {
 	// Say publishes the user's activity on a record and returns the people who have it open elsewhere.
-	Say(state *record.State, word presence.Word) []Present
+	Say(state *record.State, word presence.Signal) []Viewer
 }
 
 // Viewer is a person who has a record open on another device.
-type Present struct {
+type Viewer struct {
 	Person record.ID
 	Writes bool
 }
@@ -40,7 +40,7 @@ type presenceInput struct {
 	}
 }
 
-var presenceActivities = map[string]presence.Word{"open": presence.Opened, "writes": presence.Writes, "left": presence.Left}
+var presenceActivities = map[string]presence.Signal{"open": presence.Opened, "writes": presence.Typing, "left": presence.Left}
 
 func (s *Server) registerPresence(router huma.API) {
 	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
@@ -53,7 +53,7 @@ func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body
 		return nil, err
 	}
 	all := PresentPeople{People: []PresentPerson{}}
-	for _, present := range v.Company.Say(state, presenceActivities[in.Body.Says]) {
+	for _, present := range v.Presence.Say(state, presenceActivities[in.Body.Says]) {
 		if ref := v.Ref(present.Person); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-func TestAPriorityWithoutImpactSaysWhereItCameFrom(t *testing.T) {
+func TestPriorityReasonWithoutImpact(t *testing.T) {
 	held := func(value record.Value) record.Field { return record.Field{Values: []record.Held{{Value: value}}} }
 	state := &record.State{Fields: map[string]record.Field{trait.FieldPriority: held(record.Text("2"))}}
 	services := &Services{}

@@ -143,8 +143,8 @@ func currentValues(state *record.State, definition record.Definition, m *record.
 	case definition.Name == record.FieldArchived:
 		values = append(values, record.Flag(state.Archived))
 	case definition.Name == trait.FieldApprovals:
-		if round := approval.RoundOn(state); round != nil {
-			values = append(values, round.Entry())
+		if round := approval.CurrentRound(state); round != nil {
+			values = append(values, round.Encode())
 		}
 	case definition.Rule == record.RuleSet:
 		for _, element := range field.Elements {
@@ -191,14 +191,14 @@ func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []st
 	text := value.AsNamed()[trait.ItemText].AsText()
 	switch p.definition.Name {
 	case trait.FieldApprovals:
-		for _, group := range approval.RoundIn(record.ID{}, value).Groups {
+		for _, group := range approval.DecodeRound(record.ID{}, value).Groups {
 			for _, seat := range group.Seats {
 				words = append(words, titleOrID(v, seat))
 			}
 		}
 		return words
 	case trait.FieldVotes:
-		return []string{strconv.FormatBool(approval.VoteIn(value, record.ID{}, 0).Yes), text}
+		return []string{strconv.FormatBool(approval.DecodeVote(value, record.ID{}, 0).Yes), text}
 	}
 	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && !v.Extensions.fieldHas(p.definition.Name, Itemised) {
 		return []string{summary}

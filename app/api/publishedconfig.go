@@ -15,7 +15,7 @@ import (
 )
 
 // PublishedConfig gives access to the published configuration. It is immutable.
-type Words interface {
+type PublishedConfig interface {
 	// Configuration returns the published configuration. An area reads its own section from it with the accessor of its config package.
 	Configuration() *config.Configuration
 	// Choices returns a field's options in display order, or nil if the field accepts any value.
@@ -25,7 +25,7 @@ type Words interface {
 	// Tasks returns the tasks that a template creates with a record.
 	Tasks(kind, template string) []task.Planned
 	// CannedResponses returns the canned responses for a kind.
-	Replies(kind string) []ReadyReply
+	CannedResponses(kind string) []CannedResponse
 	// Macros returns the configured macros. The caller must not modify them.
 	Macros() []automation.Macro
 	// Forms returns the request forms. The caller must not modify them.
@@ -33,18 +33,18 @@ type Words interface {
 	// Dashboards returns the configured dashboards. The caller must not modify them.
 	Dashboards() []metrics.Dashboard
 	// SLAFingerprint changes whenever a setting that affects the phases or SLA clocks of tickets changes.
-	Clockwork() string
+	SLAFingerprint() string
 	// Calendar returns the calendar with a key. For an unknown key it returns nil, which is always open.
 	Calendar(key string) *sla.Calendar
 	// Letterhead returns the header of documents. organisation is empty if none is configured.
 	Letterhead() (organisation string, lines []string)
 	// Agreements returns the resolution targets agreed with the team that isTeam matches.
-	Agreements(isTeam func(file, name string) bool) []AgreedTarget
+	Agreements(isTeam func(file, name string) bool) []AgreementTarget
 }
 
 // Choices returns a field's options. Categories that the site maintains as records follow the configured ones.
 func (v *Services) Choices(kind, field string) []Choice {
-	choices := slices.Clone(v.Config.Words().Choices(kind, field))
+	choices := slices.Clone(v.Config.Published().Choices(kind, field))
 	if states, ok := v.stateChoices(kind, field); ok {
 		return states
 	}
@@ -72,7 +72,7 @@ func (v *Services) stateChoices(kind, field string) ([]Choice, bool) {
 	if !isStateField(v, kind, field) {
 		return nil, false
 	}
-	machine, ok := v.Desk.Machine(kind)
+	machine, ok := v.Desk.Workflow(kind)
 	if !ok {
 		return nil, false
 	}
@@ -97,10 +97,10 @@ func (v *Services) recordTitles(kind string) []string {
 
 // Label returns the label of a choice or state, or the key itself if it has none.
 func (v *Services) Label(kind, field, key string) string {
-	if machine, ok := v.Desk.Machine(kind); ok && isStateField(v, kind, field) {
+	if machine, ok := v.Desk.Workflow(kind); ok && isStateField(v, kind, field) {
 		return cmp.Or(machine.Label(key), key)
 	}
-	for _, choice := range v.Config.Words().Choices(kind, field) {
+	for _, choice := range v.Config.Published().Choices(kind, field) {
 		if choice.Key == key {
 			return choice.Label
 		}
@@ -109,7 +109,7 @@ func (v *Services) Label(kind, field, key string) string {
 }
 
 func (v *Services) Templates(kind string) []FormTemplate {
-	templates := append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
+	templates := append([]FormTemplate{}, v.Config.Published().Templates(kind)...)
 	for _, template := range templates {
 		resolveRecordIDs(v, kind, template.File, template.Fields)
 	}
@@ -131,7 +131,7 @@ func (v *Services) SiteName(code string) string {
 
 // choiceIcon returns the icon name of a choice, or "" if it has none.
 func (v *Services) choiceIcon(kind, field, key string) string {
-	for _, choice := range v.Config.Words().Choices(kind, field) {
+	for _, choice := range v.Config.Published().Choices(kind, field) {
 		if choice.Key == key {
 			return choice.Icon
 		}

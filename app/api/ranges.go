@@ -73,13 +73,13 @@ func invalidDateError(word string) error {
 // parseNumberRange parses a number filter such as 10..20, 10.. or 12, or "-" for no value. Money is given in whole currency units.
 func parseNumberRange(word string, money bool) (query.Range, error) {
 	if word == query.None {
-		return query.Figureless, nil
+		return query.NoNumber, nil
 	}
 	first, last, between := strings.Cut(word, "..")
 	if !between {
 		last = first
 	}
-	span := query.Range{From: query.LeastFigure}
+	span := query.Range{From: query.MinNumericStamp}
 	if first == "" && last == "" {
 		return span, invalidNumberError(word)
 	}
@@ -88,14 +88,14 @@ func parseNumberRange(word string, money bool) (query.Range, error) {
 		if !ok {
 			return span, invalidNumberError(word)
 		}
-		span.From = query.Figure(number)
+		span.From = query.NumericStamp(number)
 	}
 	if last != "" {
 		number, ok := parseNumber(last, money)
 		if !ok {
 			return span, invalidNumberError(word)
 		}
-		span.To = query.Figure(number) + 1 // the upper bound is included
+		span.To = query.NumericStamp(number) + 1 // the upper bound is included
 	}
 	return span, nil
 }

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/query"
 )
 
-func TestSpansOfTime(t *testing.T) {
+func TestParseDateRange(t *testing.T) {
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	if err != nil {
 		t.Fatal(err)
@@ -44,17 +44,17 @@ func TestSpansOfTime(t *testing.T) {
 	}
 }
 
-func TestNumbersAreCutAsPeopleWriteThem(t *testing.T) {
+func TestParseNumberRange(t *testing.T) {
 	for _, c := range []struct {
 		word  string
 		money bool
 		want  query.Range
 	}{
-		{"12", false, query.Range{From: query.Figure(12), To: query.Figure(12) + 1}},
-		{"10..20", false, query.Range{From: query.Figure(10), To: query.Figure(20) + 1}},
-		{"12.50..", true, query.Range{From: query.Figure(1250)}},
-		{"..0", false, query.Range{From: query.LeastFigure, To: query.Figure(0) + 1}},
-		{"-", false, query.Figureless},
+		{"12", false, query.Range{From: query.NumericStamp(12), To: query.NumericStamp(12) + 1}},
+		{"10..20", false, query.Range{From: query.NumericStamp(10), To: query.NumericStamp(20) + 1}},
+		{"12.50..", true, query.Range{From: query.NumericStamp(1250)}},
+		{"..0", false, query.Range{From: query.MinNumericStamp, To: query.NumericStamp(0) + 1}},
+		{"-", false, query.NoNumber},
 	} {
 		if got, err := parseNumberRange(c.word, c.money); err != nil || got != c.want {
 			t.Errorf("%q: %v, %v; want %v", c.word, got, err, c.want)

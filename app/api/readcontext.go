@@ -16,9 +16,9 @@ import (
 )
 
 // ReadContext serves one request that reads many related records. It fixes the current time and caches the records.
-type Reading struct {
+type ReadContext struct {
 	*Services
-	Shelf *desk.Shelf
+	Cache *desk.RecordCache
 	AsOf  time.Time
 	// Sites restricts metrics to the records of these sites. If it is empty, all records count.
 	Sites    []string
@@ -26,13 +26,13 @@ type Reading struct {
 	memos    map[reflect.Type]any // see Memo
 }
 
-func (v *Services) NewReading() *Reading {
-	return &Reading{Services: v, Shelf: v.Desk.Shelf(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
+func (v *Services) NewReadContext() *ReadContext {
+	return &ReadContext{Services: v, Cache: v.Desk.Records(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
 }
 
 // Memo returns the context's single value of type T, which create builds on first use. An area uses a type of its own to cache results
 // during one request.
-func Memo[T any](r *Reading, create func() T) T {
+func Memo[T any](r *ReadContext, create func() T) T {
 	key := reflect.TypeFor[T]()
 	value, known := r.memos[key].(T)
 	if !known {
@@ -43,20 +43,20 @@ func Memo[T any](r *Reading, create func() T) T {
 }
 
 // WithReadContext adapts a function that takes a ReadContext to a JSON handler. An error from the record cache fails the request.
-func WithReading[I, O any](s *Server, handle func(context.Context, *Reading, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
+func WithReadContext[I, O any](s *Server, handle func(context.Context, *ReadContext, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
 		v, err := s.Services("api.read")
 		if err != nil {
 			return nil, err
 		}
-		r := v.NewReading()
+		r := v.NewReadContext()
 		out, err := handle(ctx, r, in)
-		return Respond(out, cmp.Or(r.Shelf.Err(), err))
+		return Respond(out, cmp.Or(r.Cache.Err(), err))
 	}
 }
 
 // Find returns the record with the id in text. It fails with fault.NotFound if the record is missing or of another kind.
-func (r *Reading) Find(ctx context.Context, kind, text string) (*record.State, error) {
+func (r *ReadContext) Find(ctx context.Context, kind, text string) (*record.State, error) {
 	const op = "api.find"
 	state, err := r.FindAny(ctx, text)
 	if err != nil {
@@ -69,43 +69,43 @@ func (r *Reading) Find(ctx context.Context, kind, text string) (*record.State, e
 }
 
 // RecordResponse converts the result of a write to a RecordView, passing on its error.
-func (r *Reading) RecordResponse(state *record.State, err error) (RecordView, error) {
+func (r *ReadContext) RecordResponse(state *record.State, err error) (RecordView, error) {
 	if err != nil {
 		return RecordView{}, err
 	}
 	return r.RecordView(state), nil
 }
 
-func (r *Reading) LinkedViews(states []*record.State) []LinkedView {
-	views := make([]LinkedView, len(states))
+func (r *ReadContext) RecordSummaries(states []*record.State) []RecordSummary {
+	views := make([]RecordSummary, len(states))
 	for i, state := range states {
-		views[i] = r.LinkedView(state.ID)
+		views[i] = r.RecordSummary(state.ID)
 	}
 	return views
 }
 
 // FindAny is like Find for a record of any kind.
-func (r *Reading) FindAny(ctx context.Context, text string) (*record.State, error) {
+func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := ParseID(text)
-	if err == nil && r.Shelf.One(id) == nil {
+	if err == nil && r.Cache.Get(id) == nil {
 		err = r.NotFoundError(ctx, "api.find", id)
 	}
-	return r.Shelf.One(id), err
+	return r.Cache.Get(id), err
 }
 
 // ArchivedAmong returns the archived records whose facts contain the given event. No list holds them, but past months depend on them.
-func (r *Reading) ArchivedAmong(facts *metrics.Facts, marked metrics.Happening) (states []*record.State) {
+func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, marked metrics.Event) (states []*record.State) {
 	for i := range facts.Packed {
-		if f := &facts.Packed[i]; f.Tells&(1<<marked) != 0 && r.Shelf.One(f.ID) != nil {
-			states = append(states, r.Shelf.One(f.ID))
+		if f := &facts.Packed[i]; f.Tells&(1<<marked) != 0 && r.Cache.Get(f.ID) != nil {
+			states = append(states, r.Cache.Get(f.ID))
 		}
 	}
 	return states
 }
 
 // AllWithArchived returns all records of a kind, followed by those in Archived, whose timelines end when they were archived.
-func (r *Reading) AllWithArchived(kind string) []*record.State {
-	states := r.Shelf.All(kind, nil)
+func (r *ReadContext) AllWithArchived(kind string) []*record.State {
+	states := r.Cache.Find(kind, nil)
 	for _, state := range r.Archived {
 		if state.Kind == kind && !slices.Contains(states, state) {
 			states = append(states, state)
@@ -115,20 +115,20 @@ func (r *Reading) AllWithArchived(kind string) []*record.State {
 }
 
 // InSites reports whether a record belongs to the organisation or to one of r.Sites.
-func (r *Reading) InSites(state *record.State) bool {
+func (r *ReadContext) InSites(state *record.State) bool {
 	return state != nil && (len(r.Sites) == 0 || state.Space == record.Organisation || slices.Contains(r.Sites, state.Space.Site()))
 }
 
 // DatedWithin returns the records of a kind whose date field lies in a period, earliest first.
-func (r *Reading) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
+func (r *ReadContext) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
 	table := r.Tables.For(kind)
-	for _, id := range table.Dated(date, nil) {
+	for _, id := range table.WithDate(date, nil) {
 		row, listed := table.Row(id)
 		if !listed {
 			continue
 		}
-		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.InSites(r.Shelf.One(id)) {
-			states = append(states, r.Shelf.One(id))
+		if at := table.Date(&row, date).Time(); !at.Before(p.From) && at.Before(p.To) && r.InSites(r.Cache.Get(id)) {
+			states = append(states, r.Cache.Get(id))
 		}
 	}
 	slices.SortFunc(states, func(a, b *record.State) int {

@@ -21,7 +21,7 @@ import (
 )
 
 type exportRecordsInput struct {
-	RecordsChoice
+	RecordSelection
 	Format   string   `query:"format" enum:"csv,xlsx,pdf" default:"csv"`
 	Title    string   `query:"title" doc:"the file name, and the heading of a PDF; defaults to the kind's name"`
 	Language string   `query:"language" enum:"en,de" default:"en" doc:"for pdf: the language of dates and built-in texts"`
@@ -49,7 +49,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
+	kind, q, _, err := v.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
@@ -70,12 +70,12 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if in.Format == "pdf" {
 		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
 	}
-	begin, media := tabular.WriteSeparated, "text/csv; charset=utf-8"
+	begin, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
-		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, kind.Label) }
+		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return withZoneHeader(zone, Download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
+	return withZoneHeader(zone, Download(media, attachment.SanitiseName(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
 		table, err := begin(w)
 		if err != nil {
 			return err
@@ -130,7 +130,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 	}
 	columns := make([]tableColumn, 0, len(wanted))
 	for i, name := range wanted {
-		at := slices.IndexFunc(known, func(c tableColumn) bool { return c.name == name || c.name == kind.Called(name) })
+		at := slices.IndexFunc(known, func(c tableColumn) bool { return c.name == name || c.name == kind.ResolveFieldName(name) })
 		if at < 0 {
 			names := make([]string, 0, len(known))
 			for _, column := range known {
@@ -199,7 +199,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	}
 	for i := range kind.Counted {
 		if kind.Counted[i].Name == column {
-			return tabular.Cell{Text: strconv.Itoa(v.Tables.For(kind.Name).Counted(state.ID, &kind.Counted[i])), Number: true}
+			return tabular.Cell{Text: strconv.Itoa(v.Tables.For(kind.Name).CountLinked(state.ID, &kind.Counted[i])), Number: true}
 		}
 	}
 	definition, has := kind.Field(column)
@@ -222,7 +222,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	case len(value) == 0:
 		return tabular.Cell{}
 	case definition.Day:
-		return tabular.Cell{At: sla.DateMeant(value.AsInstant().Time(), zone).Midnight(zone)}
+		return tabular.Cell{At: sla.DateFromStored(value.AsInstant().Time(), zone).Midnight(zone)}
 	case definition.Type == record.TypeInstant:
 		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
 	}

@@ -19,7 +19,7 @@ type RecordRow struct {
 	Row
 	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"present if any values were requested"`
 	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, in the format that edits accept; empty fields are omitted"`
-	Words     map[string]string `json:"words" doc:"display values by field"`
+	Display   map[string]string `json:"words" doc:"display values by field"`
 }
 
 // RecordList is one page of records of a kind, with facet counts.
@@ -36,7 +36,7 @@ type RecordList struct {
 }
 
 type recordsInput struct {
-	RecordsChoice
+	RecordSelection
 	Fields []string `query:"fields,explode" doc:"the fields whose values are returned; - for none; defaults to all"`
 	Group  string   `query:"group" doc:"a single-valued field to group by; the sort order applies within each group"`
 	Sort   string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
@@ -47,7 +47,7 @@ type recordsInput struct {
 }
 
 // RecordSelection holds the query parameters that select records for lists, boards, calendars and exports.
-type RecordsChoice struct {
+type RecordSelection struct {
 	Kind   []string `query:"kind,explode" required:"true" doc:"several kinds are allowed only if they share a list, such as incident and request"`
 	View   string   `query:"view" doc:"open, all, mine, team, overdue, unassigned, pending, conflicts"`
 	Filter []string `query:"filter,explode" doc:"field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND"`
@@ -62,7 +62,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if err != nil {
 		return nil, err
 	}
-	kind, q, ignored, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
+	kind, q, ignored, err := v.BuildQuery(ctx, op, &in.RecordSelection)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 
 // BuildQuery converts a selection to a table query. It also returns the first selected kind and, if in.Loose is set, the invalid
 // filters that it ignored.
-func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice) (first *record.Kind, q query.Request, ignored []string, err error) {
+func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordSelection) (first *record.Kind, q query.Request, ignored []string, err error) {
 	for _, name := range in.Kind {
 		kind, known := v.Kinds.Kind(name)
 		if !known {
@@ -164,7 +164,7 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 const importFilterPrefix = "import:"
 
 func addImportFilter(v *Services, q *query.Request, id string) error {
-	imported, err := v.Exchange.Brought(id)
+	imported, err := v.Exchange.ImportedRecords(id)
 	if err == nil {
 		q.Only = intersectIDs(imported, q.Only)
 	}
@@ -222,7 +222,7 @@ func parseCursor(op, cursor string) (int, error) {
 // rowWithValues adds the values of the named fields, or of all fields, to a row. It does not read the record if no fields are
 // requested. A record that has disappeared gets no values.
 func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
-	full := RecordRow{Row: row, Values: map[string]any{}, Words: map[string]string{}}
+	full := RecordRow{Row: row, Values: map[string]any{}, Display: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {
 		return full, nil
 	}
@@ -245,16 +245,16 @@ func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordR
 			continue
 		}
 		full.Values[definition.Name] = view.Value
-		full.Words[definition.Name] = view.Display
+		full.Display[definition.Name] = view.Display
 		if definition.Rule == record.RuleCounter {
-			full.Words[definition.Name] = strconv.FormatInt(field.Sum, 10)
+			full.Display[definition.Name] = strconv.FormatInt(field.Sum, 10)
 		}
 	}
 	for i := range kind.Counted {
 		counted := &kind.Counted[i]
 		if len(fields) == 0 || slices.Contains(fields, counted.Name) {
-			count := v.Tables.For(kind.Name).Counted(id, counted)
-			full.Values[counted.Name], full.Words[counted.Name] = count, strconv.Itoa(count)
+			count := v.Tables.For(kind.Name).CountLinked(id, counted)
+			full.Values[counted.Name], full.Display[counted.Name] = count, strconv.Itoa(count)
 		}
 	}
 	return full, nil
@@ -280,10 +280,10 @@ func parseSort(table *query.Table, sort string) (order string, descending bool) 
 	if slices.Contains(table.Facets(), order) {
 		return order, descending
 	}
-	if own := record.OwnPrefix + order; slices.Contains(table.Orders(), own) {
+	if own := record.CustomFieldPrefix + order; slices.Contains(table.Orders(), own) {
 		return own, descending
 	}
-	if record.CallsTitle(order) {
+	if record.IsTitleAlias(order) {
 		return query.OrderTitle, descending
 	}
 	return resolveDateField(table, order), descending
@@ -292,10 +292,10 @@ func parseSort(table *query.Table, sort string) (order string, descending bool) 
 // addFilter parses a filter such as "status:open", "assignee:me", "team:Network" or "due:..today" and adds it to q.
 func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, zone *time.Location) error {
 	table := v.Tables.For(kind.Name)
-	facets, dates, numericFields := table.Facets(), table.Dates(), table.Figures()
+	facets, dates, numericFields := table.Facets(), table.Dates(), table.NumericFields()
 	name, word, separated := strings.Cut(filter, ":")
 	name, word = strings.TrimSpace(name), strings.TrimSpace(word)
-	if own := record.OwnPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), own) {
+	if own := record.CustomFieldPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), own) {
 		name = own
 	}
 	date := resolveDateField(table, name)

@@ -34,7 +34,7 @@ type createInput struct {
 }
 
 // MutationRequest is one operation of an edit. Op determines which of the other fields are used.
-type ChangeWish struct {
+type MutationRequest struct {
 	Op       string         `json:"op" enum:"set,text,add,remove,append,count,transition,claim,archive,restore,settle"`
 	Field    string         `json:"field,omitempty" doc:"for a transition it defaults to the workflow state field"`
 	Value    any            `json:"value,omitempty"`
@@ -50,11 +50,11 @@ type ChangeWish struct {
 	Edit     string         `json:"edit,omitempty" doc:"settle: the parked edit"`
 }
 
-type changeInput struct {
+type editInput struct {
 	ByID
 	Body struct {
-		Action  string       `json:"action,omitempty"`
-		Changes []ChangeWish `json:"changes" minItems:"1"`
+		Action  string            `json:"action,omitempty"`
+		Changes []MutationRequest `json:"changes" minItems:"1"`
 	}
 }
 
@@ -84,7 +84,7 @@ func (s *Server) registerRecords(router huma.API) {
 }
 
 // EraseRequest names the content to erase permanently.
-type RemovalWish struct {
+type EraseRequest struct {
 	Field string `json:"field"`
 	Item  string `json:"item,omitempty" doc:"for a list: the entry to erase; if omitted, every value that the field ever had"`
 	Why   string `json:"why" doc:"the reason; it stays in the history, so it must not repeat the erased content"`
@@ -92,7 +92,7 @@ type RemovalWish struct {
 
 type eraseInput struct {
 	ByID
-	Body RemovalWish
+	Body EraseRequest
 }
 
 func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[RecordView], error) {
@@ -100,13 +100,13 @@ func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[Record
 	if err != nil {
 		return nil, err
 	}
-	r := desk.Removal{Field: in.Body.Field, Why: in.Body.Why}
+	r := desk.ErasureRequest{Field: in.Body.Field, Why: in.Body.Why}
 	if in.Body.Item != "" {
 		if r.Item, err = ParseID(in.Body.Item); err != nil {
 			return nil, err
 		}
 	}
-	if state, err = v.Desk.Redact(ctx, v.Actor, state.ID, r); err != nil {
+	if state, err = v.Desk.Erase(ctx, v.Actor, state.ID, r); err != nil {
 		return nil, err
 	}
 	return Respond(v.RecordView(state), nil)
@@ -146,7 +146,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	if kind.Name == identity.Site && len(creation.Fields[identity.FieldZone]) == 0 {
 		creation.Fields[identity.FieldZone] = record.Text(v.ComputerZone.String())
 	}
-	creation.Tasks = v.Config.Words().Tasks(in.Kind, template)
+	creation.Tasks = v.Config.Published().Tasks(in.Kind, template)
 	state, err := v.Desk.Create(ctx, v.Actor, creation)
 	if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func applyTemplate(v *Services, kind *record.Kind, creation *desk.Creation, key 
 
 // setCreationField parses a JSON value and stores it as a field, or as the members of a set, of a new record.
 func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, name string, input any) error {
-	name = kind.Called(name)
+	name = kind.ResolveFieldName(name)
 	definition, ok := kind.Field(name)
 	if !ok {
 		return fault.Newf(fault.Invalid, "api.createRecord", "%s has no field called %q.", kind.Label, name)
@@ -203,11 +203,11 @@ func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 // RecordDetail is a record with its available transitions, rendered texts and conversation.
 type RecordDetail struct {
 	RecordView
-	Next         []Step              `json:"next" doc:"the available transitions; empty for a kind without a workflow"`
+	Next         []Transition        `json:"next" doc:"the available transitions; empty for a kind without a workflow"`
 	HTML         map[string]string   `json:"html" doc:"by field: texts in Markdown, rendered and sanitised"`
 	Conversation []ConversationEntry `json:"conversation" doc:"replies and notes, oldest first"`
 	Priority     *PriorityView       `json:"priority,omitempty" doc:"absent for a kind without priorities"`
-	Parked       []Parked            `json:"parked" doc:"edits to the record that could not be applied"`
+	Parked       []ParkedEdit        `json:"parked" doc:"edits to the record that could not be applied"`
 	Approval     *ApprovalView       `json:"approval,omitempty" doc:"the approvers and their votes"`
 	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
@@ -217,7 +217,7 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 	if err != nil {
 		return nil, err
 	}
-	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Step{}, HTML: map[string]string{}, Conversation: v.Conversation(state)}
+	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Transition{}, HTML: map[string]string{}, Conversation: v.Conversation(state)}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return Respond(detail, nil)
@@ -228,13 +228,13 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 		}
 	}
 	if field := stateField(kind); field != "" {
-		steps, err := v.Desk.StepsAt(state, field, v.Actor.Person, v.Now())
+		steps, err := v.Desk.OfferedTransitionsAt(state, field, v.Actor.Person, v.Now())
 		if err != nil {
 			return nil, err
 		}
-		detail.Next = v.StepViews(state.Kind, steps)
+		detail.Next = v.TransitionViews(state.Kind, steps)
 	}
-	if kind.Has(trait.Approved) {
+	if kind.Has(trait.HasApprovals) {
 		detail.Approval = v.ApprovalView(state)
 		if detail.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
 			return nil, err
@@ -272,7 +272,7 @@ func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) e
 		return err
 	}
 	if len(parked) > 0 {
-		return fault.New(CodeNeverMade, op, "This was refused when it was to be made. What was typed is kept: decide on it on the Sync screen.")
+		return fault.New(CodeNeverCreated, op, "This was refused when it was to be made. What was typed is kept: decide on it on the Sync screen.")
 	}
 	return fault.New(
 		fault.NotFound,
@@ -281,7 +281,7 @@ func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) e
 	)
 }
 
-func (s *Server) editRecord(ctx context.Context, in *changeInput) (*Body[RecordView], error) {
+func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.changeRecord", in.ID)
 	if err != nil {
 		return nil, err
@@ -294,7 +294,7 @@ func (s *Server) editRecord(ctx context.Context, in *changeInput) (*Body[RecordV
 }
 
 // applyEdit saves the requested mutations as one edit.
-func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []ChangeWish) (*record.State, error) {
+func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []MutationRequest) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, "api.change", "This record was made by a newer Holdfast. Update this device to change it.")
@@ -312,18 +312,18 @@ func applyEdit(ctx context.Context, v *Services, state *record.State, action str
 		}
 		intent.Mutations = append(intent.Mutations, mutation)
 	}
-	if err := v.Desk.Approvals().HeldBack(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
+	if err := v.Desk.Approvals().CheckApproval(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
 		return nil, err
 	}
-	return v.Desk.Change(ctx, v.Actor, intent)
+	return v.Desk.Edit(ctx, v.Actor, intent)
 }
 
 // extractSetAdditions removes the set fields from a transition's values and returns them as add mutations, which must precede the
 // transition.
-func extractSetAdditions(v *Services, kind *record.Kind, request *ChangeWish) ([]record.Mutation, error) {
+func extractSetAdditions(v *Services, kind *record.Kind, request *MutationRequest) ([]record.Mutation, error) {
 	var added []record.Mutation
 	for name, input := range request.With {
-		definition, known := kind.Field(kind.Called(name))
+		definition, known := kind.Field(kind.ResolveFieldName(name))
 		if !known || definition.Rule != record.RuleSet {
 			continue
 		}
@@ -343,8 +343,8 @@ func extractSetAdditions(v *Services, kind *record.Kind, request *ChangeWish) ([
 	return added, nil
 }
 
-func (v *Services) parseMutation(kind *record.Kind, request *ChangeWish) (record.Mutation, error) {
-	request.Field = kind.Called(request.Field)
+func (v *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
+	request.Field = kind.ResolveFieldName(request.Field)
 	m := record.Mutation{Op: record.Op(request.Op), Field: request.Field, Delta: request.Delta, From: request.From}
 	if request.Field == record.FieldArchived {
 		return archiveMutation(request)
@@ -394,7 +394,7 @@ func (v *Services) parseMutation(kind *record.Kind, request *ChangeWish) (record
 }
 
 // archiveMutation converts a request that sets the archived flag like a field to an archive or restore mutation.
-func archiveMutation(request *ChangeWish) (record.Mutation, error) {
+func archiveMutation(request *MutationRequest) (record.Mutation, error) {
 	archived, ok := request.Value.(bool)
 	if !ok || record.Op(request.Op) != record.OpSet {
 		return record.Mutation{}, fault.New(fault.Invalid, "api.change", "Whether a record is archived is set to true or false.")
@@ -419,7 +419,7 @@ func stateField(kind *record.Kind) string {
 func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 	byName := make(map[string]any, len(with))
 	for name, input := range with {
-		byName[kind.Called(name)] = input
+		byName[kind.ResolveFieldName(name)] = input
 	}
 	var pairs []record.Pair
 	for _, definition := range kind.Fields {
@@ -441,7 +441,7 @@ func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]r
 
 // History is a record's history, newest last.
 type History struct {
-	Changes []ChangeView `json:"changes"`
+	Changes []HistoryEntry `json:"changes"`
 }
 
 func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], error) {
@@ -453,15 +453,15 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	if err != nil {
 		return nil, err
 	}
-	history := History{Changes: make([]ChangeView, 0, len(changes))}
+	history := History{Changes: make([]HistoryEntry, 0, len(changes))}
 	for i := range changes {
 		history.Changes = append(history.Changes, historyEntry(v, state.Kind, &changes[i]))
 	}
 	return Respond(history, nil)
 }
 
-func historyEntry(v *Services, kindName string, change *record.Change) ChangeView {
-	view := ChangeView{
+func historyEntry(v *Services, kindName string, change *record.Change) HistoryEntry {
+	view := HistoryEntry{
 		Edit: change.Edit.String(), At: change.At.Time(), By: v.Ref(change.Author), Device: v.deviceName(change.Edit.Device),
 		Action: change.Action, Field: change.Field,
 	}
@@ -485,7 +485,7 @@ func historyEntry(v *Services, kindName string, change *record.Change) ChangeVie
 
 // Edit saves one edit and responds with the updated record.
 func (v *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
-	state, err := v.Desk.Change(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
+	state, err := v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
 	if err != nil {
 		return nil, err
 	}
@@ -495,7 +495,7 @@ func (v *Services) Edit(ctx context.Context, id record.ID, action string, mutati
 // EditAtomically edits several records at once. If a dry run rejects any edit, it saves nothing and returns the first reason.
 func (v *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
 	for _, dry := range []bool{true, false} {
-		result, err := v.Desk.ChangeTogether(ctx, v.Actor, intents, dry)
+		result, err := v.Desk.BulkEdit(ctx, v.Actor, intents, dry)
 		if err != nil {
 			return err
 		}

@@ -71,7 +71,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
 		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.needsNewerVersion(kind, state),
-		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Approvals().Sight(state)),
+		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Approvals().SubjectVersion(state)),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number
@@ -88,7 +88,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 			}
 		}
 	}
-	if contested := kind.Contested(state); len(contested) > 0 && contested[len(contested)-1].Name == record.FieldArchived {
+	if contested := kind.ConflictedFields(state); len(contested) > 0 && contested[len(contested)-1].Name == record.FieldArchived {
 		field := state.Fields[record.FieldArchived]
 		view.Fields = append(view.Fields, v.fieldView(state.Kind, contested[len(contested)-1], &field))
 	}
@@ -98,7 +98,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 // needsNewerVersion reports whether a record has fields or tentative edits that only a newer version of Holdfast understands.
 func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
-		if _, defined := kind.Field(name); !defined && name != record.FieldArchived && !strings.HasPrefix(name, record.OwnPrefix) {
+		if _, defined := kind.Field(name); !defined && name != record.FieldArchived && !strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return true
 		}
 	}
@@ -108,7 +108,7 @@ func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) boo
 func (v *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition), Conflicts: []Held{},
+		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition), Conflicts: []ConcurrentValue{},
 	}
 	switch definition.Rule {
 	case record.RuleSet:
@@ -146,15 +146,15 @@ func (v *Services) refByTitle(kind, title string) *Ref {
 	if table == nil || title == "" {
 		return nil
 	}
-	if found := table.Called(title); len(found) == 1 {
+	if found := table.FindByTitle(title); len(found) == 1 {
 		return v.Ref(found[0])
 	}
 	return nil
 }
 
-func (v *Services) concurrentValue(kind string, definition record.Definition, held record.Held) Held {
+func (v *Services) concurrentValue(kind string, definition record.Definition, held record.Held) ConcurrentValue {
 	held.Origin = v.resolveOrigin(held)
-	return Held{
+	return ConcurrentValue{
 		Base: v.baseText(definition, held),
 		Edit: held.Edit.String(), Value: jsonValue(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
 		By: v.Ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.deviceName(held.Edit.Device).Name, held.Edit.Device.String()),
@@ -204,7 +204,7 @@ func OriginTime(origin record.Origin) time.Time {
 // isReadOnly reports whether the program maintains a field, so that users cannot set it.
 func (v *Services) isReadOnly(kind string, definition record.Definition) bool {
 	presenter := v.presenter(kind)
-	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Clerical) { // these records hold what a tool or a node observed
+	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
 	if v.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) {
@@ -216,11 +216,11 @@ func (v *Services) isReadOnly(kind string, definition record.Definition) bool {
 	case trait.FieldPriority:
 		return v.Kinds.Has(kind, trait.Prioritised)
 	case trait.FieldResolvedAt, trait.FieldClosedAt, trait.FieldReopenCount:
-		return v.Kinds.Has(kind, trait.Staged)
+		return v.Kinds.Has(kind, trait.HasWorkflow)
 	case trait.FieldSource, trait.FieldSourceNumber:
-		return v.Kinds.Has(kind, trait.Brought)
+		return v.Kinds.Has(kind, trait.Imported)
 	case trait.FieldForm, trait.FieldDeciders:
-		return v.Kinds.Has(kind, trait.Approved)
+		return v.Kinds.Has(kind, trait.HasApprovals)
 	case "key", "certificate", "role":
 		return kind == "device"
 	}
@@ -296,8 +296,8 @@ func (v *Services) display(kind string, definition record.Definition, value reco
 
 // describeEntry returns the display text of an automation run, an attachment or a site move.
 func describeEntry(value record.Value) string {
-	if run := automation.ReadRun(record.ID{}, value); run.Done != (record.ID{}) || run.Trouble != "" {
-		return strings.TrimSpace(run.Label + ". " + run.Trouble)
+	if run := automation.DecodeRun(record.ID{}, value); run.Completes != (record.ID{}) || run.Failure != "" {
+		return strings.TrimSpace(run.Label + ". " + run.Failure)
 	}
 	file, _ := attachment.Read(value)
 	return cmp.Or(file.Name, sitemove.SiteIn(value))

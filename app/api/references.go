@@ -43,8 +43,8 @@ func (v *Services) resolveReference(kind, file, field, name string) (record.ID, 
 }
 
 // cannedResponses returns the canned responses for a kind.
-func cannedResponses(v *Services, kind string) []ReadyReply {
-	replies := v.Config.Words().Replies(kind)
+func cannedResponses(v *Services, kind string) []CannedResponse {
+	replies := v.Config.Published().CannedResponses(kind)
 	for _, reply := range replies {
 		for i := range reply.Changes {
 			change := &reply.Changes[i]

@@ -55,7 +55,7 @@ func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResul
 	if len(in.Kind) == 0 {
 		in.Kind = defaultSearchKinds(v)
 	}
-	hits, err := v.Search.Search(ctx, search.Request{Text: v.Desk.Sought(in.Q), Kinds: in.Kind, Limit: in.Limit})
+	hits, err := v.Search.Search(ctx, search.Request{Text: v.Desk.NormaliseNumberQuery(in.Q), Kinds: in.Kind, Limit: in.Limit})
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +116,7 @@ func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 		view.Number = &row.Number
 	}
 	if state, err := v.Store.View(hit.ID); err == nil && state != nil {
-		document := v.Desk.Document(state)
+		document := v.Desk.SearchDocument(state)
 		view.Snippet = snippet(document.Text, text)
 		view.Formerly = slices.DeleteFunc(document.Names, func(name string) bool { return name == row.Number || name == row.Provisional })
 		if status := cmp.Or(state.Shown("status").AsText(), state.Shown("stage").AsText()); status != "" {
@@ -135,7 +135,7 @@ const (
 // snippet returns an HTML excerpt of text around the first match of request, with the matches marked.
 func snippet(text, request string) string {
 	part := text
-	for from := range search.Places(text, request) {
+	for from := range search.Highlights(text, request) {
 		part = text[nextWordStart(text, from-snippetBefore, from):]
 		break
 	}
@@ -148,7 +148,7 @@ func snippet(text, request string) string {
 	}
 	var out strings.Builder
 	written := 0
-	for from, to := range search.Places(part, request) {
+	for from, to := range search.Highlights(part, request) {
 		out.WriteString(html.EscapeString(part[written:from]) + "<mark>" + html.EscapeString(part[from:to]) + "</mark>")
 		written = to
 	}

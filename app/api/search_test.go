@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/search"
 )
 
-func TestSnippetShowsWhatWasFound(t *testing.T) {
+func TestSnippetHighlightsMatches(t *testing.T) {
 	long := strings.Repeat("nothing ", 50)
 	for _, c := range []struct{ text, request, want string }{
 		{"The VPN drops.\nSince Monday.", "vpn mon", "The <mark>VPN</mark> drops. Since <mark>Monday</mark>."},
@@ -27,7 +27,7 @@ func TestSnippetShowsWhatWasFound(t *testing.T) {
 	}
 }
 
-func TestANumberMeansATicket(t *testing.T) {
+func TestNumberSearchPrefersTickets(t *testing.T) {
 	kinds := map[record.ID]string{{1}: "service", {2}: "incident", {3}: "request", {4}: "incident"}
 	hits := []search.Hit{{ID: record.ID{1}, Score: 22}, {ID: record.ID{2}, Score: 22}, {ID: record.ID{3}, Score: 22}, {ID: record.ID{4}, Score: 3}}
 	sortPreferredFirst(hits, func(id record.ID) bool { return kinds[id] != "service" })

@@ -98,22 +98,22 @@ func (s deviceRoutes) currentSetup() (Setup, error) {
 			setup.Zone, setup.Site.Zone = zone.String(), zone.String()
 		}
 	}
-	secrets, err := s.program.Unwritten()
-	setup.UnconfirmedSecrets = !secrets.None()
+	secrets, err := s.program.UnconfirmedSecrets()
+	setup.UnconfirmedSecrets = !secrets.IsEmpty()
 	return setup, err
 }
 
 func (s deviceRoutes) getUnconfirmedSecrets(context.Context, *None) (*Body[Secrets], error) {
-	secrets, err := s.program.Unwritten()
+	secrets, err := s.program.UnconfirmedSecrets()
 	return Respond(Secrets(secrets), err)
 }
 
-func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[nothing], error) {
-	return Respond(nothing{}, s.program.Drafts().Written())
+func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[emptyResponse], error) {
+	return Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
 }
 
 func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
-	recovery, err := s.program.Found(ctx, FirstSite{
+	recovery, err := s.program.CreateSite(ctx, SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
 		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
@@ -125,7 +125,7 @@ func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body
 }
 
 func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
-	if err := s.program.Unlock(ctx, Unlocking(in.Body)); err != nil {
+	if err := s.program.Unlock(ctx, UnlockOptions(in.Body)); err != nil {
 		return nil, err
 	}
 	return Respond(s.currentSetup())
@@ -138,9 +138,9 @@ func (s deviceRoutes) setupResponse(recovery string) (*Body[Setup], error) {
 }
 
 func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup], error) {
-	recovery, err := s.program.Join(ctx, Joining{
+	recovery, err := s.program.Join(ctx, JoinOptions{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep,
-		AskAlike: in.Body.New != nil && !*in.Body.New,
+		RejectSimilarName: in.Body.New != nil && !*in.Body.New,
 	})
 	if err != nil {
 		return nil, err

@@ -17,26 +17,26 @@ const upToDate = "up_to_date"
 
 // SyncStatus reports the state of synchronisation, as text for users and as numbers for scripts.
 type SyncStatus struct {
-	State      string        `json:"state" enum:"up_to_date,sharing,waiting,cut_off,paused"`
-	Since      *time.Time    `json:"since"`
-	Sentence   string        `json:"sentence"`
-	Waiting    int           `json:"waiting" doc:"the number of tentative edits"`
-	Decisions  int           `json:"decisions" doc:"the number of conflicts and parked edits that need a decision"`
-	ShutOut    bool          `json:"shutOut,omitempty" doc:"an administrator revoked this device, so it no longer syncs"`
-	Inactive   bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so it no longer syncs"`
-	LeftBehind bool          `json:"leftBehind,omitempty" doc:"the cluster was recovered without this node, so it no longer votes"`
-	Embedded   bool          `json:"embedded" doc:"this device runs a site alone and has no peers yet"`
-	Cluster    NamedID       `json:"cluster"`
-	Device     DeviceSelf    `json:"device"`
-	Spaces     []SpaceStatus `json:"spaces"`
-	Peers      []Peer        `json:"peers"`
-	Clock      ClockStatus   `json:"clock"`
-	Arriving   *Arriving     `json:"arriving,omitempty" doc:"the progress of this device's first sync, while it runs"`
-	Notices    []Check       `json:"notices,omitempty" doc:"urgent notices about this device's data"`
+	State       string               `json:"state" enum:"up_to_date,sharing,waiting,cut_off,paused"`
+	Since       *time.Time           `json:"since"`
+	Sentence    string               `json:"sentence"`
+	Waiting     int                  `json:"waiting" doc:"the number of tentative edits"`
+	Decisions   int                  `json:"decisions" doc:"the number of conflicts and parked edits that need a decision"`
+	Revoked     bool                 `json:"shutOut,omitempty" doc:"an administrator revoked this device, so it no longer syncs"`
+	Inactive    bool                 `json:"inactive,omitempty" doc:"this device's person is inactive, so it no longer syncs"`
+	LeftBehind  bool                 `json:"leftBehind,omitempty" doc:"the cluster was recovered without this node, so it no longer votes"`
+	Embedded    bool                 `json:"embedded" doc:"this device runs a site alone and has no peers yet"`
+	Cluster     NamedID              `json:"cluster"`
+	Device      DeviceSelf           `json:"device"`
+	Spaces      []SpaceStatus        `json:"spaces"`
+	Peers       []Peer               `json:"peers"`
+	Clock       ClockStatus          `json:"clock"`
+	InitialSync *InitialSyncProgress `json:"arriving,omitempty" doc:"the progress of this device's first sync, while it runs"`
+	Notices     []Check              `json:"notices,omitempty" doc:"urgent notices about this device's data"`
 }
 
 // InitialSyncProgress is the progress of a device's first sync.
-type Arriving struct {
+type InitialSyncProgress struct {
 	Records     int `json:"records" doc:"the number of records received; their history follows afterwards"`
 	Of          int `json:"of"`
 	PerSecond   int `json:"perSecond" doc:"the recent rate; 0 if unknown"`
@@ -69,11 +69,11 @@ type Peer struct {
 	Connected    bool       `json:"connected"`
 	LastExchange *time.Time `json:"lastExchange"`
 	Covered      bool       `json:"covered" doc:"the peer has everything that this device has"`
-	Error        *Trouble   `json:"error,omitempty"`
+	Error        *SyncError `json:"error,omitempty"`
 }
 
 // SyncError is an error code with a message for users.
-type Trouble struct {
+type SyncError struct {
 	Code     string `json:"code"`
 	Sentence string `json:"sentence"`
 }
@@ -89,8 +89,8 @@ type Members struct {
 	Members []Member `json:"members"`
 	Warning string   `json:"warning,omitempty"`
 	// Starting is true for a short time after each start.
-	Starting bool `json:"starting,omitempty" doc:"this node has just started and does not know the leader yet"`
-	Seen     bool `json:"seen,omitempty" doc:"this device is not in the Raft cluster and reports only what it has observed"`
+	Starting     bool `json:"starting,omitempty" doc:"this node has just started and does not know the leader yet"`
+	ObservedOnly bool `json:"seen,omitempty" doc:"this device is not in the Raft cluster and reports only what it has observed"`
 	// Outside is set on a node that was removed, was left behind by a recovery, or is expected at another address. The other nodes may
 	// be healthy.
 	Outside string `json:"outside,omitempty" doc:"why this node is not part of the Raft cluster, and what to do about it"`
@@ -109,7 +109,7 @@ type Member struct {
 }
 
 // InviteRequest describes the device to invite.
-type InviteWish struct {
+type InviteRequest struct {
 	Role   string `json:"role" enum:"desktop,node"`
 	Site   string `json:"site,omitempty"`
 	Person string `json:"person,omitempty" doc:"the id of the person who will work on the device"`
@@ -335,7 +335,7 @@ func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, 
 	return Respond(v.Sync.Members(ctx))
 }
 
-type inviteInput struct{ Body InviteWish }
+type inviteInput struct{ Body InviteRequest }
 
 func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
 	v, err := s.Services("api.invite")
@@ -347,12 +347,12 @@ func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[In
 
 func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	ID string `path:"id"`
-}) (*Body[nothing], error) {
+}) (*Body[emptyResponse], error) {
 	v, err := s.Services("api.withdrawInvite")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(nothing{}, v.Sync.WithdrawInvite(ctx, in.ID))
+	return Respond(emptyResponse{}, v.Sync.WithdrawInvite(ctx, in.ID))
 }
 
 func (s syncRoutes) listInvites(ctx context.Context, _ *None) (*Body[Invites], error) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestTheHeadlineSaysWhatNeedsADecision(t *testing.T) {
+func TestSyncMessageIncludesDecisionCount(t *testing.T) {
 	for _, c := range []struct {
 		state, sentence string
 		decisions       int
@@ -21,7 +21,7 @@ func TestTheHeadlineSaysWhatNeedsADecision(t *testing.T) {
 	}
 }
 
-func TestNumbersOfAnotherSiteAreNoRenumbering(t *testing.T) {
+func TestRenumberingIgnoresNumbersOfOtherSites(t *testing.T) {
 	for _, c := range []struct {
 		site    string
 		numbers []string

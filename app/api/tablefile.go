@@ -15,12 +15,12 @@ import (
 )
 
 // ZoneParam is the query parameter that selects the time zone in which days begin and end.
-type Zoned struct {
+type ZoneParam struct {
 	Zone string `query:"zone" doc:"the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's"`
 }
 
 // Today returns the current date in the requested time zone, and that zone.
-func (v *Services) Today(in Zoned) (sla.Date, *time.Location, error) {
+func (v *Services) Today(in ZoneParam) (sla.Date, *time.Location, error) {
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return sla.Date{}, nil, err
@@ -74,9 +74,9 @@ func (in *TableFile) MediaType() string {
 
 // Write writes the table in the requested format. Headings from the request replace the default ones.
 func (in *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
-	begin := tabular.WriteSeparated
+	begin := tabular.NewCSVWriter
 	if in.Format == "xlsx" {
-		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, name) }
+		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, name) }
 	}
 	head := make([]tabular.Cell, len(headings))
 	for i := range headings {

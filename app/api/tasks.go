@@ -15,7 +15,7 @@ import (
 
 // TaskView is a task of a record.
 type TaskView struct {
-	LinkedView
+	RecordSummary
 	Assignee *Ref       `json:"assignee"`
 	Team     *Ref       `json:"team"`
 	DueOn    *time.Time `json:"dueOn"`
@@ -88,14 +88,14 @@ func taskList(v *Services, of record.ID) (TaskList, error) {
 	for _, state := range tasks {
 		status := state.Shown(trait.FieldStatus).AsText()
 		view := TaskView{
-			LinkedView: LinkedView{
+			RecordSummary: RecordSummary{
 				ID: state.ID.String(), Kind: state.Kind, Number: state.Shown(trait.FieldNumber).AsText(), Provisional: v.Provisional(state),
 				Title: state.Shown(trait.FieldTitle).
 					AsText(),
 				Status: status, StatusLabel: v.Label(state.Kind, trait.FieldStatus, status), StatusPhase: v.Desk.PhaseOf(state),
 			},
 			Assignee: v.Ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), Pending: state.Pending > 0,
-			After: []string{}, Part: state.Shown(task.FieldPart).AsText(), Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
+			After: []string{}, Part: state.Shown(task.FieldPhase).AsText(), Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
 		}
 		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
 			view.On = v.Ref(owner)

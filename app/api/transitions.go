@@ -6,9 +6,9 @@ import (
 )
 
 // AffectedIncident is an incident of a problem, with the requester who would be notified.
-type WorkaroundGoes struct {
-	Incident LinkedView `json:"incident"`
-	Caller   string     `json:"caller" doc:"the requester's name"`
+type AffectedIncident struct {
+	Incident RecordSummary `json:"incident"`
+	Caller   string        `json:"caller" doc:"the requester's name"`
 }
 
 // FormField is one input of a form.
@@ -23,24 +23,24 @@ type FormField struct {
 }
 
 // Transition is a workflow transition that leads out of a record's current state.
-type Step struct {
-	To       string      `json:"to"`
-	Label    string      `json:"label"`
-	Required []FormField `json:"required"`
-	Offered  []FormField `json:"offered,omitempty" doc:"optional fields of the transition"`
-	Allowed  bool        `json:"allowed"`
-	Reason   string      `json:"reason,omitempty"`
-	Phase    string      `json:"phase,omitempty" doc:"the phase of the state that it leads to"`
-	Through  []string    `json:"through,omitempty" doc:"the labels of the intermediate states, if it takes several transitions"`
-	Tasks    int         `json:"tasks,omitempty" doc:"the number of open tasks, if the transition ends the work; ask for confirmation first"`
-	Frees    *Freed      `json:"frees,omitempty" doc:"what happens to the open incidents if the transition fixes a problem"`
+type Transition struct {
+	To        string            `json:"to"`
+	Label     string            `json:"label"`
+	Required  []FormField       `json:"required"`
+	Offered   []FormField       `json:"offered,omitempty" doc:"optional fields of the transition"`
+	Allowed   bool              `json:"allowed"`
+	Reason    string            `json:"reason,omitempty"`
+	Phase     string            `json:"phase,omitempty" doc:"the phase of the state that it leads to"`
+	Through   []string          `json:"through,omitempty" doc:"the labels of the intermediate states, if it takes several transitions"`
+	Tasks     int               `json:"tasks,omitempty" doc:"the number of open tasks, if the transition ends the work; ask for confirmation first"`
+	FixEffect *ProblemFixEffect `json:"frees,omitempty" doc:"what happens to the open incidents if the transition fixes a problem"`
 }
 
 // ProblemFixEffect describes what happens to a problem's open incidents when it is fixed.
-type Freed struct {
-	When   []ShownWhen      `json:"when" doc:"applies only if the transition's values meet one of these conditions"`
-	Solved []WorkaroundGoes `json:"solved" doc:"incidents on hold for the problem; they are resolved, and their requesters see the resolution"`
-	Open   []LinkedView     `json:"open" doc:"incidents in progress; they stay unchanged"`
+type ProblemFixEffect struct {
+	When   []ShownWhen        `json:"when" doc:"applies only if the transition's values meet one of these conditions"`
+	Solved []AffectedIncident `json:"solved" doc:"incidents on hold for the problem; they are resolved, and their requesters see the resolution"`
+	Open   []RecordSummary    `json:"open" doc:"incidents in progress; they stay unchanged"`
 }
 
 // StatusView is a workflow state with its label and phase.
@@ -59,34 +59,34 @@ type FormTemplate struct {
 	Tasks  []string       `json:"tasks,omitempty" doc:"the tasks created with the record"`
 }
 
-func (v *Services) StepViews(kind string, steps []desk.Step) []Step {
-	views := make([]Step, 0, len(steps))
+func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) []Transition {
+	views := make([]Transition, 0, len(steps))
 	for _, step := range steps {
-		view := Step{
+		view := Transition{
 			To:       step.To,
 			Label:    step.Label,
 			Allowed:  step.Allowed,
 			Reason:   step.Why,
 			Required: []FormField{},
 			Phase:    v.Desk.Phase(kind, step.To),
-			Tasks:    step.Tasks,
+			Tasks:    step.OpenTasks,
 		}
-		if machine, ok := v.Desk.Machine(kind); ok {
+		if machine, ok := v.Desk.Workflow(kind); ok {
 			for _, between := range step.Through {
 				view.Through = append(view.Through, machine.Label(between))
 			}
 		}
 		for _, definition := range step.Required {
 			field := v.FormField(kind, definition, true)
-			if preset := step.Usual[definition.Name]; len(preset) > 0 {
+			if preset := step.Defaults[definition.Name]; len(preset) > 0 {
 				field.Default = preset.AsText()
 			}
 			view.Required = append(view.Required, field)
 		}
-		if describe := v.presenter(kind).DescribeStep; describe != nil {
+		if describe := v.presenter(kind).DescribeTransition; describe != nil {
 			describe(v, &step, &view)
 		}
-		for _, definition := range step.Offered {
+		for _, definition := range step.Optional {
 			view.Offered = append(view.Offered, v.FormField(kind, definition, false))
 		}
 		views = append(views, view)

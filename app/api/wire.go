@@ -11,7 +11,7 @@ type Ref struct {
 }
 
 // ConcurrentValue is one of several values that were written to a field concurrently.
-type Held struct {
+type ConcurrentValue struct {
 	Edit    string    `json:"edit"`
 	Value   any       `json:"value" fieldValue:"true"`
 	Display string    `json:"display"`
@@ -23,20 +23,20 @@ type Held struct {
 
 // FieldView is one field of a record, prepared for display.
 type FieldView struct {
-	Name      string     `json:"name"`
-	Label     string     `json:"label"`
-	Type      string     `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
-	Rule      string     `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
-	Value     any        `json:"value" fieldValue:"true"`
-	Display   string     `json:"display,omitempty"`
-	Seen      []string   `json:"seen" doc:"send it back with an edit to say which values its author saw"`
-	Pending   bool       `json:"pending"`
-	ReadOnly  bool       `json:"readOnly,omitempty"`
-	Names     *Ref       `json:"names,omitempty" doc:"for a text: the only record with this title"`
-	Day       bool       `json:"day,omitempty" doc:"for an instant: it is a date without a time, the same in every zone"`
-	By        *Ref       `json:"by,omitempty"`
-	At        *time.Time `json:"at,omitempty"`
-	Conflicts []Held     `json:"conflicts"`
+	Name      string            `json:"name"`
+	Label     string            `json:"label"`
+	Type      string            `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule      string            `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
+	Value     any               `json:"value" fieldValue:"true"`
+	Display   string            `json:"display,omitempty"`
+	Seen      []string          `json:"seen" doc:"send it back with an edit to say which values its author saw"`
+	Pending   bool              `json:"pending"`
+	ReadOnly  bool              `json:"readOnly,omitempty"`
+	Names     *Ref              `json:"names,omitempty" doc:"for a text: the only record with this title"`
+	Day       bool              `json:"day,omitempty" doc:"for an instant: it is a date without a time, the same in every zone"`
+	By        *Ref              `json:"by,omitempty"`
+	At        *time.Time        `json:"at,omitempty"`
+	Conflicts []ConcurrentValue `json:"conflicts"`
 }
 
 // RecordView is a record's committed state with its tentative edits applied.
@@ -60,7 +60,7 @@ type RecordView struct {
 }
 
 // HistoryEntry is one row of a record's history.
-type ChangeView struct {
+type HistoryEntry struct {
 	Edit        string    `json:"edit"`
 	Commit      *string   `json:"commit"`
 	At          time.Time `json:"at"`
@@ -139,8 +139,8 @@ type Page struct {
 	Revision string                  `json:"revision"`
 }
 
-// Parked is an edit that could not be applied, with all that its author typed.
-type Parked struct {
+// ParkedEdit is an edit that could not be applied, with all that its author typed.
+type ParkedEdit struct {
 	Edit   string      `json:"edit"`
 	Record Ref         `json:"record"`
 	Action string      `json:"action"`

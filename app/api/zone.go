@@ -101,5 +101,5 @@ func withZoneHeader(zone *time.Location, file *huma.StreamResponse) *huma.Stream
 
 // StoredDate formats the stored value of a date-only field.
 func (s Localizer) StoredDate(stored time.Time) string {
-	return s.Date(sla.DateMeant(stored, s.Location).Midnight(s.Location))
+	return s.Date(sla.DateFromStored(stored, s.Location).Midnight(s.Location))
 }

@@ -47,7 +47,7 @@ type App struct {
 type Option func(*options)
 
 type options struct {
-	site     api.FirstSite
+	site     api.SiteOptions
 	frozen   bool
 	start    time.Time // of a frozen clock; zero means now
 	joinable bool
@@ -60,7 +60,7 @@ func Frozen() Option { return func(o *options) { o.frozen = true } }
 func FrozenAt(start time.Time) Option { return func(o *options) { o.frozen, o.start = true, start } }
 
 // WithSite replaces the default site, which is "Lyon office" (LYO) with the administrator Ana and the Berlin business calendar.
-func WithSite(site api.FirstSite) Option { return func(o *options) { o.site = site } }
+func WithSite(site api.SiteOptions) Option { return func(o *options) { o.site = site } }
 
 // WithSample adds the sample organisation.
 func WithSample() Option { return func(o *options) { o.site.Sample = true } }
@@ -74,7 +74,7 @@ func Joinable() Option { return func(o *options) { o.joinable = true } }
 func New(t testing.TB, with ...Option) *App {
 	t.Helper()
 	Parallel(t)
-	o := options{site: api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}}
+	o := options{site: api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}}
 	for _, option := range with {
 		option(&o)
 	}
@@ -119,9 +119,9 @@ func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	return app
 }
 
-func (a *App) found(t testing.TB, site api.FirstSite) {
+func (a *App) found(t testing.TB, site api.SiteOptions) {
 	t.Helper()
-	if _, err := a.Found(t.Context(), site); err != nil {
+	if _, err := a.CreateSite(t.Context(), site); err != nil {
 		t.Fatal(err)
 	}
 	a.joinable = true

@@ -15,7 +15,7 @@ import (
 var OfficeStart = time.Date(2026, 10, 23, 12, 0, 0, 0, time.UTC)
 
 // Office is the site of [NewOffice]. Pass it to [WithSite] in a test that needs only Ana's device.
-var Office = api.FirstSite{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}
+var Office = api.SiteOptions{Name: "Berlin office", Code: "BER", Person: "Ana", BerlinCalendar: true}
 
 // NewOffice returns the three desktops of the site [Office], with the clock frozen at [OfficeStart]. Ana is the administrator and her
 // device is the Raft leader. Ben and Cem are technicians.
@@ -30,7 +30,7 @@ func NewNodePair(t testing.TB) (first, second *App) {
 	t.Helper()
 	Parallel(t)
 	first = open(t, t.TempDir(), program.Node, options{}.newClock())
-	first.found(t, api.FirstSite{Name: "Lyon office", Code: "LYO"})
+	first.found(t, api.SiteOptions{Name: "Lyon office", Code: "LYO"})
 	second = first.enrol(t, program.Node, "")
 	waittest.For(t, "both nodes to be voters", func() (string, bool) {
 		cluster, err := first.Services().Sync.Members(t.Context())
@@ -51,7 +51,7 @@ func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
 	if !a.joinable {
 		t.Fatal("devices can join only the founder of a site that was created with apptest.Joinable")
 	}
-	request := api.InviteWish{Role: "desktop", Hours: 1}
+	request := api.InviteRequest{Role: "desktop", Hours: 1}
 	if role == program.Node {
 		request.Role = "node"
 	}
@@ -61,7 +61,7 @@ func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
 		return err, err == nil
 	})
 	other := open(t, t.TempDir(), role, a.Clock)
-	if _, err := other.Join(t.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
+	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: person}); err != nil {
 		t.Fatal(err)
 	}
 	return other

@@ -14,7 +14,7 @@ const importChunkBytes = 256 << 10
 // dry run finds nothing to create or change, the import is not run and the returned Result is nil.
 func (a *App) ImportTable(t testing.TB, kind, table string, corrections api.ImportCorrections) api.Import {
 	t.Helper()
-	planned := a.planImport(t, api.ImportWish{Name: "table.csv", Kind: kind}, []byte(table), corrections)
+	planned := a.planImport(t, api.ImportRequest{Name: "table.csv", Kind: kind}, []byte(table), corrections)
 	if len(planned.Plan.Create) == 0 && planned.Plan.Change == 0 {
 		return planned
 	}
@@ -36,10 +36,10 @@ func (a *App) Import(t testing.TB, file string) api.Import {
 // PlanImport uploads a file of any supported format and returns the import after its dry run.
 func (a *App) PlanImport(t testing.TB, file string) api.Import {
 	t.Helper()
-	return a.planImport(t, api.ImportWish{Name: "tickets"}, []byte(file), api.ImportCorrections{})
+	return a.planImport(t, api.ImportRequest{Name: "tickets"}, []byte(file), api.ImportCorrections{})
 }
 
-func (a *App) planImport(t testing.TB, request api.ImportWish, file []byte, corrections api.ImportCorrections) api.Import {
+func (a *App) planImport(t testing.TB, request api.ImportRequest, file []byte, corrections api.ImportCorrections) api.Import {
 	t.Helper()
 	imports := a.Services().Exchange
 	request.As, request.Size = api.ImportAuto, int64(len(file))

@@ -55,7 +55,7 @@ func (a *App) Comment(t testing.TB, id, field, text string) {
 // Mutate saves one edit directly on the desk, bypassing the API. It does not wait for the commit.
 func (a *App) Mutate(t testing.TB, id record.ID, mutations ...record.Mutation) {
 	t.Helper()
-	if _, err := a.Desk().Change(t.Context(), a.Actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
+	if _, err := a.Desk().Edit(t.Context(), a.Actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
 		t.Fatal(err)
 	}
 }

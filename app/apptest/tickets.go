@@ -47,9 +47,9 @@ func (a *App) Resolve(t testing.TB, id, serviceID string) {
 }
 
 // Merge merges a ticket into the one with the id into. A nil into separates it again.
-func (a *App) Merge(t testing.TB, id record.ID, into any) api.ManyChanged {
+func (a *App) Merge(t testing.TB, id record.ID, into any) api.BulkEditResult {
 	t.Helper()
-	return Post[api.ManyChanged](t, a, "/records/changes", Fields{
+	return Post[api.BulkEditResult](t, a, "/records/changes", Fields{
 		"records": []string{id.String()}, "action": "merge",
 		"changes": []Fields{{"op": "set", "field": ticket.FieldMergedInto, "value": into}},
 	})
@@ -77,7 +77,7 @@ func (a *App) CreateLiveService(t testing.TB, title string) string {
 // ApprovePending waits until the device's user has exactly one pending approval, approves it and returns it as it was before the vote.
 func (a *App) ApprovePending(t testing.TB) api.ApprovalView {
 	t.Helper()
-	pending := waittest.Len(t, "pending approvals", 1, func() []api.AskedOf { return Get[api.AskedOfYou](t, a, "/approvals").Records })[0]
+	pending := waittest.Len(t, "pending approvals", 1, func() []api.PendingApproval { return Get[api.PendingApprovals](t, a, "/approvals").Records })[0]
 	Post[api.RecordView](t, a, "/records/"+pending.Record.ID+"/vote", Fields{"approve": true, "round": pending.Approval.Round})
 	return pending.Approval
 }

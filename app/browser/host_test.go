@@ -56,7 +56,7 @@ func get(t *testing.T, url string, change func(*http.Request)) (int, string) {
 	return response.StatusCode, string(text)
 }
 
-func TestOnlyTheTokensHolderGetsIn(t *testing.T) {
+func TestRequestsNeedTheToken(t *testing.T) {
 	host := serve(t)
 	bearer := func(token string) func(*http.Request) {
 		return func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) }
@@ -88,7 +88,7 @@ func TestOnlyTheTokensHolderGetsIn(t *testing.T) {
 }
 
 // A person with an old bookmark gets a page in their language, and a program gets an error code.
-func TestAStrangerIsToldWhereToGo(t *testing.T) {
+func TestRefusalExplainsWhatToOpen(t *testing.T) {
 	host := serve(t)
 	for _, c := range []struct{ path, accept, language, want string }{
 		{"/", "text/html,*/*", "de-AT,de;q=0.9", "Holdfast kennt diesen Browser nicht."},
@@ -146,7 +146,7 @@ func TestTwoHoldfastsShareABrowser(t *testing.T) {
 	}
 }
 
-func TestPlacesOfTheInterfaceAndOperations(t *testing.T) {
+func TestInterfaceAndAPIRouting(t *testing.T) {
 	host := serve(t)
 	for path, want := range map[string]string{
 		"/": "the interface", "/tickets/42": "the interface", "/assets/app.js": "code", "/api/v1/tickets": "operation /api/v1/tickets",
@@ -158,7 +158,7 @@ func TestPlacesOfTheInterfaceAndOperations(t *testing.T) {
 	}
 }
 
-func TestPortInUseIsSaidPlainly(t *testing.T) {
+func TestPortInUseIsReported(t *testing.T) {
 	host := serve(t)
 	_, err := browser.Serve(browser.HostConfig{Address: strings.TrimPrefix(host.Origin(), "http://"), Handler: http.NotFoundHandler(), Log: discardLogger()})
 	if !fault.Is(err, fault.PortInUse) {
@@ -205,7 +205,7 @@ func TestCommandsReachTheProgramThroughItsFolder(t *testing.T) {
 	}
 }
 
-func TestWhereNoSocketCanBeMadePeopleWorkAllTheSame(t *testing.T) {
+func TestServeControlSucceedsWithoutASocket(t *testing.T) {
 	control, err := browser.ServeControl(filepath.Join(t.TempDir(), "gone"), http.NotFoundHandler(), discardLogger())
 	if err != nil {
 		t.Fatal(err)

@@ -54,7 +54,7 @@ func readUntilClosed(t *testing.T, conn net.Conn) string {
 }
 
 // Another user of this computer, without the token, can neither hold connections by sending slowly nor use up memory by sending a lot.
-func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
+func TestUnauthenticatedClientsAreDisconnected(t *testing.T) {
 	host, served := hostWithShortTimeout(t)
 	address := host.listener.Addr().String()
 	for name, c := range map[string]struct{ sent, want string }{
@@ -83,7 +83,7 @@ func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
 }
 
 // A client with the token may be slow, for example when it uploads a picture over a weak link.
-func TestTheTokensHolderMayBeSlow(t *testing.T) {
+func TestAuthenticatedClientMayBeSlow(t *testing.T) {
 	host, served := hostWithShortTimeout(t)
 	conn, err := net.Dial("tcp", host.listener.Addr().String())
 	if err != nil {

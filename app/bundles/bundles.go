@@ -26,7 +26,7 @@ type Config struct {
 	Dir    string // the working folder; parts of incomplete bundles survive restarts, everything else is deleted at start
 	Bundle bundle.Config
 	// BeforeExport is called before a bundle is written. It records the progress of the devices that are connected.
-	Before func(ctx context.Context)
+	BeforeExport func(ctx context.Context)
 	// Device and Person look up display names. Person returns nil for an unknown id.
 	Device func(id record.DeviceID) string
 	Person func(id record.ID) *api.Ref
@@ -214,9 +214,9 @@ func (b *Bundles) Cancel(id string) error {
 }
 
 // Write starts a job that exports a bundle.
-func (b *Bundles) Write(_ context.Context, request api.BundleWish) (api.BundleJob, error) {
+func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.BundleJob, error) {
 	const op = "bundles.Write"
-	options := bundle.Wish{Commits: bundle.Commits(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
+	options := bundle.ExportRequest{Commits: bundle.CommitSelection(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
 	if request.PartBytes != 0 && request.PartBytes < bundle.PartBytesMin {
 		return api.BundleJob{}, fault.Newf(fault.Invalid, op, "A part has to have at least %d bytes (4 MiB).", bundle.PartBytesMin)
 	}
@@ -233,11 +233,11 @@ func (b *Bundles) Write(_ context.Context, request api.BundleWish) (api.BundleJo
 	return b.start(func(ctx context.Context, j *job) error { return b.write(ctx, j, options) })
 }
 
-func (b *Bundles) write(ctx context.Context, j *job, request bundle.Wish) error {
+func (b *Bundles) write(ctx context.Context, j *job, request bundle.ExportRequest) error {
 	if err := b.replaceLastExport(j); err != nil {
 		return err
 	}
-	b.config.Before(ctx)
+	b.config.BeforeExport(ctx)
 	folder := b.path(exportDir, j.view.ID)
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return folderFault(err, "bundles.write")
@@ -285,9 +285,9 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 	return file, view.Written.Parts[number-1], nil
 }
 
-// Waiting returns the bundles that still lack parts.
-func (b *Bundles) Waiting() ([]api.BundleInfo, error) {
-	waiting, err := b.inbox.Waiting()
+// Incomplete returns the bundles that still lack parts.
+func (b *Bundles) Incomplete() ([]api.BundleInfo, error) {
+	waiting, err := b.inbox.Pending()
 	if err != nil {
 		return nil, err
 	}
@@ -306,5 +306,5 @@ func (b *Bundles) Forget(id string) error {
 	}
 	b.reading.Lock()
 	defer b.reading.Unlock()
-	return b.inbox.Forget(bundle.ID(raw))
+	return b.inbox.Discard(bundle.ID(raw))
 }

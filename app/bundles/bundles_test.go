@@ -69,7 +69,7 @@ func (d *device) open(dir string) {
 	d.t.Helper()
 	var err error
 	d.Bundles, err = New(Config{
-		Dir: dir, Before: func(context.Context) {}, Device: func(record.DeviceID) string { return "" }, Person: func(record.ID) *api.Ref { return nil },
+		Dir: dir, BeforeExport: func(context.Context) {}, Device: func(record.DeviceID) string { return "" }, Person: func(record.ID) *api.Ref { return nil },
 		Log: slog.New(slog.DiscardHandler),
 		Bundle: bundle.Config{
 			Credentials: d.credentials, Store: d.store, Devices: d, Wall: time.Now, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
@@ -126,7 +126,7 @@ func (d *device) waitForJob(j api.BundleJob, err error) api.BundleJob {
 }
 
 // exportParts exports a bundle and returns the content of its parts.
-func (d *device) exportParts(wish api.BundleWish) (api.BundleJob, [][]byte) {
+func (d *device) exportParts(wish api.WriteBundleRequest) (api.BundleJob, [][]byte) {
 	d.t.Helper()
 	j := d.waitForJob(d.Write(d.t.Context(), wish))
 	if j.State != "done" || j.Problem != nil {
@@ -167,9 +167,9 @@ func (d *device) uploadFile(name string, raw []byte) string {
 	return file.ID
 }
 
-func (d *device) read(look bool, files ...string) api.BundleRead {
+func (d *device) read(look bool, files ...string) api.BundleReadResult {
 	d.t.Helper()
-	j := d.waitForJob(d.Read(d.t.Context(), api.BundleReading{Files: files, Look: look}))
+	j := d.waitForJob(d.Read(d.t.Context(), api.ReadBundleRequest{Files: files, InspectOnly: look}))
 	if j.State != "done" || j.Read == nil {
 		d.t.Fatalf("%+v", j)
 	}
@@ -187,12 +187,12 @@ func randomText(t *testing.T, size int) string {
 
 // The parts of a bundle can be imported in any order, across a restart, and after one arrived damaged. Inspecting changes nothing, and
 // neither does importing again.
-func TestPartsCross(t *testing.T) {
+func TestPartsAreImportedInAnyOrder(t *testing.T) {
 	a, b := twoDevices(t)
 	for range 12 {
 		a.write(randomText(t, 600<<10))
 	}
-	j, parts := a.exportParts(api.BundleWish{PartBytes: bundle.PartBytesMin})
+	j, parts := a.exportParts(api.WriteBundleRequest{PartBytes: bundle.PartBytesMin})
 	if len(parts) < 2 || j.Written.Readers != 1 || j.Done == 0 {
 		t.Fatalf("%+v", j.Written)
 	}
@@ -215,7 +215,7 @@ func TestPartsCross(t *testing.T) {
 			t.Errorf("%s: %+v %+v", one.Name, one, one.Trouble)
 		}
 	}
-	if waiting, err := b.Waiting(); err != nil || len(waiting) != 1 || b.store.PendingCount() != 0 {
+	if waiting, err := b.Incomplete(); err != nil || len(waiting) != 1 || b.store.PendingCount() != 0 {
 		t.Fatalf("%+v, %v", waiting, err)
 	}
 	if err := b.Close(); err != nil {
@@ -236,10 +236,10 @@ func TestPartsCross(t *testing.T) {
 }
 
 // An upload that differs from its announcement is refused before anything is imported.
-func TestFilesThatArriveBadly(t *testing.T) {
+func TestBadUploadsAreRefused(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.exportParts(api.BundleWish{})
+	_, parts := a.exportParts(api.WriteBundleRequest{})
 	raw := parts[0]
 	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
@@ -263,7 +263,7 @@ func TestFilesThatArriveBadly(t *testing.T) {
 	if got := b.read(false, file.ID); got.Files[0].Trouble == nil || got.Files[0].Trouble.Code != string(bundle.Truncated) {
 		t.Fatalf("%+v", got.Files)
 	}
-	if _, err := b.Read(t.Context(), api.BundleReading{Files: []string{file.ID}}); !fault.Is(err, fault.NotFound) {
+	if _, err := b.Read(t.Context(), api.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.NotFound) {
 		t.Fatalf("it is read twice: %v", err)
 	}
 	if left, err := os.ReadDir(b.path(uploadDir)); err != nil || len(left) != 0 {
@@ -272,10 +272,10 @@ func TestFilesThatArriveBadly(t *testing.T) {
 }
 
 // A chunk whose first attempt failed halfway, as on a full disk, is overwritten.
-func TestAPieceThatWasCut(t *testing.T) {
+func TestPartialChunkIsOverwritten(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.exportParts(api.BundleWish{})
+	_, parts := a.exportParts(api.WriteBundleRequest{})
 	raw := parts[0]
 	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
@@ -295,24 +295,24 @@ func TestAPieceThatWasCut(t *testing.T) {
 }
 
 // An export that cannot work fails at once or as the job's problem. Its parts stay until the next export or until it is cancelled.
-func TestWriting(t *testing.T) {
+func TestExportErrorsAndCleanup(t *testing.T) {
 	a, b := twoDevices(t)
 	stranger := record.DeviceID{1}
 	for what, c := range map[string]struct {
-		wish api.BundleWish
+		wish api.WriteBundleRequest
 		code fault.Code
 	}{
-		"parts too small":  {api.BundleWish{PartBytes: 1}, fault.Invalid},
-		"no device at all": {api.BundleWish{For: "nonsense"}, fault.Invalid},
-		"an unknown one":   {api.BundleWish{For: stranger.String()}, fault.NotFound},
+		"parts too small":  {api.WriteBundleRequest{PartBytes: 1}, fault.Invalid},
+		"no device at all": {api.WriteBundleRequest{For: "nonsense"}, fault.Invalid},
+		"an unknown one":   {api.WriteBundleRequest{For: stranger.String()}, fault.NotFound},
 	} {
 		if _, err := a.Write(t.Context(), c.wish); !fault.Is(err, c.code) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	a.write("one")
-	first, _ := a.exportParts(api.BundleWish{For: b.credentials.Device().ID().String()})
-	second, _ := a.exportParts(api.BundleWish{})
+	first, _ := a.exportParts(api.WriteBundleRequest{For: b.credentials.Device().ID().String()})
+	second, _ := a.exportParts(api.WriteBundleRequest{})
 	for _, number := range []int{-1, 0, 2} {
 		if _, _, err := a.Part(second.ID, number); !fault.Is(err, fault.NotFound) {
 			t.Errorf("part %d: %v", number, err)
@@ -331,7 +331,7 @@ func TestWriting(t *testing.T) {
 		t.Errorf("%v is left behind, %v", left, err)
 	}
 	clear(a.known)
-	if j := a.waitForJob(a.Write(t.Context(), api.BundleWish{})); j.State != "failed" || j.Problem == nil || j.Problem.Code != string(bundle.NoReaders) {
+	if j := a.waitForJob(a.Write(t.Context(), api.WriteBundleRequest{})); j.State != "failed" || j.Problem == nil || j.Problem.Code != string(bundle.NoReaders) {
 		t.Errorf("without readers: %+v", j)
 	}
 	if _, err := a.Job("nobody"); !fault.Is(err, fault.NotFound) {

@@ -67,7 +67,7 @@ func writeAt(path string, offset int64, data []byte) error {
 }
 
 // Read starts a job that imports uploaded files, or only inspects them.
-func (b *Bundles) Read(_ context.Context, request api.BundleReading) (api.BundleJob, error) {
+func (b *Bundles) Read(_ context.Context, request api.ReadBundleRequest) (api.BundleJob, error) {
 	files, err := b.claim(request.Files)
 	if err != nil {
 		return api.BundleJob{}, err
@@ -76,9 +76,9 @@ func (b *Bundles) Read(_ context.Context, request api.BundleReading) (api.Bundle
 		b.reading.Lock()
 		defer b.reading.Unlock()
 		defer b.release(files)
-		r := &importer{bundles: b, job: j, result: api.BundleRead{Files: []api.BundleFileRead{}, Bundles: []api.BundleInfo{}}}
+		r := &importer{bundles: b, job: j, result: api.BundleReadResult{Files: []api.BundleFileResult{}, Bundles: []api.BundleInfo{}}}
 		step := r.addToInbox
-		if request.Look {
+		if request.InspectOnly {
 			step = r.inspect
 		}
 		for _, file := range files {
@@ -133,7 +133,7 @@ func (b *Bundles) release(files []*upload) {
 type importer struct {
 	bundles *Bundles
 	job     *job
-	result  api.BundleRead
+	result  api.BundleReadResult
 	found   []bundle.ID
 }
 
@@ -141,7 +141,7 @@ type importer struct {
 func (r *importer) addToInbox(ctx context.Context, a *upload) error {
 	part, fresh, err := bundle.Part{}, false, a.checkComplete()
 	if err == nil {
-		part, fresh, err = r.bundles.inbox.Take(ctx, a.path, r.bundles.config.Bundle.Credentials.Identity().Cluster.String())
+		part, fresh, err = r.bundles.inbox.Add(ctx, a.path, r.bundles.config.Bundle.Credentials.Identity().Cluster.String())
 	}
 	if err != nil {
 		return r.recordRefusal(ctx, a, err)
@@ -176,12 +176,12 @@ func (r *importer) recordRefusal(ctx context.Context, a *upload, err error) erro
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	r.result.Files = append(r.result.Files, api.BundleFileRead{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
+	r.result.Files = append(r.result.Files, api.BundleFileResult{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
 	return nil
 }
 
-func fileView(a *upload, part *bundle.Part) api.BundleFileRead {
-	return api.BundleFileRead{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
+func fileView(a *upload, part *bundle.Part) api.BundleFileResult {
+	return api.BundleFileResult{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
 }
 
 // importAll imports, from the inbox, the bundles that the files belong to.
@@ -222,7 +222,7 @@ func (r *importer) inspect(ctx context.Context, a *upload) error {
 	at := slices.IndexFunc(r.result.Bundles, func(info api.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
 	if at < 0 {
 		at = len(r.result.Bundles)
-		info := r.bundles.info(&bundle.Waiting{Part: part})
+		info := r.bundles.info(&bundle.PendingBundle{Part: part})
 		for number := 1; number <= part.Parts; number++ {
 			info.Missing = append(info.Missing, number)
 		}

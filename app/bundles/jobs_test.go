@@ -9,7 +9,7 @@ import (
 )
 
 // Only a few jobs run at once, however many are requested. Files whose import was refused for that reason can be imported later.
-func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
+func TestRunningJobsAreLimited(t *testing.T) {
 	a, _ := twoDevices(t)
 	endless := func(ctx context.Context, _ *job) error { <-ctx.Done(); return ctx.Err() }
 	var ids []string
@@ -25,10 +25,10 @@ func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 10 * jobsMax {
-		if _, err := a.Write(t.Context(), api.BundleWish{}); !fault.Is(err, fault.Unavailable) {
+		if _, err := a.Write(t.Context(), api.WriteBundleRequest{}); !fault.Is(err, fault.Unavailable) {
 			t.Fatalf("one more is begun: %v", err)
 		}
-		if _, err := a.Read(t.Context(), api.BundleReading{Files: []string{file.ID}}); !fault.Is(err, fault.Unavailable) {
+		if _, err := a.Read(t.Context(), api.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.Unavailable) {
 			t.Fatalf("one more is begun: %v", err)
 		}
 	}
@@ -43,7 +43,7 @@ func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
 	if one := a.waitForJob(a.Job(ids[0])); one.State != "cancelled" {
 		t.Errorf("it is %s", one.State)
 	}
-	if _, err := a.Read(t.Context(), api.BundleReading{Files: []string{file.ID}}); err != nil {
+	if _, err := a.Read(t.Context(), api.ReadBundleRequest{Files: []string{file.ID}}); err != nil {
 		t.Errorf("with all of them cancelled, the next is refused: %v", err)
 	}
 }
@@ -53,8 +53,8 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 	a, _ := twoDevices(t)
 	a.write("one")
 	begun, goOn := make(chan struct{}), make(chan struct{})
-	a.config.Before = func(context.Context) { close(begun); <-goOn }
-	first, err := a.Write(t.Context(), api.BundleWish{})
+	a.config.BeforeExport = func(context.Context) { close(begun); <-goOn }
+	first, err := a.Write(t.Context(), api.WriteBundleRequest{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,8 +73,8 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 	if err := part.Close(); err != nil {
 		t.Error(err)
 	}
-	a.config.Before = func(context.Context) {}
-	if third := a.waitForJob(a.Write(t.Context(), api.BundleWish{})); third.State != "done" {
+	a.config.BeforeExport = func(context.Context) {}
+	if third := a.waitForJob(a.Write(t.Context(), api.WriteBundleRequest{})); third.State != "done" {
 		t.Errorf("the next one: %+v", third)
 	}
 }

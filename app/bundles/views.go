@@ -18,12 +18,12 @@ func formatCommitNumber(n uint64) string {
 	return strconv.FormatUint(n, 10)
 }
 
-func errorView(err error) *api.Trouble {
-	return &api.Trouble{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+func errorView(err error) *api.SyncError {
+	return &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
 }
 
-func exportView(w *bundle.Written) *api.BundleWritten {
-	return &api.BundleWritten{
+func exportView(w *bundle.ExportResult) *api.BundleWriteResult {
+	return &api.BundleWriteResult{
 		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spaceViews(w.Spaces), Files: w.Files, FilesAbsent: w.FilesAbsent,
 	}
 }
@@ -33,20 +33,20 @@ func spaceViews(spaces []bundle.SpaceContent) []api.BundleSpace {
 	for i := range spaces {
 		s := &spaces[i]
 		views = append(views, api.BundleSpace{
-			Space: string(s.Space), Generation: generation.Name(s.Generation), Waiting: s.Edits, Agreed: s.Commits,
-			From: formatCommitNumber(s.From), To: formatCommitNumber(s.To), Whole: s.Snapshot, Incomplete: s.Incomplete,
+			Space: string(s.Space), Generation: generation.Name(s.Generation), Tentative: s.Edits, Committed: s.Commits,
+			From: formatCommitNumber(s.From), To: formatCommitNumber(s.To), Snapshot: s.Snapshot, Incomplete: s.Incomplete,
 		})
 	}
 	return views
 }
 
 // info returns what is known about a bundle without decrypting it.
-func (b *Bundles) info(w *bundle.Waiting) api.BundleInfo {
+func (b *Bundles) info(w *bundle.PendingBundle) api.BundleInfo {
 	orNone := func(numbers []int) []int { return append([]int{}, numbers...) }
 	return api.BundleInfo{
 		Bundle: w.Bundle.String(), Made: w.Made, Cluster: w.Cluster, Parts: w.Parts,
 		Device: api.NamedID{ID: w.Device.String(), Name: b.config.Device(w.Device)},
-		Read:   orNone(w.Read), Here: orNone(w.Here), Missing: orNone(w.Missing), Spaces: []api.BundleSpace{}, Taken: []api.BundleTaken{},
+		Read:   orNone(w.Read), Here: orNone(w.Here), Missing: orNone(w.Missing), Spaces: []api.BundleSpace{}, Taken: []api.BundleSpaceResult{},
 	}
 }
 
@@ -65,7 +65,7 @@ func (b *Bundles) addAuthor(info *api.BundleInfo, a *bundle.Author) {
 }
 
 // addInspected adds the content of an inspected part to the totals.
-func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inside) {
+func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inspection) {
 	b.addAuthor(info, &inside.Author)
 	info.Files += inside.Files
 	for _, more := range spaceViews(inside.Spaces) {
@@ -75,9 +75,9 @@ func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inside) {
 			continue
 		}
 		s := &info.Spaces[at]
-		s.Waiting += more.Waiting
-		s.Agreed += more.Agreed
-		s.Whole, s.Incomplete = s.Whole || more.Whole, s.Incomplete || more.Incomplete
+		s.Tentative += more.Tentative
+		s.Committed += more.Committed
+		s.Snapshot, s.Incomplete = s.Snapshot || more.Snapshot, s.Incomplete || more.Incomplete
 		if s.From == "" {
 			s.From = more.From
 		}
@@ -87,19 +87,19 @@ func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inside) {
 	}
 }
 
-func (b *Bundles) importView(r *bundle.Reading) api.BundleInfo {
-	info := b.info(&r.Waiting)
+func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
+	info := b.info(&r.PendingBundle)
 	b.addAuthor(&info, &r.Author)
 	info.Spaces, info.Files, info.Closed = spaceViews(r.Spaces), r.Content.Files, r.Closed
 	info.NewFiles, info.Changed = r.Files, r.Changed()
-	for i := range r.Taken {
-		t := &r.Taken[i]
-		view := api.BundleTaken{
-			Space: string(t.Space), New: t.NewEdits, Known: t.KnownEdits, Aside: t.Aside, Left: t.LeftEdits,
-			AgreedNew: t.NewCommits, AgreedKnown: t.KnownCommits, AgreedLeft: t.LeftCommits, Whole: t.Snapshot, Why: []api.Trouble{},
+	for i := range r.Results {
+		t := &r.Results[i]
+		view := api.BundleSpaceResult{
+			Space: string(t.Space), New: t.NewEdits, Known: t.KnownEdits, Parked: t.Quarantined, Skipped: t.SkippedEdits,
+			CommittedNew: t.NewCommits, CommittedKnown: t.KnownCommits, CommittedSkipped: t.SkippedCommits, Snapshot: t.Snapshot, Why: []api.SyncError{},
 		}
-		for _, why := range t.Why {
-			view.Why = append(view.Why, api.Trouble{Code: string(why.Code), Sentence: why.Sentence})
+		for _, why := range t.Reasons {
+			view.Why = append(view.Why, api.SyncError{Code: string(why.Code), Sentence: why.Sentence})
 		}
 		info.Taken = append(info.Taken, view)
 	}

@@ -27,7 +27,7 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil
 	}
-	facts := desk.DeviceFacts{Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite)}
+	facts := desk.DeviceInfo{Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite)}
 	if len(a.Addresses) > 0 {
 		facts.Address = a.Addresses[0]
 	}
@@ -100,7 +100,7 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 			return names
 		}
 		for i := range page.Rows {
-			if row := &page.Rows[i]; row.ID != except && identity.Alike(row.Title, name) {
+			if row := &page.Rows[i]; row.ID != except && identity.SimilarNames(row.Title, name) {
 				names = append(names, row.Title)
 			}
 		}
@@ -110,7 +110,7 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 }
 
 // Invite creates an invite for one device.
-func (s Admin) Invite(ctx context.Context, request api.InviteWish) (api.Invite, error) {
+func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
 	const op = "program.Invite"
 	if s.issuer == nil {
 		return api.Invite{}, fault.New(fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.")
@@ -119,7 +119,7 @@ func (s Admin) Invite(ctx context.Context, request api.InviteWish) (api.Invite, 
 		return api.Invite{}, err
 	}
 	actor := s.replica.operator()
-	requested := enrol.InviteWish{
+	requested := enrol.InviteRequest{
 		Site: cmp.Or(
 			request.Site,
 			actor.Site,

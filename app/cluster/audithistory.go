@@ -43,7 +43,7 @@ func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		commits, err := h.replica.Store.Steps(f.Space, next, limit.BatchBytes)
+		commits, err := h.replica.Store.CommitsWithRedacted(f.Space, next, limit.BatchBytes)
 		if err != nil {
 			return err
 		}

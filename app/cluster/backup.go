@@ -41,9 +41,9 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	}
 	defer s.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
-	made, err := backup.Make(ctx, backup.Making{
+	made, err := backup.Create(ctx, backup.Request{
 		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
-		Head: backup.Head{
+		Head: backup.Header{
 			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority, Site: replica.Actor().Site, Person: replica.Actor().Person,
 			Made: now.Unix(), Statements: replica.Book.Statements(),
 		},

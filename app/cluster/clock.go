@@ -96,11 +96,11 @@ func (r *Replica) recordPeerSkew(ctx context.Context, peer transport.Peer) error
 	if err != nil || state == nil {
 		return err
 	}
-	noted := time.Duration(state.Shown(identity.FieldClockOff).AsInteger()) * time.Second
+	noted := time.Duration(state.Shown(identity.FieldClockSkew).AsInteger()) * time.Second
 	if (off - noted).Abs() < clockAdjustmentTolerance {
 		return nil
 	}
-	m := record.Mutation{Op: record.OpSet, Record: state.ID, Field: identity.FieldClockOff, Seen: state.SeenIn(identity.FieldClockOff)}
+	m := record.Mutation{Op: record.OpSet, Record: state.ID, Field: identity.FieldClockSkew, Seen: state.SeenIn(identity.FieldClockSkew)}
 	if off != 0 {
 		m.Value = record.Integer(int64(off / time.Second))
 	}

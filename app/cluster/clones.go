@@ -18,7 +18,7 @@ const clonesReportedKey = "copies/told"
 // reportClones marks a device's record once this replica holds edits that two copies of the device wrote under the same id. Often only
 // the copy notices, and the mark lets administrators see it everywhere.
 func (r *Replica) reportClones(ctx context.Context) error {
-	count := r.Store.SetAside()
+	count := r.Store.QuarantineCount()
 	if reported, err := storewatch.Progress(r.Store, clonesReportedKey); err != nil || reported >= count {
 		return err
 	}
@@ -40,7 +40,7 @@ func (r *Replica) reportClones(ctx context.Context) error {
 		if state == nil || state.Shown(identity.FieldCopied).AsFlag() {
 			continue
 		}
-		_, err = r.Desk.Change(ctx, r.Maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
+		_, err = r.Desk.Edit(ctx, r.Maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: identity.FieldCopied, Value: record.Flag(true), Seen: state.SeenIn(identity.FieldCopied),
 		}}})
 		if err != nil {

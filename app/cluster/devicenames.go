@@ -39,7 +39,7 @@ func (s Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
 	}}})
 	return err

@@ -30,9 +30,9 @@ func (s Admin) Devices(context.Context) ([]api.Device, error) {
 		device := api.Device{
 			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(identity.FieldRevoked).AsText(),
-			ShutOut: state.Shown(identity.FieldShutOut).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(), Copied: state.Shown(identity.FieldCopied).AsFlag(),
+			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(), Cloned: state.Shown(identity.FieldCopied).AsFlag(),
 			Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
-			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(identity.FieldClockOff).AsInteger()), Version: s.versionOf(state),
+			LeftBehind: behind[record.DeviceID(row.ID)], ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()), Version: s.versionOf(state),
 		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[identity.FieldSites].Elements {
@@ -77,8 +77,8 @@ func (s Admin) lastSeen(device record.DeviceID) *time.Time {
 	return peers[at].LastExchange
 }
 
-// ShutOut revokes a device. It takes effect when the edit is committed.
-func (s Admin) ShutOut(ctx context.Context, id string, request api.ShutOutWish) error {
+// Revoke revokes a device. It takes effect when the edit is committed.
+func (s Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRequest) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)
 	if err != nil {
@@ -93,8 +93,8 @@ func (s Admin) ShutOut(ctx context.Context, id string, request api.ShutOutWish) 
 	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, desk.Revocation{Why: request.Why, As: request.As, Wipe: request.Wipe})
 }
 
-// LetIn reinstates a revoked device. It takes effect when the edit is committed.
-func (s Admin) LetIn(ctx context.Context, id string) error {
+// Reinstate reinstates a revoked device. It takes effect when the edit is committed.
+func (s Admin) Reinstate(ctx context.Context, id string) error {
 	const op = "program.LetIn"
 	device, err := record.ParseDevice(id)
 	if err != nil {
@@ -103,7 +103,7 @@ func (s Admin) LetIn(ctx context.Context, id string) error {
 	if err := s.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().LetIn(ctx, s.replica.operator(), device)
+	return s.replica.Desk.Cluster().Readmit(ctx, s.replica.operator(), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.

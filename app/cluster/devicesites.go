@@ -19,7 +19,7 @@ const maxSitesPerDevice = 8
 
 // SetSites assigns a device to sites. When the edit reaches the device, it renews its certificate and joins or leaves spaces without a
 // restart.
-func (s Admin) SetSites(ctx context.Context, id string, request api.SitesWish) error {
+func (s Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesRequest) error {
 	const op = "program.SetSites"
 	if err := s.checkMayManage(op); err != nil {
 		return err
@@ -53,7 +53,7 @@ func (s Admin) SetSites(ctx context.Context, id string, request api.SitesWish) e
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
@@ -120,7 +120,7 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),
 	}}})
 	return err

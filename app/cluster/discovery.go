@@ -17,7 +17,7 @@ func (s *Service) runDiscovery(life context.Context) {
 	defer done()
 	chosen, forget := s.config.Prefs.Changes()
 	defer forget()
-	var running *discovery.Nearby
+	var running *discovery.Service
 	stop := func() {
 		if running != nil {
 			s.warnOnError(life, "looking for devices nearby did not end in good order", running.Close())
@@ -37,7 +37,7 @@ func (s *Service) runDiscovery(life context.Context) {
 			tried = true
 		}
 		if running != nil {
-			running.Look(s.syncer.Alone())
+			running.SetSearching(s.syncer.NeedsDiscovery())
 		}
 		select {
 		case <-life.Done():
@@ -50,7 +50,7 @@ func (s *Service) runDiscovery(life context.Context) {
 
 // IsOnlyDevice reports whether the cluster has no other device, as right after its founding. Discovery is then pointless.
 func (s *Service) IsOnlyDevice() bool {
-	if s.node == nil || !s.isSingleMember() || len(s.syncer.Known()) > 0 {
+	if s.node == nil || !s.isSingleMember() || len(s.syncer.KnownPeers()) > 0 {
 		return false
 	}
 	page, err := s.replica.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Limit: 1})
@@ -58,7 +58,7 @@ func (s *Service) IsOnlyDevice() bool {
 }
 
 // startDiscovery announces this device on the network interfaces where it listens.
-func (s *Service) startDiscovery() (*discovery.Nearby, error) {
+func (s *Service) startDiscovery() (*discovery.Service, error) {
 	host, port, err := net.SplitHostPort(s.place.Listen)
 	if err != nil {
 		return nil, err
@@ -70,6 +70,6 @@ func (s *Service) startDiscovery() (*discovery.Nearby, error) {
 	return discovery.New(discovery.Config{
 		Authority: s.replica.Trust.Membership().Authority, Sites: s.replica.Trust.Identity().Sites, Port: uint16(number),
 		Interfaces: func() ([]discovery.Interface, error) { return discovery.Interfaces(host) },
-		Found:      s.syncer.Sight, Random: s.random, Log: s.log,
+		Found:      s.syncer.AddCandidate, Random: s.random, Log: s.log,
 	})
 }

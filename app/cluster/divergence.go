@@ -132,8 +132,8 @@ func (s *Service) findDivergedNodes(seen *divergenceDetector) (found []record.De
 			continue
 		}
 		var ended fault.Code
-		if peer.Trouble != nil {
-			ended = peer.Trouble.Code
+		if peer.LastError != nil {
+			ended = peer.LastError.Code
 		}
 		if seen.hasDiverged(now, peer.Device, s.syncer.Spaces(peer.Device), ended) {
 			found = append(found, peer.Device)

@@ -10,7 +10,7 @@ import (
 )
 
 // TestDivergedPeersAreDistinguishedFromLaggingOnes relies on lagging nodes making progress, while diverged ones never converge.
-func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
+func TestDivergedPeersAreDistinguishedFromLaggingOnes(t *testing.T) {
 	start, other := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC), record.DeviceID{1}
 	at := func(commit uint64, chain byte) record.Frontier {
 		return record.Frontier{Space: "org", Generation: 1, Commit: commit, Chain: record.Hash{chain}}
@@ -49,7 +49,7 @@ func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
 }
 
 // Nodes are compared every few seconds only, and a recovery can be quicker than that.
-func TestARecoveryEndsARiftAtOnce(t *testing.T) {
+func TestARecoveryEndsADivergenceAtOnce(t *testing.T) {
 	found := &divergence{generation: 1, nodes: []record.DeviceID{{1}}}
 	if before, after := found.nodesIn(1), found.nodesIn(2); len(before) != 1 || len(after) != 0 {
 		t.Errorf("%v stand apart before the recovery, %v after it", before, after)

@@ -22,7 +22,7 @@ func (r *Replica) OpenBook(ctx context.Context) error {
 		}
 	}
 	membership := r.Trust.Membership()
-	if r.Book, err = generation.OpenBook(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, news); err != nil {
+	if r.Book, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, news); err != nil {
 		return err
 	}
 	if membership.Recovery == nil {
@@ -73,7 +73,7 @@ func (s *Service) followRecoveries(life context.Context) {
 			s.config.StandDown()
 			return
 		}
-		s.syncer.Renew()
+		s.syncer.RestartSessions()
 	}
 }
 
@@ -94,7 +94,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 		return false
 	}
 	identity := s.replica.Trust.Identity()
-	_, err := s.replica.Desk.Cluster().Reinstate(ctx, desk.DeviceFacts{
+	_, err := s.replica.Desk.Cluster().Reinstate(ctx, desk.DeviceInfo{
 		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person, Address: s.Address(),
 	})
 	s.warnOnError(ctx, "this device could not be entered as a node yet", err)
@@ -153,7 +153,7 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 			again = true
 			continue
 		}
-		if _, err = r.Desk.Cluster().FormerNumber(ctx, r.Maintainer(), was.Record, was.Number); err == nil {
+		if _, err = r.Desk.Cluster().AddFormerNumber(ctx, r.Maintainer(), was.Record, was.Number); err == nil {
 			err = r.Store.ForgetWithdrawn(ctx, was)
 		}
 		again = again || err != nil
@@ -189,11 +189,11 @@ func (s Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 		return "", err
 	}
 	if keep { // first, because the edit invalidates the previous key
-		if err := s.config.Drafts.KeepUnwritten(drafts.Secrets{RecoveryKey: key.Text()}, s.wall()); err != nil {
+		if err := s.config.Drafts.SaveUnconfirmedSecrets(drafts.Secrets{RecoveryKey: key.Text()}, s.wall()); err != nil {
 			return "", err
 		}
 	}
-	edit, err := s.replica.Desk.Cluster().KeepAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := s.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}
@@ -201,7 +201,7 @@ func (s Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 }
 
 // FormerNodes returns the nodes that recoveries have left behind. They must never vote again under the same ids.
-func FormerNodes(book *generation.Book) map[record.DeviceID]bool {
+func FormerNodes(book *generation.History) map[record.DeviceID]bool {
 	former := map[record.DeviceID]bool{}
 	for _, statement := range book.Lineage() {
 		for _, device := range statement.Former {

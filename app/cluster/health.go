@@ -16,11 +16,11 @@ import (
 	"holdfast/sync/generation"
 )
 
-// Care returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this device's data
+// ClusterHealth returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this device's data
 // alone.
-func (s Admin) Care(ctx context.Context) (api.Care, error) {
+func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 	replica := s.replica
-	care := api.Care{
+	care := api.ClusterHealth{
 		Recoveries: []api.Recovery{},
 		MakesKeys:  s.issuer != nil,
 		Backup:     s.lastBackup(),
@@ -84,7 +84,7 @@ func (s Admin) suggestBackupFile() string {
 // nodesSeenFromOutside lists the nodes as a device without a Raft member sees them. Such a device stays connected to one node and tries
 // others only when it loses that one, so their state is unknown.
 func (s Admin) nodesSeenFromOutside() (api.Members, error) {
-	view := api.Members{Members: []api.Member{}, Seen: true}
+	view := api.Members{Members: []api.Member{}, ObservedOnly: true}
 	connected, reached := map[string]bool{}, false
 	for _, peer := range s.Status().Peers {
 		connected[peer.Device] = peer.Connected

@@ -56,7 +56,7 @@ func (r *Replica) operator() desk.Actor {
 // reportInactive adds to the sync status that this device's person is inactive.
 func (s *Service) reportInactive(view *api.SyncStatus) {
 	switch {
-	case view.ShutOut || !s.replica.Desk.IsInactive(s.replica.Actor().Person):
+	case view.Revoked || !s.replica.Desk.IsInactive(s.replica.Actor().Person):
 	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name:     string(desk.PersonInactive),

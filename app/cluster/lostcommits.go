@@ -36,7 +36,7 @@ const (
 func (s *Service) openLostCommitTracker() (err error) {
 	replica := s.replica
 	s.lostCommits, err = lostcommit.Open(lostcommit.Config{
-		Store: replica.Store, Devices: replica.Roster, Generations: replica.Book, Excluded: replica.isUntrusted, Wall: replica.wall, Log: replica.log,
+		Store: replica.Store, Devices: replica.Roster, Generations: replica.Book, IsExcluded: replica.isUntrusted, Wall: replica.wall, Log: replica.log,
 	})
 	return err
 }
@@ -53,8 +53,8 @@ func (s *Service) startLostCommitTracker(_, life context.Context) error {
 	case s.node != nil:
 		s.running.Go(func() {
 			s.lostCommits.Run(life, lostcommit.Host{
-				Group: s.node, Peers: s.syncer, Begin: s.beginGeneration,
-				MayBegin: func() bool { return s.isSingleMember() && s.mayBeginGeneration() },
+				Raft: s.node, Peers: s.syncer, BeginGeneration: s.beginGeneration,
+				CanBeginGeneration: func() bool { return s.isSingleMember() && s.mayBeginGeneration() },
 				Changed: func() {
 					s.raiseAlert()
 					s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
@@ -153,7 +153,7 @@ func (s *Service) caughtUpWithPeers() bool {
 		spaces = append(spaces, s.syncer.Spaces(peer.Device)...)
 	}
 	return len(spaces) > 0 && !slices.ContainsFunc(spaces, func(space session.SpaceStatus) bool {
-		return space.Theirs.Commit > space.Mine.Commit && !s.replica.Book.Left(space.Mine)
+		return space.Theirs.Commit > space.Mine.Commit && !s.replica.Book.IsAbandoned(space.Mine)
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 
 // TestOnlyTheLeaderJudgesMemberHealth checks that a follower does not report other followers as unhealthy. The leader does, and so does
 // a node without a leader.
-func TestWhoCanTellThatANodeDoesNotAnswer(t *testing.T) {
+func TestOnlyTheLeaderJudgesMemberHealth(t *testing.T) {
 	leads := record.DeviceID{1}
 	for name, c := range map[string]struct {
 		healthy bool

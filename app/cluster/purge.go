@@ -17,7 +17,7 @@ func (s *Service) purgeErased(ctx context.Context) error {
 	if done, err := storewatch.Progress(replica.Store, purgedLogKey); err != nil || done == count {
 		return err
 	}
-	defer replica.Store.AwaitLull(ctx.Done(), time.Now())
+	defer replica.Store.AwaitRedactionPause(ctx.Done(), time.Now())
 	if s.node != nil {
 		if err := s.node.Purge(ctx); err != nil {
 			return err

@@ -104,7 +104,7 @@ func (s *Service) watchForDamage(life context.Context) {
 			wait = leaveRetryInterval
 		}
 		switch damage := s.node.Err(); {
-		case fault.Is(damage, node.Parted):
+		case fault.Is(damage, node.Diverged):
 			if err := s.requestRemoval(life, false); err != nil {
 				s.log.Info("the others cannot do without this node's vote yet", "error", err)
 				wait = leaveRetryInterval

@@ -20,7 +20,7 @@ const (
 func (s *Service) watchCertificate(life context.Context) {
 	for {
 		wait := renewalCheckInterval
-		if s.replica.Trust.RenewalDue(s.wall()) {
+		if s.replica.Trust.IsRenewalDue(s.wall()) {
 			if err := s.RenewCertificate(life); err != nil && life.Err() == nil {
 				s.log.Warn("the certificate of this device could not be renewed yet", "error", err)
 				wait = renewalRetryInterval
@@ -63,10 +63,10 @@ func (s *Service) RenewCertificate(ctx context.Context, at ...string) error {
 // Reconnect connects to the cluster's nodes at new addresses. A certificate that is due or has expired is renewed there first, because
 // no node would accept it.
 func (s *Service) Reconnect(ctx context.Context, addresses []string) error {
-	if s.replica.Trust.RenewalDue(s.wall()) {
+	if s.replica.Trust.IsRenewalDue(s.wall()) {
 		if err := s.RenewCertificate(ctx, addresses...); err != nil {
 			return err
 		}
 	}
-	return s.syncer.Call(ctx, addresses...)
+	return s.syncer.Connect(ctx, addresses...)
 }

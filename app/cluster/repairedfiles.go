@@ -34,7 +34,7 @@ func (r *Replica) NoteRepairedFiles(ctx context.Context) error {
 			return nil // the code that needs the folder reports the error
 		}
 		for _, entry := range entries {
-			name, damaged := strings.CutSuffix(entry.Name(), diskfile.DamagedEnding)
+			name, damaged := strings.CutSuffix(entry.Name(), diskfile.DamagedSuffix)
 			if info, err := entry.Info(); damaged && err == nil {
 				there = append(there, filepath.ToSlash(filepath.Join(part, name))+" "+info.ModTime().UTC().Format(time.RFC3339Nano))
 			}

@@ -38,7 +38,7 @@ type Replica struct {
 	Store  *store.Store
 	Trust  *enrol.Credentials
 	Roster *Roster
-	Book   *generation.Book // the cluster's recoveries; set by OpenBook
+	Book   *generation.History // the cluster's recoveries; set by OpenBook
 
 	// Desk and Tables are built on the replica. The program sets them before it calls Start.
 	Desk   *desk.Desk
@@ -76,7 +76,7 @@ func OpenReplica(ctx context.Context, c ReplicaConfig) (*Replica, error) {
 		return nil, err
 	}
 	config := f.StoreConfig(c.Kinds)
-	config.Wall, config.Afresh = r.clock.now, r.rebuild.needsEmptyStore()
+	config.Wall, config.Rebuild = r.clock.now, r.rebuild.needsEmptyStore()
 	if r.Store, err = store.Open(ctx, config); err != nil {
 		return nil, datafolder.ExplainWrongKey(err)
 	}

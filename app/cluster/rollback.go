@@ -15,7 +15,7 @@ const restoreNoticePeriod = 7 * 24 * time.Hour
 // rollbackChecks returns a notice if this device's data was replaced by an earlier copy, which peers revealed by holding later edits of
 // it.
 func (r *Replica) rollbackChecks() []api.Check {
-	found, err := r.Store.PutBack()
+	found, err := r.Store.LastRollback()
 	if err != nil || found.Noticed == 0 || r.wall().Sub(found.Noticed.Time()) > restoreNoticePeriod {
 		return nil
 	}

@@ -80,20 +80,20 @@ func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 }
 
 // statusOf returns a device's status according to the committed records.
-func (r *Roster) statusOf(device record.DeviceID) enrol.Standing {
+func (r *Roster) statusOf(device record.DeviceID) enrol.DeviceStatus {
 	state, err := r.store.Committed(identity.DeviceRecord(device))
 	switch {
 	case err != nil || state == nil:
-		return enrol.Welcome
+		return enrol.Active
 	case len(state.Shown(identity.FieldRevoked)) == 0:
 		if r.belongsToInactivePerson(state) {
 			return enrol.Inactive
 		}
-		return enrol.Welcome
+		return enrol.Active
 	case state.Shown(identity.FieldWipe).AsFlag():
 		return enrol.ToBeWiped
 	}
-	return enrol.ShutOut
+	return enrol.Revoked
 }
 
 // belongsToInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
@@ -103,11 +103,11 @@ func (r *Roster) belongsToInactivePerson(device *record.State) bool {
 		return false
 	}
 	person, err := r.store.Committed(device.Ref(identity.FieldPerson))
-	return err == nil && person != nil && !identity.Works(person) && !r.isLatestFounder(record.DeviceID(device.ID))
+	return err == nil && person != nil && !identity.IsActive(person) && !r.isLatestFounder(record.DeviceID(device.ID))
 }
 
 // isRevoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
-func (r *Roster) isRevoked(device record.DeviceID) bool { return r.statusOf(device) != enrol.Welcome }
+func (r *Roster) isRevoked(device record.DeviceID) bool { return r.statusOf(device) != enrol.Active }
 
 // ReadersOf returns the public keys of the devices that may read a space.
 func (r *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {

@@ -32,7 +32,7 @@ import (
 )
 
 // The node must be able to ask the decider what an edit has to wait for.
-var _ node.Expectant = (*desk.Decider)(nil)
+var _ node.ReadinessChecker = (*desk.Decider)(nil)
 
 // DefaultListen listens on all addresses, on any free port. The port is then kept for later starts.
 const DefaultListen = ":0"
@@ -161,7 +161,7 @@ func (s *Service) listenAddress(requested string) string {
 
 // listen opens the port and saves its address for the next start.
 func (s *Service) listen(_, life context.Context) error {
-	s.dialer = &transport.Dialer{Credentials: s.replica.Trust, Wall: s.wall, Entries: EntryFormat()}
+	s.dialer = &transport.Dialer{Credentials: s.replica.Trust, Wall: s.wall, EntryFormat: EntryFormat()}
 	listener, err := s.openPort(life)
 	if err != nil {
 		return err
@@ -189,8 +189,8 @@ func (s *Service) openPort(life context.Context) (*transport.Listener, error) {
 
 func (s *Service) openListener(life context.Context, at transport.Config) (*transport.Listener, error) {
 	return transport.Listen(life, transport.Config{
-		Addresses: at.Addresses, Socket: at.Socket, Protocols: []string{transport.Session, transport.RaftOf(s.place.Generation), transport.Leave, transport.Enrolment},
-		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, Entries: EntryFormat(),
+		Addresses: at.Addresses, Socket: at.Socket, Protocols: []string{transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Enrolment},
+		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(),
 	})
 }
 
@@ -210,7 +210,7 @@ func Reachable(advertised, listening []string) []string {
 	var all []string
 	for _, address := range listening {
 		// A listener's address always parses; an error means that others cannot use it.
-		if found, err := transport.Reachable(address); err == nil {
+		if found, err := transport.ReachableAddresses(address); err == nil {
 			all = append(all, found...)
 		}
 	}
@@ -247,10 +247,10 @@ func (s *Service) startNode(ctx, life context.Context) error {
 	}
 	if !s.place.Embedded {
 		advertised := s.Addresses()[0]
-		protocol := transport.RaftOf(s.place.Generation)
+		protocol := transport.RaftProtocol(s.place.Generation)
 		layer := transport.NewRaftLayer(s.listener.Protocol(protocol), s.dialer, protocol, advertised, nil)
-		config.Stream, config.Reads = layer, layer.Reads
-		config.Bootstrap, config.Sole = s.config.Founding || s.place.Refounds, s.replica.isSoleNode
+		config.Stream, config.MemberFormat = layer, layer.MemberFormat
+		config.Bootstrap, config.IsSoleNode = s.config.Founding || s.place.Refounds, s.replica.isSoleNode
 	}
 	var err error
 	s.node, err = node.New(ctx, config)
@@ -264,7 +264,7 @@ func (s *Service) startNode(ctx, life context.Context) error {
 		return err
 	}
 	if config.Stream != nil {
-		s.running.Go(func() { s.node.ServeLeaving(s.listener.Protocol(transport.Leave)) })
+		s.running.Go(func() { s.node.ServeLeaveRequests(s.listener.Protocol(transport.Leave)) })
 		s.running.Go(func() { s.watchForDamage(life) })
 	}
 	s.onClose(s.node.Close)
@@ -315,7 +315,7 @@ func (s *Service) startIssuer(_, life context.Context) error {
 	}
 	s.issuer = enrol.NewIssuer(enrol.IssuerConfig{
 		Authority: authority, Ledger: s.ledger, Peers: s.knownPeers, Recovery: s.replica.latestRecoveryStatement, Revoked: s.replica.Roster.isRevoked, Sites: s.replica.SitesOf,
-		ClaimPerson: s.replica.mayClaimPerson, Alike: s.replica.similarNames, Admitted: s.replica.admitDevice, Wall: s.wall, Random: s.random, Log: s.log,
+		ClaimPerson: s.replica.mayClaimPerson, SimilarNames: s.replica.similarNames, OnAdmit: s.replica.admitDevice, Wall: s.wall, Random: s.random, Log: s.log,
 	})
 	s.running.Go(func() {
 		err := s.issuer.Serve(life, s.listener.Protocol(transport.Enrolment))
@@ -351,7 +351,7 @@ func (s *Service) Syncer() *syncer.Syncer { return s.syncer }
 func (s *Service) Listener() *transport.Listener { return s.listener }
 
 // Presence returns the service that tells who else has a record open.
-func (s *Service) Presence() api.Company { return s.presence }
+func (s *Service) Presence() api.Presence { return s.presence }
 
 // Generation returns the generation of the Raft cluster that this device is a member of, or 0 if that was never recovered.
 func (s *Service) Generation() uint64 { return s.place.Generation }

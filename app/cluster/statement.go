@@ -35,7 +35,7 @@ type SignedGeneration struct {
 }
 
 // Sign returns the signed statement of a generation that continues from the store's current state.
-func (r *NewGeneration) Sign(ctx context.Context, book *generation.Book, abandoned []record.Frontier) (signed SignedGeneration, err error) {
+func (r *NewGeneration) Sign(ctx context.Context, book *generation.History, abandoned []record.Frontier) (signed SignedGeneration, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(r.Folder.Random, salt[:]); err != nil {
 		return signed, fault.Wrap(err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.")

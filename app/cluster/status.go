@@ -24,14 +24,14 @@ func (s *Service) startSyncer(ctx, life context.Context) error {
 	}
 	config.Version = s.config.Version
 	met := make(chan struct{}, 1)
-	config.Generations, config.LeftBehind = s.replica.Book, s.replica.formerNodes
+	config.Generations, config.AbandonedNodes = s.replica.Book, s.replica.formerNodes
 	if s.node != nil {
-		config.Group, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
+		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}
 	s.presence = newPresenceService(s)
-	config.Foremost, config.Whispered = s.config.SyncFirst, s.presence.receive
-	config.Met = func(peer transport.Peer) {
-		s.presence.room.Met()
+	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.presence.receive
+	config.OnSessionStart = func(peer transport.Peer) {
+		s.presence.room.PeerConnected()
 		s.running.Go(func() { s.handleClockSkew(life, peer) })
 		select {
 		case met <- struct{}{}:
@@ -86,7 +86,7 @@ func (s *Service) markCompleteIfCaughtUp(ctx context.Context) {
 		s.comparedAfterRebuild.Store(true)
 	}
 	if caught {
-		s.warnOnError(ctx, "that the data is whole again could not be noted", s.replica.Store.Completed(ctx))
+		s.warnOnError(ctx, "that the data is whole again could not be noted", s.replica.Store.MarkComplete(ctx))
 	}
 }
 
@@ -120,12 +120,12 @@ func (s *Service) knownPeers() []enrol.Peer {
 	if s.syncer == nil {
 		return known
 	}
-	return append(known, s.syncer.Known()...)
+	return append(known, s.syncer.KnownPeers()...)
 }
 
 // commitHeldBy returns the newest commit of a space that a node has reported holding.
 func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
-	return s.syncer.Held(device, space)
+	return s.syncer.PeerCommit(device, space)
 }
 
 // Status returns the sync status for the interface.
@@ -137,7 +137,7 @@ func (s *Service) Status() api.SyncStatus {
 		State:  string(status.State), Sentence: statusMessage(&status, s.config.Zone()), Embedded: s.place.Embedded && s.node != nil,
 		Cluster: api.NamedID{ID: membership.Cluster.String(), Name: membership.ClusterName}, Peers: make([]api.Peer, 0, len(status.Peers)),
 	}
-	if view.ShutOut = isRefusedAsRevoked(&status); view.ShutOut {
+	if view.Revoked = isRefusedAsRevoked(&status); view.Revoked {
 		view.Sentence = s.revokedMessage()
 	}
 	if view.LeftBehind = s.IsFenced(); view.LeftBehind {
@@ -153,15 +153,15 @@ func (s *Service) Status() api.SyncStatus {
 	if wrong := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(wrong) > 0 {
 		view.Sentence = wrong[0].Sentence
 		if status.State == syncer.UpToDate {
-			view.State = string(syncer.Sharing)
+			view.State = string(syncer.Syncing)
 		}
 	}
 	s.reportInactive(&view)
 	if !status.Since.IsZero() {
 		view.Since = &status.Since
 	}
-	if a := status.Arriving; a != nil {
-		view.Arriving = &api.Arriving{Records: int(a.Records), Of: int(a.Of), PerSecond: int(a.PerSecond), SecondsLeft: int(a.Left.Seconds())}
+	if a := status.Import; a != nil {
+		view.InitialSync = &api.InitialSyncProgress{Records: int(a.Records), Of: int(a.Total), PerSecond: int(a.PerSecond), SecondsLeft: int(a.Left.Seconds())}
 	}
 	for i := range status.Peers {
 		view.Peers = append(view.Peers, s.peerView(&status.Peers[i]))
@@ -190,8 +190,8 @@ func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 	if !p.LastExchange.IsZero() {
 		view.LastExchange = &p.LastExchange
 	}
-	if p.Trouble != nil {
-		view.Error = &api.Trouble{Code: string(p.Trouble.Code), Sentence: p.Trouble.Sentence}
+	if p.LastError != nil {
+		view.Error = &api.SyncError{Code: string(p.LastError.Code), Sentence: p.LastError.Sentence}
 	}
 	return view
 }
@@ -206,19 +206,19 @@ func (s *Service) revokedMessage() string {
 
 // isRefusedAsRevoked reports whether this device is offline because it was revoked, which it learns from a peer that refuses it.
 func isRefusedAsRevoked(status *syncer.Status) bool {
-	return status.State == syncer.CutOff && slices.ContainsFunc(status.Peers, func(p syncer.PeerStatus) bool {
-		return p.Trouble != nil && p.Trouble.Code == enrol.DeviceRevoked
+	return status.State == syncer.Offline && slices.ContainsFunc(status.Peers, func(p syncer.PeerStatus) bool {
+		return p.LastError != nil && p.LastError.Code == enrol.DeviceRevoked
 	})
 }
 
 // statusMessage describes the sync status in one sentence.
 func statusMessage(status *syncer.Status, zone *time.Location) string {
 	switch status.State {
-	case syncer.Sharing:
+	case syncer.Syncing:
 		return "Sharing…"
 	case syncer.Waiting:
 		return waitingMessage(status.Waiting) + "."
-	case syncer.CutOff:
+	case syncer.Offline:
 		return "Cut off since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when a peer is back."
 	case syncer.Paused:
 		return "Working offline since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when you go online again."
@@ -251,7 +251,7 @@ func (s *Service) Resume() error {
 func (s *Service) wipeIfRequested() bool {
 	status := s.syncer.Status()
 	for i := range status.Peers {
-		if trouble := status.Peers[i].Trouble; trouble != nil && trouble.Code == enrol.WipeAsked {
+		if trouble := status.Peers[i].LastError; trouble != nil && trouble.Code == enrol.WipeAsked {
 			s.config.Wipe()
 			return true
 		}

@@ -8,17 +8,17 @@ import (
 	"holdfast/sync/syncer"
 )
 
-func TestADeviceSaysThatItWasShutOut(t *testing.T) {
-	refused := syncer.PeerStatus{Trouble: &syncer.Trouble{Code: enrol.DeviceRevoked}}
-	away := syncer.PeerStatus{Trouble: &syncer.Trouble{Code: fault.Unavailable}}
+func TestADeviceReportsThatItWasRevoked(t *testing.T) {
+	refused := syncer.PeerStatus{LastError: &syncer.PeerError{Code: enrol.DeviceRevoked}}
+	away := syncer.PeerStatus{LastError: &syncer.PeerError{Code: fault.Unavailable}}
 	for _, c := range []struct {
 		name  string
 		state syncer.State
 		peers []syncer.PeerStatus
 		want  bool
 	}{
-		{"refused by one that answers", syncer.CutOff, []syncer.PeerStatus{away, refused}, true},
-		{"nobody answers", syncer.CutOff, []syncer.PeerStatus{away, {}}, false},
+		{"refused by one that answers", syncer.Offline, []syncer.PeerStatus{away, refused}, true},
+		{"nobody answers", syncer.Offline, []syncer.PeerStatus{away, {}}, false},
 		{"others still share with it", syncer.UpToDate, []syncer.PeerStatus{{Connected: true}, refused}, false},
 	} {
 		if got := isRefusedAsRevoked(&syncer.Status{State: c.state, Peers: c.peers}); got != c.want {

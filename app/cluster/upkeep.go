@@ -29,7 +29,7 @@ func (s *Service) runDailyMaintenance(life context.Context) {
 		case <-life.Done():
 			return
 		case <-tick.C: // the start has read the tables already
-			if err := s.replica.Store.Look(); err != nil {
+			if err := s.replica.Store.CheckTables(); err != nil {
 				s.log.Warn("the database is looked through again tomorrow", "error", err)
 			}
 		}
@@ -55,7 +55,7 @@ func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 		}
 	}
 	for _, f := range r.Store.Frontiers() {
-		covered, err := r.Desk.Cluster().Covered(f.Space)
+		covered, err := r.Desk.Cluster().BackupCoverage(f.Space)
 		if err != nil {
 			return err
 		}
@@ -66,5 +66,5 @@ func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 			}
 		}
 	}
-	return r.Store.Tend(ctx)
+	return r.Store.CollectGarbage(ctx)
 }

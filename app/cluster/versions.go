@@ -64,10 +64,10 @@ func (s *Service) recordVersions(ctx context.Context) error {
 func (s *Service) recordVersion(ctx context.Context, device record.DeviceID) error {
 	version := s.syncer.VersionOf(device)
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
-	if err != nil || state == nil || state.Text(identity.FieldRuns) == version {
+	if err != nil || state == nil || state.Text(identity.FieldVersion) == version {
 		return err
 	}
-	setting := state.Setting(identity.FieldRuns, record.Text(version))
+	setting := state.SetMutation(identity.FieldVersion, record.Text(version))
 	_, err = s.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{setting}})
 	return err
 }
@@ -77,7 +77,7 @@ func (s Admin) versionOf(device *record.State) string {
 	if record.DeviceID(device.ID) == s.device.ID() {
 		return s.config.Version
 	}
-	return cmp.Or(device.Text(identity.FieldRuns), s.syncer.VersionOf(record.DeviceID(device.ID)))
+	return cmp.Or(device.Text(identity.FieldVersion), s.syncer.VersionOf(record.DeviceID(device.ID)))
 }
 
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else

@@ -2,7 +2,7 @@ package command
 
 import "testing"
 
-func TestAnAmountIsReadOrRefused(t *testing.T) {
+func TestParseAmount(t *testing.T) {
 	for typed, want := range map[[2]string]int64{
 		{"en", "1249.00"}: 124900, {"de", "19.99"}: 1999, {"de", "0.125"}: 13, {"en", "1.800"}: 180,
 		{"de", "1.800"}: 0, {"en", "1,249.00"}: 0, {"en", "NaN"}: 0, {"en", "1e30"}: 0,

@@ -152,10 +152,10 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 // findField returns the index of the field with a name or label, or -1. "title" and "name" both find the kind's title field.
 func findField(kind *api.KindDetail, word string) int {
 	called := func(f api.FieldMeta) bool {
-		return f.Name == word || f.Name == record.OwnPrefix+word || strings.EqualFold(f.Label, word)
+		return f.Name == word || f.Name == record.CustomFieldPrefix+word || strings.EqualFold(f.Label, word)
 	}
 	at := slices.IndexFunc(kind.Fields, called)
-	if at < 0 && record.CallsTitle(strings.ToLower(word)) {
+	if at < 0 && record.IsTitleAlias(strings.ToLower(word)) {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
 	return at
@@ -208,9 +208,9 @@ func parseInitialFields(ctx context.Context, to *client, kind *api.KindDetail, t
 
 // buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
 // requires.
-func buildOperations(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) ([]api.ChangeWish, error) {
-	var operations []api.ChangeWish
-	var step *api.ChangeWish
+func buildOperations(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) ([]api.MutationRequest, error) {
+	var operations []api.MutationRequest
+	var step *api.MutationRequest
 	for _, one := range typed {
 		a, err := parseAssignment(kind, one)
 		if err != nil {
@@ -231,7 +231,7 @@ func buildOperations(ctx context.Context, to *client, kind *api.KindDetail, foun
 		return operations, nil
 	}
 	step.With = map[string]any{}
-	operations = slices.DeleteFunc(operations, func(w api.ChangeWish) bool {
+	operations = slices.DeleteFunc(operations, func(w api.MutationRequest) bool {
 		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a transition carries only one value per field
 		along := !ofSet && isRequiredByTransition(kind, found, step.To, w.Field)
 		if along {
@@ -249,34 +249,34 @@ func isRequiredByTransition(kind *api.KindDetail, found *api.RecordDetail, state
 		return slices.ContainsFunc(found.Next[at].Required, func(f api.FormField) bool { return f.Name == field })
 	}
 	return slices.ContainsFunc(kind.States, func(s api.StateDetail) bool {
-		return slices.ContainsFunc(s.Steps, func(step api.StateStep) bool { return slices.Contains(step.Required, field) })
+		return slices.ContainsFunc(s.Steps, func(step api.StateTransition) bool { return slices.Contains(step.Required, field) })
 	})
 }
 
 // findTransition returns the index of the record's available transition to a state, or -1.
 func findTransition(found *api.RecordDetail, state string) int {
-	return slices.IndexFunc(found.Next, func(s api.Step) bool { return s.To == state })
+	return slices.IndexFunc(found.Next, func(s api.Transition) bool { return s.To == state })
 }
 
 // checkReachable refuses a transition to a state that cannot be reached from the current one. The leader would only park such an edit
 // for review.
-func checkReachable(ctx context.Context, to *client, found *api.RecordDetail, step api.ChangeWish) error {
+func checkReachable(ctx context.Context, to *client, found *api.RecordDetail, step api.MutationRequest) error {
 	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
-	var tried api.ManyChanged
-	asked := map[string]any{"records": []string{found.ID}, "changes": []api.ChangeWish{step}, "dry": true}
+	var tried api.BulkEditResult
+	asked := map[string]any{"records": []string{found.ID}, "changes": []api.MutationRequest{step}, "dry": true}
 	if err := to.call(ctx, http.MethodPost, "/records/changes", asked, &tried); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(tried.Reasons, func(r api.Refusal) bool { return r.Code == string(workflow.NotAllowed) }) {
+	if slices.ContainsFunc(tried.Reasons, func(r api.BulkRejection) bool { return r.Code == string(workflow.NotAllowed) }) {
 		return unreachableStateError(found, step)
 	}
 	return nil
 }
 
 // unreachableStateError lists the transitions that are available instead of the requested one.
-func unreachableStateError(found *api.RecordDetail, step api.ChangeWish) error {
+func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) error {
 	now := ""
 	for _, field := range found.Fields {
 		if field.Name == step.Field {
@@ -293,7 +293,7 @@ func unreachableStateError(found *api.RecordDetail, step api.ChangeWish) error {
 }
 
 // withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
-func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.ChangeWish) error {
+func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.MutationRequest) error {
 	if err == nil || fault.CodeOf(err) != workflow.FieldMissing {
 		return err
 	}
@@ -326,7 +326,7 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, given map[string]an
 	for _, field := range kind.Fields {
 		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, holds)
 		asked := field.Required && shown || slices.Contains(kind.Asked, field.Name)
-		if asked && given[field.Name] == nil && given[trait.StandIn(field.Name)] == nil {
+		if asked && given[field.Name] == nil && given[trait.SubstituteField(field.Name)] == nil {
 			typed = append(typed, field.Name+"="+exampleValues(field.Choices))
 		}
 	}
@@ -349,15 +349,15 @@ func exampleValues(choices []api.Choice) string {
 }
 
 // operationFor converts an assignment into the operation that suits its field's merge rule.
-func operationFor(a *assignment, value any, found *api.RecordDetail) api.ChangeWish {
-	operation := api.ChangeWish{Op: string(record.OpSet), Field: a.field.Name, Value: value}
+func operationFor(a *assignment, value any, found *api.RecordDetail) api.MutationRequest {
+	operation := api.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
 	at := slices.IndexFunc(found.Fields, func(f api.FieldView) bool { return f.Name == a.field.Name })
 	if at >= 0 {
 		operation.Seen = found.Fields[at].Seen
 	}
 	switch record.Rule(a.field.Rule) {
 	case record.RuleState:
-		return api.ChangeWish{Op: string(record.OpTransition), Field: a.field.Name, To: fmt.Sprint(value)}
+		return api.MutationRequest{Op: string(record.OpTransition), Field: a.field.Name, To: fmt.Sprint(value)}
 	case record.RuleText:
 		operation.Op = string(record.OpText)
 		if at >= 0 {
@@ -531,7 +531,7 @@ func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 	for _, means := range []func(api.SearchHit) bool{
 		func(hit api.SearchHit) bool { return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word) },
 		former(strings.EqualFold),
-		func(hit api.SearchHit) bool { return ticket.Is(hit.Kind) && own(matchesShortNumber)(hit) }, // a bare number usually means a ticket
+		func(hit api.SearchHit) bool { return ticket.IsTicket(hit.Kind) && own(matchesShortNumber)(hit) }, // a bare number usually means a ticket
 		own(matchesShortNumber),
 		former(matchesShortNumber),
 	} {

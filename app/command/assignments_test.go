@@ -11,7 +11,7 @@ import (
 )
 
 // A command that edits a record must find the intended one, or none.
-func TestARecordIsTakenByTheNumberThatPeopleSay(t *testing.T) {
+func TestRecordIsFoundByShortNumber(t *testing.T) {
 	hit := func(id, kind, number, title string, formerly ...string) api.SearchHit {
 		return api.SearchHit{ID: id, Kind: kind, Number: &number, Title: title, Formerly: formerly}
 	}
@@ -35,7 +35,7 @@ func TestARecordIsTakenByTheNumberThatPeopleSay(t *testing.T) {
 	}
 }
 
-func TestAnUnknownFieldIsNamedWithTheNearest(t *testing.T) {
+func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 	kind := &api.KindDetail{}
 	kind.Label = "Incident"
 	for _, name := range []string{"title", "channel", "resolution_text"} {
@@ -53,10 +53,10 @@ func TestAnUnknownFieldIsNamedWithTheNearest(t *testing.T) {
 	}
 }
 
-func TestARefusedStepSaysHowToGoOn(t *testing.T) {
+func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 	found := &api.RecordDetail{}
 	found.Fields = []api.FieldView{{Name: "status", Value: "new", Display: "New"}, {Name: "resolution_code"}}
-	found.Next = []api.Step{
+	found.Next = []api.Transition{
 		{
 			To:       "in_progress",
 			Label:    "Start work",
@@ -64,13 +64,15 @@ func TestARefusedStepSaysHowToGoOn(t *testing.T) {
 			Required: []api.FormField{{Name: "resolution_code", Choices: []api.Choice{{Key: "solved"}, {Key: "explained"}}}},
 		},
 	}
-	step := func(to string) api.ChangeWish { return api.ChangeWish{Op: "transition", Field: "status", To: to} }
+	step := func(to string) api.MutationRequest {
+		return api.MutationRequest{Op: "transition", Field: "status", To: to}
+	}
 	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).", unreachableStateError(found, step("approved")); fault.SentenceOf(
 		err,
 	) != want {
 		t.Errorf("it says %v, want %q", err, want)
 	}
-	missing := withTransitionFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.ChangeWish{step("in_progress")})
+	missing := withTransitionFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.MutationRequest{step("in_progress")})
 	if want := "resolution_code=solved|explained"; !strings.Contains(fault.SentenceOf(missing), want) {
 		t.Errorf("it asks for %q, want %q", fault.SentenceOf(missing), want)
 	}
@@ -93,7 +95,7 @@ func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 }
 
 // Like the API, commands accept a custom field by its key in the configuration file.
-func TestAnOwnFieldIsUnderstoodByItsKey(t *testing.T) {
+func TestCustomFieldIsFoundByItsKey(t *testing.T) {
 	kind := &api.KindDetail{}
 	kind.Fields = []api.FieldMeta{{Name: "title"}, {Name: "own_vendor_case", Label: "Case at the vendor"}}
 	for _, word := range []string{"vendor_case", "own_vendor_case", "Case at the vendor"} {
@@ -103,7 +105,7 @@ func TestAnOwnFieldIsUnderstoodByItsKey(t *testing.T) {
 	}
 }
 
-func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
+func TestLinkTypeIsParsedOrDefaulted(t *testing.T) {
 	for typed, want := range map[string][2]string{
 		"INC-LYO-00042":             {"", "INC-LYO-00042"},
 		"explained_in:KB-00003":     {"explained_in", "KB-00003"},
@@ -114,7 +116,7 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 			t.Errorf("%q is read as %q %q, want %q", typed, as, word, want)
 		}
 	}
-	ofProblem := []api.LinkMeaning{{As: "relates_to"}, {As: "causes", UsualWith: []string{"incident"}}}
+	ofProblem := []api.LinkType{{As: "relates_to"}, {As: "causes", UsualWith: []string{"incident"}}}
 	for kind, want := range map[string]string{"incident": "caused_by", "asset": "relates_to"} {
 		typed := &api.KindDetail{}
 		typed.Name = kind
@@ -124,7 +126,7 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 	}
 }
 
-func TestPartsOfAValueAreWritten(t *testing.T) {
+func TestStructuredValueIsFormatted(t *testing.T) {
 	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC).UTC().Format(time.RFC3339)
 	value := map[string]any{"system": "glpi", "number": "3421", "made_sla": true, "steps": float64(12_000_000), "opened": opened}
 	if got, want := formatValue(value, time.UTC), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
@@ -141,7 +143,7 @@ func TestADayIsWrittenWithoutATime(t *testing.T) {
 	}
 }
 
-func TestARefusedNewRecordSaysWhatCanBeTyped(t *testing.T) {
+func TestRefusedNewRecordListsMissingFields(t *testing.T) {
 	kind := &api.KindDetail{Asked: []string{"caller", "channel"}}
 	kind.Fields = []api.FieldMeta{
 		{Name: "title", Required: true},

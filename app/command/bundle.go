@@ -34,7 +34,7 @@ func (e *environment) bundleCommand() *cobra.Command {
 }
 
 type bundleFlags struct {
-	request  api.BundleWish
+	request  api.WriteBundleRequest
 	device   string
 	partSize string
 }
@@ -93,7 +93,7 @@ func parseBytes(text string) (int64, error) {
 
 // exportResult is the JSON output of "bundle export".
 type exportResult struct {
-	api.BundleWritten
+	api.BundleWriteResult
 	Paths []string `json:"paths"`
 }
 
@@ -231,14 +231,14 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 				if forget != "" {
 					method, path = http.MethodPost, "/bundles/waiting/"+forget+"/forget"
 				}
-				var waiting api.BundlesWaiting
+				var waiting api.IncompleteBundles
 				if err := to.call(c.Context(), method, path, nil, &waiting); err != nil {
 					return err
 				}
 				return e.print(waiting, func(w io.Writer) {
 					for i := range waiting.Bundles {
 						info := &waiting.Bundles[i]
-						fmt.Fprintf(w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.Numbers(info.Missing), info.Parts)
+						fmt.Fprintf(w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.FormatPartNumbers(info.Missing), info.Parts)
 					}
 					if len(waiting.Bundles) == 0 {
 						fmt.Fprintln(w, "No bundle waits for parts.")

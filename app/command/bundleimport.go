@@ -60,7 +60,7 @@ func (e *environment) readBundles(ctx context.Context, to *client, args []string
 	if err != nil {
 		return err
 	}
-	request := api.BundleReading{Look: inspect}
+	request := api.ReadBundleRequest{InspectOnly: inspect}
 	for _, file := range files {
 		id, err := uploadBundleFile(ctx, to, file)
 		if err != nil {
@@ -82,7 +82,7 @@ func (e *environment) readBundles(ctx context.Context, to *client, args []string
 }
 
 // firstReadError returns the first problem in the result. The other files were read regardless.
-func firstReadError(read *api.BundleRead, inspect bool) error {
+func firstReadError(read *api.BundleReadResult, inspect bool) error {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", file.Name+": "+file.Trouble.Sentence)
@@ -131,15 +131,15 @@ func uploadBundleFile(ctx context.Context, to *client, path string) (string, err
 
 // partHeader is the unencrypted information in a part, which a device outside the organisation can read too.
 type partHeader struct {
-	Name    string       `json:"name"`
-	Bundle  string       `json:"bundle,omitempty"`
-	Number  int          `json:"number,omitempty"`
-	Parts   int          `json:"parts,omitempty"`
-	Made    string       `json:"made,omitempty"`
-	Cluster string       `json:"cluster,omitempty"`
-	Device  string       `json:"device,omitempty"`
-	Bytes   int64        `json:"bytes,omitempty"`
-	Trouble *api.Trouble `json:"trouble,omitempty"`
+	Name    string         `json:"name"`
+	Bundle  string         `json:"bundle,omitempty"`
+	Number  int            `json:"number,omitempty"`
+	Parts   int            `json:"parts,omitempty"`
+	Made    string         `json:"made,omitempty"`
+	Cluster string         `json:"cluster,omitempty"`
+	Device  string         `json:"device,omitempty"`
+	Bytes   int64          `json:"bytes,omitempty"`
+	Trouble *api.SyncError `json:"trouble,omitempty"`
 }
 
 // inspectHeaders prints the unencrypted header of each part. It needs no data folder.
@@ -184,7 +184,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	defer file.Close()
 	part, err := bundle.Check(ctx, file)
 	if err != nil {
-		view.Trouble = &api.Trouble{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+		view.Trouble = &api.SyncError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
 		return view, fault.Wrap(err, fault.CodeOf(err), "command.bundle", view.Name+": "+fault.SentenceOf(err))
 	}
 	view.Bundle, view.Number, view.Parts, view.Made = part.Bundle.String(), part.Number, part.Parts, part.Made.Format(timeFormat)
@@ -194,7 +194,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
-func printExportResult(w io.Writer, written *api.BundleWritten, paths []string) {
+func printExportResult(w io.Writer, written *api.BundleWriteResult, paths []string) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
@@ -213,12 +213,12 @@ func printExportResult(w io.Writer, written *api.BundleWritten, paths []string) 
 
 func printSpaces(w io.Writer, spaces []api.BundleSpace, files int) {
 	for _, s := range spaces {
-		fmt.Fprintf(w, "  %-12s %s", s.Space, pluralise(s.Waiting, "change that waits", "changes that wait"))
+		fmt.Fprintf(w, "  %-12s %s", s.Space, pluralise(s.Tentative, "change that waits", "changes that wait"))
 		switch {
-		case s.Whole:
+		case s.Snapshot:
 			fmt.Fprintf(w, ", all that is agreed (up to %s)", s.To)
-		case s.Agreed > 0:
-			fmt.Fprintf(w, ", %s (%s to %s)", pluralise(s.Agreed, "agreed change", "agreed changes"), s.From, s.To)
+		case s.Committed > 0:
+			fmt.Fprintf(w, ", %s (%s to %s)", pluralise(s.Committed, "agreed change", "agreed changes"), s.From, s.To)
 		}
 		fmt.Fprintf(w, ", generation %s\n", s.Generation)
 		if s.Incomplete {
@@ -250,7 +250,7 @@ func describeOrigin(info *api.BundleInfo) string {
 	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04 MST"))
 }
 
-func printReadResult(w io.Writer, read *api.BundleRead, inspect bool) {
+func printReadResult(w io.Writer, read *api.BundleReadResult, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			fmt.Fprintf(w, "%s was refused: %s\n", file.Name, file.Trouble.Sentence)
@@ -281,9 +281,9 @@ func printInspection(w io.Writer, info *api.BundleInfo) {
 
 func printMissingParts(w io.Writer, info *api.BundleInfo) {
 	if len(info.Missing) > 0 {
-		fmt.Fprintf(w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1], bundle.Numbers(info.Missing))
+		fmt.Fprintf(w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1], bundle.FormatPartNumbers(info.Missing))
 		if waits := slices.Clone(info.Here); len(waits) > 0 {
-			fmt.Fprintf(w, " Here: %s.", bundle.Numbers(waits))
+			fmt.Fprintf(w, " Here: %s.", bundle.FormatPartNumbers(waits))
 		}
 		fmt.Fprintln(w)
 	}
@@ -296,16 +296,16 @@ func printImported(w io.Writer, info *api.BundleInfo) {
 	for i := range info.Taken {
 		t := &info.Taken[i]
 		fmt.Fprintf(w, "  %-12s %s", t.Space, pluralise(t.New, "new change that waits", "new changes that wait"))
-		if t.Whole {
+		if t.Snapshot {
 			fmt.Fprint(w, ", all that is agreed")
 		}
-		if t.AgreedNew > 0 {
-			fmt.Fprintf(w, ", %s", pluralise(t.AgreedNew, "new agreed change", "new agreed changes"))
+		if t.CommittedNew > 0 {
+			fmt.Fprintf(w, ", %s", pluralise(t.CommittedNew, "new agreed change", "new agreed changes"))
 		}
-		if t.Aside > 0 {
-			fmt.Fprintf(w, ", %d set aside for a person", t.Aside)
+		if t.Parked > 0 {
+			fmt.Fprintf(w, ", %d set aside for a person", t.Parked)
 		}
-		if left := t.Left + t.AgreedLeft; left > 0 {
+		if left := t.Skipped + t.CommittedSkipped; left > 0 {
 			fmt.Fprintf(w, ", %d left out", left)
 		}
 		fmt.Fprintln(w)
@@ -320,5 +320,5 @@ func printImported(w io.Writer, info *api.BundleInfo) {
 }
 
 func hasSkippedEdits(info *api.BundleInfo) bool {
-	return slices.ContainsFunc(info.Taken, func(t api.BundleTaken) bool { return t.Left+t.AgreedLeft > 0 })
+	return slices.ContainsFunc(info.Taken, func(t api.BundleSpaceResult) bool { return t.Skipped+t.CommittedSkipped > 0 })
 }

@@ -77,17 +77,17 @@ func (e *environment) awaitCommit(ctx context.Context, to *client) error {
 	if to.mark != nil {
 		request["mark"] = to.mark
 	}
-	var settled api.Settled
+	var settled api.CommitWaitResult
 	if err := to.call(ctx, http.MethodPost, "/sync/settle", request, &settled); err != nil {
 		return err
 	}
 	if err := to.refusedEditsError(settled.Refused); err != nil {
 		return err
 	}
-	if settled.Inactive && !settled.Agreed {
+	if settled.Inactive && !settled.Committed {
 		return fault.New(desk.PersonInactive, "command.settled", settled.Sentence)
 	}
-	if !settled.Agreed {
+	if !settled.Committed {
 		fmt.Fprintf(e.Stderr, "All is saved on this device. %s to be agreed still; new records have their numbers then. %s\n",
 			pluralise(settled.Waiting, "change waits", "changes wait"), settled.Sentence)
 	}

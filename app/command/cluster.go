@@ -23,7 +23,7 @@ import (
 )
 
 func (e *environment) inviteCommand() *cobra.Command {
-	request := api.InviteWish{}
+	request := api.InviteRequest{}
 	c := &cobra.Command{
 		Use: "invite", Short: "Invite a device or a node", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -68,7 +68,7 @@ func (c *client) personID(ctx context.Context, named string) (string, error) {
 		for i := range page.Rows {
 			if strings.EqualFold(page.Rows[i].Title, named) {
 				found = append(found, page.Rows[i].ID)
-			} else if identity.Alike(page.Rows[i].Title, named) {
+			} else if identity.SimilarNames(page.Rows[i].Title, named) {
 				alike = append(alike, page.Rows[i].Title)
 			}
 		}
@@ -109,7 +109,7 @@ func (e *environment) membersCommand() *cobra.Command {
 				method, path, in := http.MethodGet, "/sync/members", any(nil)
 				switch {
 				case move != "":
-					method, path, in = http.MethodPut, "/sync/members/"+move+"/address", api.AddressWish{Address: address}
+					method, path, in = http.MethodPut, "/sync/members/"+move+"/address", api.NodeAddressRequest{Address: address}
 				case promote != "":
 					method, path = http.MethodPost, "/sync/members/"+promote+"/promote"
 				case remove != "":
@@ -134,14 +134,14 @@ func printMembers(w io.Writer, members api.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tADDRESS\tVOTE\tLEADER\tREACHED")
 	for _, m := range members.Members {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.Seen), reachedCell(&m, members.Seen))
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.ObservedOnly), reachedCell(&m, members.ObservedOnly))
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 	switch {
 	case members.Outside != "":
 		fmt.Fprintln(w, members.Outside)
-	case members.Seen:
+	case members.ObservedOnly:
 		fmt.Fprintln(w, "This is a desktop, which is in touch with one node at a time. A node tells more.")
 	case !slices.ContainsFunc(members.Members, func(m api.Member) bool { return m.Leader }):
 		fmt.Fprintln(w, "No node leads at the moment. If it stays so for a minute, most of the nodes do not answer, and nothing is agreed.")
@@ -248,7 +248,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 		Use: "doctor", Short: "Read and check everything on this device", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return e.withClient(c.Context(), func(to *client) error {
-				var checkup api.Checkup
+				var checkup api.DoctorReport
 				if err := to.call(c.Context(), http.MethodPost, "/doctor", nil, &checkup); err != nil {
 					return err
 				}

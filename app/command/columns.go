@@ -76,7 +76,7 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 // findColumn finds a column by name, by name without the usual prefix or suffix, or by label. For example, "resolved" finds resolved_at
 // and "created" finds createdAt.
 func findColumn(known []column, word string) *column {
-	for _, name := range []string{word, record.OwnPrefix + word, word + "_at", word + "_on", word + "At"} {
+	for _, name := range []string{word, record.CustomFieldPrefix + word, word + "_at", word + "_on", word + "At"} {
 		if at := slices.IndexFunc(known, func(c column) bool { return c.name == name }); at >= 0 {
 			return &known[at]
 		}
@@ -90,7 +90,7 @@ func findColumn(known []column, word string) *column {
 // formatCell returns the text of a record's value in a column.
 func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 	if c.dateOnly {
-		return formatDate(r.Words[c.name], time.DateOnly, zone)
+		return formatDate(r.Display[c.name], time.DateOnly, zone)
 	}
 	switch c.name {
 	case columnNumber:
@@ -107,10 +107,10 @@ func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 	case columnKind:
 		return r.Kind
 	case columnSite:
-		if name := r.Words[columnSite]; name != "" {
+		if name := r.Display[columnSite]; name != "" {
 			return name
 		}
 		return r.Site
 	}
-	return r.Words[c.name]
+	return r.Display[c.name]
 }

@@ -26,7 +26,7 @@ var setAsidePattern = regexp.MustCompile(`^(raft\.before|raft\.alone|before|roll
 
 // isDataFolder reports whether a folder contains a device key, which Holdfast creates at its first start.
 func isDataFolder(folder string) bool {
-	return slices.ContainsFunc([]string{"key", "key" + diskfile.SpareEnding}, func(name string) bool {
+	return slices.ContainsFunc([]string{"key", "key" + diskfile.BackupSuffix}, func(name string) bool {
 		key, err := os.ReadFile(filepath.Join(folder, "device", name))
 		return err == nil && bytes.HasPrefix(key, []byte("-----BEGIN HOLDFAST "))
 	})

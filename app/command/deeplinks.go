@@ -27,7 +27,7 @@ func parseLaunchArgument(argument string) (screen, bundle string) {
 }
 
 // openWindowWith opens the window on the linked record, or imports a bundle and then opens it.
-func (e *environment) openWindowWith(ctx context.Context, options WindowWish, argument string) error {
+func (e *environment) openWindowWith(ctx context.Context, options WindowOptions, argument string) error {
 	screen, bundle := parseLaunchArgument(argument)
 	if bundle != "" {
 		if err := e.withClient(ctx, func(to *client) error { return e.readBundles(ctx, to, []string{bundle}, false) }); err != nil {

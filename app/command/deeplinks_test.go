@@ -2,7 +2,7 @@ package command
 
 import "testing"
 
-func TestWhatTheSystemHandsOver(t *testing.T) {
+func TestParseLaunchArgument(t *testing.T) {
 	for argument, want := range map[string][2]string{
 		"holdfast://INC-LYO-00042":       {"/open/INC-LYO-00042"},
 		"holdfast://inc-lyo-00042/":      {"/open/INC-LYO-00042"},

@@ -22,7 +22,7 @@ import (
 
 func (e *environment) devicesCommand() *cobra.Command {
 	var revoke, reinstate, change, name string
-	var revocation api.ShutOutWish
+	var revocation api.RevokeDeviceRequest
 	var sites []string
 	c := &cobra.Command{
 		Use: "devices", Short: "Show the devices of the cluster, name one, say for which sites it is, shut one out, or let it in again", Args: noArgs,
@@ -56,10 +56,10 @@ func (e *environment) devicesCommand() *cobra.Command {
 				}
 				method, path, body := http.MethodGet, "/sync/devices", any(nil)
 				if name != "" {
-					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name", api.NameWish{Name: name}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name", api.RenameDeviceRequest{Name: name}
 				}
 				if len(sites) > 0 {
-					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites", api.SitesWish{Site: sites[0], Sites: sites[1:]}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites", api.DeviceSitesRequest{Site: sites[0], Sites: sites[1:]}
 				}
 				if revoke != "" {
 					method, path, body = http.MethodPost, "/sync/devices/"+url.PathEscape(revoke)+"/shut-out", revocation
@@ -100,8 +100,8 @@ func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
 		}
 		out := d.Revoked
 		switch {
-		case out != "" && d.ShutOut != "":
-			out = d.ShutOut + ": " + out
+		case out != "" && d.RevokedAs != "":
+			out = d.RevokedAs + ": " + out
 		case out == "" && d.LeftBehind != "":
 			out = "no, but generation " + d.LeftBehind + " began without it"
 		}
@@ -154,7 +154,7 @@ func (c *client) deviceID(ctx context.Context, named string, revoked bool) (stri
 		device := &all.Devices[i]
 		switch {
 		case !strings.EqualFold(device.Name, strings.TrimSpace(named)):
-			if identity.Alike(device.Name, named) {
+			if identity.SimilarNames(device.Name, named) {
 				alike = " Did you mean " + device.Name + "?"
 			}
 		case revoked == (device.Revoked != ""):

@@ -63,7 +63,7 @@ func (e *environment) recoveryCommand() *cobra.Command {
 				)
 			}
 			keys := e.keys()
-			code, err := vault.Reissue(e.data, vault.Means{Keyring: keys.Keyring, Passphrase: keys.Passphrase, Recovery: keys.Recovery}, rand.Reader)
+			code, err := vault.ReplaceRecoveryCode(e.data, vault.Credentials{Keyring: keys.Keyring, Passphrase: keys.Passphrase, Recovery: keys.Recovery}, rand.Reader)
 			if err != nil {
 				return err
 			}

@@ -43,14 +43,14 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	if err != nil {
 		return nil, err
 	}
-	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Doors: map[string]http.Handler{}, Log: log}
+	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Endpoints: map[string]http.Handler{}, Log: log}
 	config.Alerts = gateway.Alerts(p.AlertsOf)
 	config.Scripts = gateway.Scripts(p.ScriptOf)
 	config.Portal = func(address string) http.Handler {
 		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
 	}
 	for _, endpoint := range gatewayEndpoints {
-		config.Doors[endpoint.name] = endpoint.serve(p)
+		config.Endpoints[endpoint.name] = endpoint.serve(p)
 	}
 	return gateway.Serve(config)
 }

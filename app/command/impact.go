@@ -68,7 +68,7 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 			next := nodes[edge.To]
 			line := strings.Repeat("  ", indent+1) + edge.Label + " " + numberAndTitle(next.Record)
 			switch {
-			case edge.Circle:
+			case edge.Cycle:
 				fmt.Fprintln(w, line+" (a circle)")
 			case reached[edge.To]:
 				fmt.Fprintln(w, line+" (see above)")
@@ -98,7 +98,7 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 	}
 }
 
-func numberAndTitle(one api.LinkedView) string {
+func numberAndTitle(one api.RecordSummary) string {
 	return strings.TrimSpace(cmp.Or(one.Number, one.Provisional) + " " + one.Title)
 }
 

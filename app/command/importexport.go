@@ -148,7 +148,7 @@ func uploadImport(ctx context.Context, to *client, path string, flags importFlag
 		return x, err
 	}
 	defer file.Close()
-	request := api.ImportWish{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
+	request := api.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
 	if err := to.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
 		return x, err
 	}
@@ -230,8 +230,8 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 		fmt.Fprintf(w, "Skipped %d: %s\n", plan.Reasons[reason], reason)
 	}
 	printMatches(w, plan.Matches)
-	for _, field := range slices.Sorted(maps.Keys(plan.Lacking)) {
-		fmt.Fprintf(w, "Without %s: %d\n", field, plan.Lacking[field])
+	for _, field := range slices.Sorted(maps.Keys(plan.MissingFields)) {
+		fmt.Fprintf(w, "Without %s: %d\n", field, plan.MissingFields[field])
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.LeftOut)) {
 		for _, what := range slices.Sorted(maps.Keys(plan.LeftOut[kind])) {

@@ -70,7 +70,7 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 }
 
 // describeValueMapping says how a value in the file is imported.
-func describeValueMapping(table *api.ImportTable, word *api.ImportWord) string {
+func describeValueMapping(table *api.ImportTable, word *api.ImportValueMapping) string {
 	switch {
 	case word.Key != "":
 		return word.Key

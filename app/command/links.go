@@ -70,7 +70,7 @@ func resolveLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id 
 // splitLinkType splits a link argument into the key of the link type, which is "" if it has none, and the other record's name.
 func splitLinkType(typed string) (as, word string) {
 	before, after, separated := strings.Cut(typed, ":")
-	for _, meaning := range link.Meanings() {
+	for _, meaning := range link.Types() {
 		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label)) {
 			return meaning.Key, strings.TrimSpace(after)
 		}
@@ -79,7 +79,7 @@ func splitLinkType(typed string) (as, word string) {
 }
 
 // defaultLinkType returns the usual link type from a record of a kind to the record that offers these meanings.
-func defaultLinkType(kind *api.KindDetail, meanings []api.LinkMeaning) string {
+func defaultLinkType(kind *api.KindDetail, meanings []api.LinkType) string {
 	for _, meaning := range meanings {
 		if slices.Contains(meaning.UsualWith, kind.Name) {
 			return inverseLinkType(meaning.As)

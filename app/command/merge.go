@@ -59,7 +59,7 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 	}
 	for _, dry := range []bool{true, false} {
 		request["dry"] = dry
-		var done api.ManyChanged
+		var done api.BulkEditResult
 		if err := to.call(ctx, http.MethodPost, "/records/changes", request, &done); err != nil {
 			return err
 		}

@@ -191,9 +191,9 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 	for i := range records {
 		for at, c := range columns {
 			if c.dateOnly { // scripts parse these cells as RFC 3339
-				row[at] = formatDate(records[i].Words[c.name], time.RFC3339, zone)
+				row[at] = formatDate(records[i].Display[c.name], time.RFC3339, zone)
 			} else {
-				row[at] = tabular.GuardText(formatCell(&records[i], c, zone))
+				row[at] = tabular.EscapeFormula(formatCell(&records[i], c, zone))
 			}
 		}
 		if err := out.Write(row); err != nil {

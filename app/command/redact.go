@@ -13,7 +13,7 @@ import (
 )
 
 func (e *environment) redactCommand() *cobra.Command {
-	var request api.RemovalWish
+	var request api.EraseRequest
 	var confirmed bool
 	c := &cobra.Command{
 		Use: "redact RECORD", Short: "Remove a text, or an entry of a list with its file, for good", Args: oneArg("the id of a record"),

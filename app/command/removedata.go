@@ -89,7 +89,7 @@ func lockIdleFolder(ctx context.Context, folder string) (release func(), err err
 	if _, err := os.Stat(filepath.Join(folder, "store")); errors.Is(err, fs.ErrNotExist) {
 		return func() {}, nil
 	}
-	lock, err := store.Hold(filepath.Join(folder, "store"))
+	lock, err := store.Lock(filepath.Join(folder, "store"))
 	if fault.Is(err, fault.InUse) {
 		return nil, running
 	}

@@ -41,7 +41,7 @@ func openProgram(t *testing.T, folder string) *program.Program {
 func createSite(t *testing.T, folder string) *program.Program {
 	t.Helper()
 	p := openProgram(t, folder)
-	_, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana"})
+	_, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana"})
 	must(t, err)
 	return p
 }
@@ -77,7 +77,7 @@ func exists(path string) bool {
 	return err == nil
 }
 
-func TestTheOnlyCopyOfASiteGoesOnlyWhenThatIsConfirmed(t *testing.T) {
+func TestRemovingTheOnlyCopyOfASiteNeedsConfirmation(t *testing.T) {
 	home, data := useTempHome(t)
 	cached := createFile(t, home, "cache", "holdfast", "WebKitCache", "page")
 	notWebKits := createFile(t, home, "share", "holdfast", "letter.txt")
@@ -101,14 +101,14 @@ func TestTheOnlyCopyOfASiteGoesOnlyWhenThatIsConfirmed(t *testing.T) {
 	}
 }
 
-func TestRemovingDataWarnsOfChangesThatWait(t *testing.T) {
+func TestRemovingDataWarnsOfPendingEdits(t *testing.T) {
 	home, _ := useTempHome(t)
 	first := createSite(t, filepath.Join(home, "first"))
-	invite, err := first.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := first.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	must(t, err)
 	laptop := filepath.Join(home, "laptop")
 	second := openProgram(t, laptop)
-	_, err = second.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"})
+	_, err = second.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"})
 	must(t, err)
 	must(t, second.Close())
 	create := []string{"new", "incident", "title=Printer jams", "caller=Ben", "channel=phone", "--data", laptop}
@@ -120,7 +120,7 @@ func TestRemovingDataWarnsOfChangesThatWait(t *testing.T) {
 	expectOutput(t, command.ExitFailed, "1 change waits", "remove-data", "--yes", "--data", laptop)
 }
 
-func TestRemovingDataLeavesWhatIsNotHoldfasts(t *testing.T) {
+func TestRemovingDataKeepsOtherFiles(t *testing.T) {
 	home, data := useTempHome(t)
 	must(t, openProgram(t, data).Close())
 	stays := []string{createFile(t, data, "backup.age"), createFile(t, data, "before-the-move", "notes"), createFile(t, home, "cache", "holdfast", "WebKitCache", "page")}

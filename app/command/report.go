@@ -99,7 +99,7 @@ func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool
 }
 
 func (e *environment) printMetricList(ctx context.Context, to *client, path string) error {
-	var list reportingapi.FigureList
+	var list reportingapi.MetricList
 	if err := to.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
@@ -148,7 +148,7 @@ func reportCSVRows(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
 		for _, one := range report.Records {
-			lines = append(lines, []string{one.Record.Number, tabular.GuardText(one.Record.Title), one.At.Format(time.RFC3339), tabular.GuardText(one.Text)})
+			lines = append(lines, []string{one.Record.Number, tabular.EscapeFormula(one.Record.Title), one.At.Format(time.RFC3339), tabular.EscapeFormula(one.Text)})
 		}
 		return lines
 	}
@@ -162,9 +162,9 @@ func reportCSVRows(report *reportingapi.Report) [][]string {
 			value = strconv.FormatFloat(*row.Value, 'f', -1, 64)
 		}
 		if row.Key != metrics.None {
-			row.Key = tabular.GuardText(row.Key)
+			row.Key = tabular.EscapeFormula(row.Key)
 		}
-		lines = append(lines, []string{row.Key, tabular.GuardText(row.Label), value})
+		lines = append(lines, []string{row.Key, tabular.EscapeFormula(row.Label), value})
 	}
 	return lines
 }

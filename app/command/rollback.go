@@ -27,7 +27,7 @@ func (e *environment) rollbackCommand() *cobra.Command {
 		Long: "Put the data back to how it was before the last upgrade. What it replaces is set aside, not deleted.\n\n" +
 			"Only needed where the older version refuses the data: otherwise install that one, and all work stays.",
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			kept, is := upgrade.Kept(e.data)
+			kept, is := upgrade.FindCopy(e.data)
 			_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
 			if is && raftErr == nil && !node {
 				return fault.New(fault.Conflict, "command.rollback", "This device is a node, or began its site. "+nodeAfterRollback+"\nTo go on, add --node.")

@@ -36,14 +36,14 @@ type Program struct {
 	// Crash is passed on to program.Config.
 	Crash func(*os.File) error
 	// Window opens the desktop window, which is what the program does without a command.
-	Window func(ctx context.Context, w WindowWish) error
+	Window func(ctx context.Context, w WindowOptions) error
 	// AllowForeground lets the window of another process come to the front. ShowError shows a message box and waits until it is closed.
-	GiveWay func()
-	Tell    func(text string) error
+	AllowForeground func()
+	ShowError       func(text string) error
 }
 
 // WindowOptions holds the command line's settings for the window.
-type WindowWish struct {
+type WindowOptions struct {
 	Data   string
 	Ready  string // file to write once the first screen is shown
 	Screen string // the path of the screen to show; empty for the default
@@ -144,7 +144,7 @@ func (e *environment) rootCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			options := WindowWish{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale())}
+			options := WindowOptions{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale())}
 			if len(args) > 0 {
 				return e.openWindowWith(c.Context(), options, args[0])
 			}

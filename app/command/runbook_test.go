@@ -9,7 +9,7 @@ import (
 	"holdfast/build/docs"
 )
 
-func TestRunbooksLeadToEachOtherInATerminal(t *testing.T) {
+func TestEveryRunbookIsReachableInATerminal(t *testing.T) {
 	named := regexp.MustCompile(`holdfast runbook ([a-z-]+)`)
 	reached := map[string]bool{}
 	for next := []string{docs.Overview}; len(next) > 0; next = next[1:] {

@@ -22,8 +22,8 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	found.CreatedAt = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
 	found.ChangedAt, found.CreatedBy = found.CreatedAt.Add(time.Hour), &api.Ref{Title: "Ana"}
 	links := []api.LinkView{
-		{As: "causes", Label: "causes", Record: api.LinkedView{Number: "INC-LYO-00002", Title: "VPN drops"}},
-		{As: "explained_in", Label: "is explained in", Record: api.LinkedView{Number: "KB-00003", Title: "VPN"}},
+		{As: "causes", Label: "causes", Record: api.RecordSummary{Number: "INC-LYO-00002", Title: "VPN drops"}},
+		{As: "explained_in", Label: "is explained in", Record: api.RecordSummary{Number: "KB-00003", Title: "VPN"}},
 	}
 	var out strings.Builder
 	writeRecord(&out, found, links, localizer{zone: time.UTC})
@@ -56,7 +56,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 }
 
 // A site's language is detected from its state labels, even if some were renamed.
-func TestLabelsFollowTheWordsOfTheSite(t *testing.T) {
+func TestLabelsFollowTheSiteLanguage(t *testing.T) {
 	for words, german := range map[string]bool{"New, Assigned, Closed": false, "Neu, Zugewiesen, Geparkt": true} {
 		incident := api.KindDetail{KindView: api.KindView{Name: "incident"}}
 		for word := range strings.SplitSeq(words, ", ") {

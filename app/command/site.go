@@ -340,8 +340,8 @@ func (e *environment) nodeCommand() *cobra.Command {
 				c.Context(),
 				p,
 				bootstrap,
-				api.FirstSite{Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
-				api.Joining{Invite: invite, Device: device, Encrypt: encrypt},
+				api.SiteOptions{Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
+				api.JoinOptions{Invite: invite, Device: device, Encrypt: encrypt},
 			)
 			printRecoveryCode(e.Stderr, recovery) // a node's standard output is for scripts
 			if err == nil && begins {
@@ -383,7 +383,7 @@ func closeAfterError(p *program.Program, err error) error {
 
 // createOrJoinCluster creates or joins a cluster, and returns the recovery code if the folder is encrypted. A node that already belongs
 // to a cluster stays in it.
-func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool, f api.FirstSite, j api.Joining) (recovery string, err error) {
+func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool, f api.SiteOptions, j api.JoinOptions) (recovery string, err error) {
 	switch {
 	case p.Services() != nil:
 		return "", applyFlagsToExistingNode(ctx, p.Services().Sync, p.Services().Device.String(), j)
@@ -394,7 +394,7 @@ func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool
 		if f.Language != supportedLanguage(f.Language) {
 			return "", usageError{fmt.Errorf("--language %s: a cluster begins in en or de", f.Language)}
 		}
-		return p.Found(ctx, f)
+		return p.CreateSite(ctx, f)
 	case j.Invite != "":
 		return p.Join(ctx, j)
 	}
@@ -407,7 +407,7 @@ func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool
 }
 
 // applyFlagsToExistingNode refuses an invite to another cluster, and renames the device if a name was given.
-func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, j api.Joining) error {
+func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, j api.JoinOptions) error {
 	if j.Invite != "" {
 		invite, err := enrol.ParseInvite(j.Invite)
 		if err != nil {

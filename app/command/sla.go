@@ -111,7 +111,7 @@ type timeParser struct {
 }
 
 func (r *timeParser) parse(text string) time.Time {
-	at, warning, err := sla.ReadInstant(text, r.zone)
+	at, warning, err := sla.ParseInstant(text, r.zone)
 	if err != nil && r.err == nil {
 		r.err = errors.New(fault.SentenceOf(err))
 	}

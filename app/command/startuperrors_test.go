@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-func TestAGermanComputerTellsInGermanWhatKeepsTheWindowFromOpening(t *testing.T) {
+func TestStartupErrorsAreTranslated(t *testing.T) {
 	for code, want := range map[fault.Code]string{vault.PassphraseWrong: "Die Passphrase", desktop.NoWindow: "Auf diesem Computer fehlt", "new": "Something new."} {
 		err := fault.New(code, "test", "Something new.")
 		if message := startupErrorMessage(err, "", "de"); !strings.HasPrefix(message, want) {

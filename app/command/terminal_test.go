@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func TestLongWorkSaysNowAndThenHowFarItIs(t *testing.T) {
+func TestProgressOnTerminalsAndInFiles(t *testing.T) {
 	var file, screen strings.Builder
 	begun := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
 	lines := progress{to: &file, every: 5 * time.Second, next: begun.Add(5 * time.Second)}

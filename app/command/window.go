@@ -17,8 +17,8 @@ const (
 
 // openWindow brings an existing window on the data folder to the front, or opens one. Errors are also shown in a message box, unless a
 // script is waiting for the window, because a user who started the program from its icon sees no output.
-func (e *environment) openWindow(ctx context.Context, options WindowWish) error {
-	e.GiveWay()
+func (e *environment) openWindow(ctx context.Context, options WindowOptions) error {
+	e.AllowForeground()
 	running, err := browser.ShowRunning(ctx, e.data, options.Screen)
 	if !running {
 		err = e.Window(ctx, options)
@@ -54,9 +54,9 @@ func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inU
 	}
 }
 
-func (e *environment) showStartupError(err error, page string, options WindowWish) {
+func (e *environment) showStartupError(err error, page string, options WindowOptions) {
 	if err != nil && options.Ready == "" && !errors.Is(err, context.Canceled) {
-		if showErr := e.Tell(startupErrorMessage(err, page, options.Language)); showErr != nil {
+		if showErr := e.ShowError(startupErrorMessage(err, page, options.Language)); showErr != nil {
 			options.Log.Debug("no message could be shown", "error", showErr)
 		}
 	}

@@ -20,9 +20,9 @@ import (
 func launch(t *testing.T, open func() error, args ...string) (code int, message string, opened int) {
 	t.Helper()
 	code = command.Execute(t.Context(), command.Program{
-		Stdout: io.Discard, Stderr: io.Discard, GiveWay: func() {},
-		Tell: func(text string) error { message = text; return nil },
-		Window: func(context.Context, command.WindowWish) error {
+		Stdout: io.Discard, Stderr: io.Discard, AllowForeground: func() {},
+		ShowError: func(text string) error { message = text; return nil },
+		Window: func(context.Context, command.WindowOptions) error {
 			opened++
 			return open()
 		},
@@ -63,7 +63,7 @@ func TestASecondStartShowsTheFirstOnesWindow(t *testing.T) {
 	}
 }
 
-func TestWhatKeepsTheWindowFromOpeningIsTold(t *testing.T) {
+func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 	t.Setenv("LC_ALL", "en_GB.UTF-8")
 	fails := func() error {
 		return fault.New("passphrase_wrong", "test", "The passphrase does not open this data folder.")

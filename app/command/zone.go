@@ -60,5 +60,5 @@ func formatDate(stored, layout string, zone *time.Location) string {
 	if err != nil {
 		return stored
 	}
-	return sla.DateMeant(at, zone).Midnight(zone).Format(layout)
+	return sla.DateFromStored(at, zone).Midnight(zone).Format(layout)
 }

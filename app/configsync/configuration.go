@@ -179,14 +179,14 @@ func (c *Service) commitStarter(ctx context.Context) (config.Hash, error) {
 }
 
 // starterEntry is fixed so that the first commit has the same hash on every device.
-var starterEntry = config.Entry{Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration"}
+var starterEntry = config.CommitInfo{Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration"}
 
 // german is the one language besides English in which a site can start.
 const german = "de"
 
 // PublishStarter publishes the starter configuration in a new site's language and time zone. It is a second commit, because the first
 // must be the same everywhere.
-func (c *Service) PublishStarter(ctx context.Context, f api.FirstSite, zone *time.Location) error {
+func (c *Service) PublishStarter(ctx context.Context, f api.SiteOptions, zone *time.Location) error {
 	starter, message := config.Starter, "Begin with office hours in "+zone.String()
 	switch {
 	case f.Language == german:
@@ -258,8 +258,8 @@ func shortHash(commit config.Hash) string { return string(commit[:min(len(commit
 // Rulebook returns the desk's rules from the version in force.
 func (c *Service) Rulebook() *desk.Rulebook { return c.current.Load().rulebook }
 
-// Words returns the labels and lists of the version in force.
-func (c *Service) Words() api.Words { return vocabulary{c.current.Load().Value} }
+// Published returns the labels and lists of the version in force.
+func (c *Service) Published() api.PublishedConfig { return vocabulary{c.current.Load().Value} }
 
 // The key and path of the import mapping for incident logs.
 const (

@@ -15,18 +15,18 @@ import (
 )
 
 // commitInfo returns the author, time and message for a commit that is made now.
-func (c *Service) commitInfo(message string) config.Entry {
+func (c *Service) commitInfo(message string) config.CommitInfo {
 	name := "Holdfast"
 	if state, err := c.env.Store.View(c.env.Actor().Person); err == nil && state != nil {
 		name = state.Shown("title").AsText()
 	}
-	return config.Entry{Author: name, At: c.env.Wall(), Message: message}
+	return config.CommitInfo{Author: name, At: c.env.Wall(), Message: message}
 }
 
-func problemViews(problems []config.Mistake) []api.ConfigProblem {
+func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
-		views = append(views, api.ConfigProblem{File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Meant: p.Meant})
+		views = append(views, api.ConfigProblem{File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant})
 	}
 	return views
 }
@@ -52,10 +52,10 @@ func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
 	_, problems, notices := c.env.Schema.Check(tree)
 	status := api.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
-		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree), Unused: []api.ConfigPlace{},
+		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree), Unused: []api.ConfigLocation{},
 	}
 	for _, place := range c.env.Schema.UnusedFiles(tree) {
-		status.Unused = append(status.Unused, api.ConfigPlace{Pattern: place.Pattern, Means: place.Means})
+		status.Unused = append(status.Unused, api.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
 	}
 	for _, file := range status.Files {
 		if file.Changed {
@@ -134,10 +134,10 @@ func (c *Service) File(ctx context.Context, name, commit string) (api.ConfigFile
 	return file, nil
 }
 
-// Shape describes what a file may contain.
-func (c *Service) Shape(name string) api.ConfigShape {
+// FileSchema describes what a file may contain.
+func (c *Service) FileSchema(name string) api.ConfigFileSchema {
 	schema, _ := c.env.Schema.Describe(c.env.Schema.StoredPath(name))
-	return api.ConfigShape{Means: schema.Means, Outline: schema.Outline(), Begin: c.env.Schema.InitialText(name)}
+	return api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: c.env.Schema.InitialText(name)}
 }
 
 // resolveCommit resolves a branch name or a hash. An empty name means the draft.
@@ -153,14 +153,14 @@ func (c *Service) resolveCommit(commit string) (config.Hash, error) {
 
 // Edit saves one file in the draft; an empty text deletes it. base is the commit that the author saw, or "" for a new file. It fails
 // with fault.Conflict if the file was changed or created since.
-func (c *Service) Edit(ctx context.Context, name, text, base string) (api.ConfigEdited, error) {
+func (c *Service) Edit(ctx context.Context, name, text, base string) (api.ConfigEditResult, error) {
 	const op = "program.Edit"
 	name = c.env.Schema.StoredPath(name)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	if base != string(draft) {
 		var seen api.ConfigFile
@@ -168,10 +168,10 @@ func (c *Service) Edit(ctx context.Context, name, text, base string) (api.Config
 			seen, err = c.File(ctx, name, base)
 		}
 		if err != nil && !fault.Is(err, fault.NotFound) {
-			return api.ConfigEdited{}, err
+			return api.ConfigEditResult{}, err
 		}
 		if now, err := c.File(ctx, name, ""); err == nil && now.Text != seen.Text {
-			return api.ConfigEdited{}, fault.New(
+			return api.ConfigEditResult{}, fault.New(
 				fault.Conflict,
 				op,
 				"The file was changed in another window since you opened it. Your text is kept here; open the file again to compare.",
@@ -180,22 +180,22 @@ func (c *Service) Edit(ctx context.Context, name, text, base string) (api.Config
 	}
 	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.commitInfo("Edit "+name))
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	return c.setDraft(ctx, commit)
 }
 
 // setDraft moves the draft to a commit and returns that commit's problems.
-func (c *Service) setDraft(ctx context.Context, commit config.Hash) (api.ConfigEdited, error) {
+func (c *Service) setDraft(ctx context.Context, commit config.Hash) (api.ConfigEditResult, error) {
 	if err := c.moveBranch(ctx, branchDraft, commit); err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	tree, err := c.repository.ReadTree(ctx, commit)
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	_, problems, notices := c.env.Schema.Check(tree)
-	return api.ConfigEdited{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
+	return api.ConfigEditResult{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
 }
 
 // Log returns the commits that led to the draft, newest first.
@@ -251,24 +251,24 @@ func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDi
 var diffMarkers = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
 
 // Revert undoes a commit in the draft.
-func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEdited, error) {
+func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEditResult, error) {
 	const op = "program.Revert"
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	hash, err := config.ParseHash(commit)
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	reverted, err := c.repository.Revert(ctx, draft, hash, c.commitInfo("Take back "+shortHash(hash)))
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	if len(reverted.Conflicts) > 0 {
-		return api.ConfigEdited{}, fault.New(
+		return api.ConfigEditResult{}, fault.New(
 			fault.Conflict,
 			op,
 			"Later versions changed the same lines of "+reverted.Conflicts[0].Path+". Edit the file by hand instead.",

@@ -18,28 +18,28 @@ import (
 // maxDryRunExamples limits the matching records that a dry run lists.
 const maxDryRunExamples = 50
 
-// Rehearse dry-runs an automation rule against the histories of the records on this device, newest first.
-func (c *Service) Rehearse(ctx context.Context, name, text string, all bool) (api.Rehearsal, error) {
+// DryRunRule dry-runs an automation rule against the histories of the records on this device, newest first.
+func (c *Service) DryRunRule(ctx context.Context, name, text string, all bool) (api.RuleDryRun, error) {
 	const op = "program.Rehearse"
 	tree, err := c.draftTreeWith(ctx, name, text)
 	if err != nil {
-		return api.Rehearsal{}, err
+		return api.RuleDryRun{}, err
 	}
 	loaded, problems := c.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
+		return api.RuleDryRun{}, fault.Newf(fault.Invalid, op, "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
 	}
 	key := strings.TrimSuffix(path.Base(name), path.Ext(name))
 	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Key == key })
 	if at < 0 {
-		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
+		return api.RuleDryRun{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
 	}
 	return c.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
-func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.Rehearsal, error) {
+func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
 	now := c.env.Wall()
-	seen := api.Rehearsal{Examples: []api.Rehearsed{}}
+	seen := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}
 	rows := c.rowsOf(rule.Kinds)
 	for _, row := range PreviewRows(rows, all) {
 		if ctx.Err() != nil {
@@ -55,19 +55,19 @@ func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds recor
 		}
 		seen.Records++
 		seen.Since = row.Created.Time()
-		times := automation.Rehearse(rule, kind, changes, trait.FieldCaller, c.env.Desk().RefersByID(c.env.Store, rule.Do.File), now)
+		times := automation.DryRun(rule, kind, changes, trait.FieldCaller, c.env.Desk().RefersByID(c.env.Store, rule.Do.File), now)
 		if len(times) == 0 {
 			continue
 		}
-		seen.Met++
+		seen.Matched++
 		seen.Times += len(times)
 		if len(seen.Examples) < maxDryRunExamples {
-			seen.Examples = append(seen.Examples, api.Rehearsed{
+			seen.Examples = append(seen.Examples, api.RuleDryRunMatch{
 				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1], Times: len(times),
 			})
 		}
 	}
-	seen.Left = len(rows) - seen.Records
+	seen.Skipped = len(rows) - seen.Records
 	return seen, nil
 }
 
@@ -81,7 +81,7 @@ func (c *Service) rowsOf(kinds []string) []query.Row {
 			continue
 		}
 		tables = append(tables, table)
-		for _, id := range table.Having(nil) {
+		for _, id := range table.Matching(nil) {
 			if row, listed := table.Row(id); listed && slices.Contains(kinds, row.Kind) {
 				rows = append(rows, row)
 			}

@@ -21,7 +21,7 @@ import (
 const maxOccurrences = 10
 
 // Occurrences returns the next occurrences, at most limit, of the schedule that the file with the given key defines.
-type Occurrences func(loaded *config.Configuration, key string, now time.Time, limit int) []api.OpenSpan
+type Occurrences func(loaded *config.Configuration, key string, now time.Time, limit int) []api.TimeSpan
 
 // Form parses a file for a form or, if value is set, first writes that value into the text. Nothing is saved.
 func (c *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
@@ -39,14 +39,14 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 	if err != nil {
 		return api.ConfigForm{}, err
 	}
-	form := api.ConfigForm{Text: text, Value: map[string]any{}, Problems: []api.ConfigProblem{}, Opens: []api.OpenSpan{}}
-	if read, err := config.Value(text); err == nil {
+	form := api.ConfigForm{Text: text, Value: map[string]any{}, Problems: []api.ConfigProblem{}, Opens: []api.TimeSpan{}}
+	if read, err := config.ParseYAML(text); err == nil {
 		if values, isMap := read.(map[string]any); isMap {
 			form.Value = values
 		}
 	}
 	loaded, problems := c.env.Schema.Load(tree)
-	form.Problems = problemViews(slices.DeleteFunc(problems, func(p config.Mistake) bool { return p.File != name }))
+	form.Problems = problemViews(slices.DeleteFunc(problems, func(p config.Problem) bool { return p.File != name }))
 	if path.Dir(name) == "recurring" && len(problems) == 0 {
 		form.Opens, form.Zone = nextRecurrences(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall())
 	}
@@ -61,18 +61,18 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 		return form, err
 	}
 	for _, span := range calendar.Upcoming(c.env.Wall(), maxOccurrences) {
-		form.Opens = append(form.Opens, api.OpenSpan{From: span.From, To: span.To})
+		form.Opens = append(form.Opens, api.TimeSpan{From: span.From, To: span.To})
 	}
 	return form, nil
 }
 
 // nextRecurrences returns when a recurring record is created next, and in which time zone.
-func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (next []api.OpenSpan, zone string) {
-	next = []api.OpenSpan{}
+func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (next []api.TimeSpan, zone string) {
+	next = []api.TimeSpan{}
 	for i := range loaded.Recurring {
 		if one := &loaded.Recurring[i]; one.Key == key {
-			for _, at := range one.Plan.Next(now, maxOccurrences) {
-				next = append(next, api.OpenSpan{From: at, To: at})
+			for _, at := range one.Schedule.Next(now, maxOccurrences) {
+				next = append(next, api.TimeSpan{From: at, To: at})
 				zone = at.Location().String()
 			}
 		}
@@ -130,7 +130,7 @@ func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, ret
 	}
 	rules := c.rulebookOf(loaded, branchDraft)
 	rules.At = c.rulebookAt
-	if draft, err = c.env.NewDesk(rules); err != nil || loaded.Clockwork == c.InForce().Value.Clockwork {
+	if draft, err = c.env.NewDesk(rules); err != nil || loaded.SLAFingerprint == c.InForce().Value.SLAFingerprint {
 		return draft, nil, err
 	}
 	retroactive, err = c.env.NewDesk(c.rulebookOf(loaded, branchDraft)) // without At, the rules hold for all times

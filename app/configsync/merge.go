@@ -21,7 +21,7 @@ func (c *Service) mergePublishedIntoDraft(ctx context.Context, message string) (
 	if err != nil {
 		return "", err
 	}
-	merged, err := c.repository.MergeKeeping(ctx, draft, published, c.commitInfo(message))
+	merged, err := c.repository.MergePreferringOurs(ctx, draft, published, c.commitInfo(message))
 	if err != nil {
 		return "", err
 	}
@@ -49,7 +49,7 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 	if err != nil {
 		return api.Publication{}, err
 	}
-	merged, err := c.repository.MergeKeeping(ctx, draft, hash, c.commitInfo("Merge "+shortHash(hash)))
+	merged, err := c.repository.MergePreferringOurs(ctx, draft, hash, c.commitInfo("Merge "+shortHash(hash)))
 	if err != nil {
 		return api.Publication{}, err
 	}

@@ -25,7 +25,7 @@ type NameHistory struct {
 
 // kindNames holds the names of a kind's records at one edition of its list. It is replaced, never modified.
 type kindNames struct {
-	edition query.Edition
+	edition query.Version
 	records map[record.ID]listedNames
 	holders sync.Map // key of a name -> []reference.Tenure
 }
@@ -94,7 +94,7 @@ func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
 // namesOf brings the names of a kind up to date, reading only the records whose rows have changed.
 func (h *NameHistory) namesOf(kind string) *kindNames {
 	table := h.service.env.Tables().For(kind)
-	names := &kindNames{edition: table.Edition(), records: map[record.ID]listedNames{}}
+	names := &kindNames{edition: table.Version(), records: map[record.ID]listedNames{}}
 	before, known := cached[*kindNames](&h.kinds, kind)
 	if !known {
 		before = &kindNames{}
@@ -102,7 +102,7 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 	if before.edition == names.edition {
 		return before
 	}
-	for _, id := range table.Having(nil) {
+	for _, id := range table.Matching(nil) {
 		row, _ := table.Row(id)
 		listed, known := before.records[id]
 		if !known || listed.edited != row.Edited || listed.title != row.Title {

@@ -174,7 +174,7 @@ func (c *Service) rebaseDraft(ctx context.Context, published config.Hash, messag
 	if above {
 		one, err = c.squash(ctx, published, draft, message)
 	} else {
-		var merged config.Merged
+		var merged config.MergeResult
 		merged, err = c.repository.Merge(ctx, "", published, draft, c.commitInfo(message))
 		if one = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
 			return draft, conflictPaths(merged.Conflicts), nil
@@ -291,7 +291,7 @@ func (c *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	for _, edit := range overtaken {
 		mutations = append(mutations, record.Mutation{Op: record.OpSettle, Seen: []record.EditID{edit}})
 	}
-	_, err = c.env.Desk().Change(ctx, c.env.Actor(), desk.Intent{Record: desk.RepositoryID, Action: desk.ActionPublish, Mutations: mutations})
+	_, err = c.env.Desk().Edit(ctx, c.env.Actor(), desk.Intent{Record: desk.RepositoryID, Action: desk.ActionPublish, Mutations: mutations})
 	return len(overtaken), err
 }
 

@@ -52,7 +52,7 @@ func (c *Service) backUpBranch(ctx context.Context, branch string) {
 		}
 		have = append(have, published)
 	}
-	if err := c.repository.Keep(ctx, branch, have); err != nil {
+	if err := c.repository.BackUpBranch(ctx, branch, have); err != nil {
 		c.env.Log.Warn("no copy of the configuration could be kept", "branch", branch, "error", err)
 	}
 }
@@ -61,21 +61,21 @@ func (c *Service) backUpBranch(ctx context.Context, branch string) {
 func (c *Service) repair(ctx context.Context) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	newest := c.repository.Newest()
-	if err := c.repository.Mend(); err != nil {
+	newest := c.repository.NewestRootTree()
+	if err := c.repository.Repair(); err != nil {
 		return err
 	}
 	first, err := c.commitStarter(ctx)
 	if err != nil {
 		return err
 	}
-	keptMain, keptErr := c.repository.Kept(ctx, branchMain)
+	keptMain, keptErr := c.repository.RestoreBranch(ctx, branchMain)
 	c.unpackAll(ctx)
 	published, err := c.repairBranch(ctx, branchMain, keptMain, first)
 	if err != nil {
 		return err
 	}
-	keptDraft, draftErr := c.repository.Kept(ctx, branchDraft)
+	keptDraft, draftErr := c.repository.RestoreBranch(ctx, branchDraft)
 	c.env.Log.Info("copies of the configuration were read", "published", keptErr, "draft", draftErr)
 	whole, err := c.intactHead(ctx, branchDraft)
 	if err != nil {
@@ -128,7 +128,7 @@ func (c *Service) intactCommit(ctx context.Context, head config.Hash) (config.Ha
 	if head == "" {
 		return "", nil
 	}
-	damaged, err := c.repository.Damaged(ctx, head)
+	damaged, err := c.repository.CountDamaged(ctx, head)
 	if damaged > 0 {
 		head = ""
 	}
@@ -160,7 +160,7 @@ func (c *Service) salvageDraft(ctx context.Context, newest, published config.Has
 	if newest == "" {
 		return "", nil
 	}
-	found, err := c.repository.Remnant(ctx, newest, published)
+	found, err := c.repository.SalvageTree(ctx, newest, published)
 	if err != nil || found == nil {
 		return "", err
 	}

@@ -11,7 +11,7 @@ import (
 // rulebookOf returns the desk's rules from a loaded configuration. version is shown with the name of each SLA.
 func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 	rules := &desk.Rulebook{
-		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, Reminds: c.SLA.Remind(),
+		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, HasReminders: c.SLA.HasReminders(),
 		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Configuration: c,
 		Choices: func(kind, field string) []record.Choice {
 			var choices []record.Choice
@@ -28,7 +28,7 @@ func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rule
 			}
 			return nil
 		},
-		Promise: func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
+		SLATargets: func(kind, named, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
 			policy, promise, ok := c.SLA.Choose(kind, named, priority)
 			if !ok {
 				return nil, "", ""

@@ -9,27 +9,27 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// StarterNews lists the starter pack's files that the draft lacks or that have additions.
-func (c *Service) StarterNews(ctx context.Context) (api.StarterNews, error) {
+// StarterUpdates lists the starter pack's files that the draft lacks or that have additions.
+func (c *Service) StarterUpdates(ctx context.Context) (api.StarterUpdates, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	_, _, news, err := c.starterUpdates(ctx)
-	return api.StarterNews{Files: append([]string{}, slices.Sorted(maps.Keys(news))...)}, err
+	return api.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(news))...)}, err
 }
 
-// TakeStarterNews adds the files that StarterNews lists to the draft, for review.
-func (c *Service) TakeStarterNews(ctx context.Context) (api.ConfigEdited, error) {
+// ApplyStarterUpdates adds the files that StarterUpdates lists to the draft, for review.
+func (c *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	draft, tree, news, err := c.starterUpdates(ctx)
 	if err != nil || len(news) == 0 {
-		return api.ConfigEdited{Commit: string(draft), Problems: []api.ConfigProblem{}, Notices: []api.ConfigProblem{}}, err
+		return api.ConfigEditResult{Commit: string(draft), Problems: []api.ConfigProblem{}, Notices: []api.ConfigProblem{}}, err
 	}
 	after := maps.Clone(tree)
 	maps.Copy(after, news)
 	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"))
 	if err != nil {
-		return api.ConfigEdited{}, err
+		return api.ConfigEditResult{}, err
 	}
 	return c.setDraft(ctx, commit)
 }
@@ -42,6 +42,6 @@ func (c *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, 
 	if tree, err = c.repository.ReadTree(ctx, draft); err != nil {
 		return draft, nil, nil, err
 	}
-	news, err = c.env.Schema.StarterNews(tree)
+	news, err = c.env.Schema.StarterAdditions(tree)
 	return draft, tree, news, err
 }

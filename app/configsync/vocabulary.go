@@ -68,29 +68,29 @@ func (w vocabulary) Tasks(kind, template string) []task.Planned {
 	return nil
 }
 
-// Replies returns the canned responses for records of a kind.
-func (w vocabulary) Replies(kind string) []api.ReadyReply {
-	var replies []api.ReadyReply
+// CannedResponses returns the canned responses for records of a kind.
+func (w vocabulary) CannedResponses(kind string) []api.CannedResponse {
+	var replies []api.CannedResponse
 	for _, reply := range w.of.Replies {
 		if reply.Kind != "" && reply.Kind != kind {
 			continue
 		}
-		made := api.ReadyReply{
-			File: reply.File, Key: reply.Key, Label: reply.Label, Text: reply.Text, Note: reply.Note, Changes: []api.ChangeWish{},
+		made := api.CannedResponse{
+			File: reply.File, Key: reply.Key, Label: reply.Label, Text: reply.Text, Note: reply.Note, Changes: []api.MutationRequest{},
 		}
 		fields := map[string]any{}
 		for name, value := range reply.Fields {
 			fields[name] = value
 		}
 		if reply.Status != "" {
-			made.Changes = append(made.Changes, api.ChangeWish{Op: string(record.OpTransition), To: reply.Status, With: fields})
+			made.Changes = append(made.Changes, api.MutationRequest{Op: string(record.OpTransition), To: reply.Status, With: fields})
 		} else {
 			for _, name := range slices.Sorted(maps.Keys(reply.Fields)) {
-				made.Changes = append(made.Changes, api.ChangeWish{Op: string(record.OpSet), Field: name, Value: reply.Fields[name]})
+				made.Changes = append(made.Changes, api.MutationRequest{Op: string(record.OpSet), Field: name, Value: reply.Fields[name]})
 			}
 		}
 		for _, tag := range reply.Tags {
-			made.Changes = append(made.Changes, api.ChangeWish{Op: string(record.OpAdd), Field: trait.FieldTags, Value: tag})
+			made.Changes = append(made.Changes, api.MutationRequest{Op: string(record.OpAdd), Field: trait.FieldTags, Value: tag})
 		}
 		replies = append(replies, made)
 	}
@@ -112,16 +112,16 @@ func (w vocabulary) Letterhead() (organisation string, lines []string) {
 }
 
 // Agreements returns the OLA and supplier targets of the parties that isTeam selects, each with its SLA and priorities.
-func (w vocabulary) Agreements(isTeam func(file, name string) bool) []api.AgreedTarget {
-	var agreed []api.AgreedTarget
+func (w vocabulary) Agreements(isTeam func(file, name string) bool) []api.AgreementTarget {
+	var agreed []api.AgreementTarget
 	for _, level := range w.of.SLA {
-		for _, promise := range level.Promises {
+		for _, promise := range level.TargetSets {
 			for _, one := range promise.Agreements {
 				if !isTeam(one.File, one.Party) {
 					continue
 				}
-				target := api.AgreedTarget{Level: level.Label, Within: one.Target.String(), Calendar: one.Calendar.Label()}
-				at := slices.IndexFunc(agreed, func(a api.AgreedTarget) bool {
+				target := api.AgreementTarget{Level: level.Label, Within: one.Target.String(), Calendar: one.Calendar.Label()}
+				at := slices.IndexFunc(agreed, func(a api.AgreementTarget) bool {
 					return a.Level == target.Level && a.Within == target.Within && a.Calendar == target.Calendar
 				})
 				if at < 0 {
@@ -138,5 +138,5 @@ func (w vocabulary) Agreements(isTeam func(file, name string) bool) []api.Agreed
 // Dashboards returns the configured dashboards.
 func (w vocabulary) Dashboards() []metrics.Dashboard { return w.of.Dashboards }
 
-// Clockwork returns a fingerprint of the workflows and SLAs.
-func (w vocabulary) Clockwork() string { return w.of.Clockwork }
+// SLAFingerprint returns a fingerprint of the workflows and SLAs.
+func (w vocabulary) SLAFingerprint() string { return w.of.SLAFingerprint }

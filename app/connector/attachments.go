@@ -30,9 +30,9 @@ const missingFileWarning = time.Hour
 const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
 
 // filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
-func (p *mailSender) filesFor(records *desk.Shelf, n *notification.Notice, to *record.State) []attachment.File {
-	source := records.One(n.Source)
-	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.Is(source.Kind) && p.desk.IsAgent(to.ID)) {
+func (p *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
+	source := records.Get(n.Source)
+	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && p.desk.IsAgent(to.ID)) {
 		return nil
 	}
 	return entryfile.Of(source).Files(n.Item)
@@ -40,10 +40,10 @@ func (p *mailSender) filesFor(records *desk.Shelf, n *notification.Notice, to *r
 
 // withFilesPresent returns the notices whose files are all on this node. The others wait without using up their retries, because the
 // author's laptop may be offline for days.
-func (p *mailSender) withFilesPresent(ctx context.Context, records *desk.Shelf, notices []pendingNotice) (ready []pendingNotice, err error) {
+func (p *mailSender) withFilesPresent(ctx context.Context, records *desk.RecordCache, notices []pendingNotice) (ready []pendingNotice, err error) {
 	for _, one := range notices {
 		missing := slices.DeleteFunc(slices.Clone(one.files), func(f attachment.File) bool {
-			return p.Services.Files.Standing(f.Blob).State == api.FileHere
+			return p.Services.Files.Status(f.Blob).State == api.FileHere
 		})
 		if len(missing) == 0 {
 			ready = append(ready, one)
@@ -55,23 +55,23 @@ func (p *mailSender) withFilesPresent(ctx context.Context, records *desk.Shelf, 
 }
 
 // awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
-func (p *mailSender) awaitFiles(ctx context.Context, records *desk.Shelf, one *pendingNotice, missing []attachment.File) error {
+func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, one *pendingNotice, missing []attachment.File) error {
 	for _, f := range missing {
-		if p.Services.Files.Standing(f.Blob).State == api.FileElsewhere {
+		if p.Services.Files.Status(f.Blob).State == api.FileElsewhere {
 			if err := p.Services.Files.Fetch(f.Blob); err != nil {
 				return err
 			}
 		}
 	}
 	waited := p.Services.Now().Sub(one.delivery.Created.At.Time())
-	if waited >= batchDelay && one.delivery.Text(connection.FieldAnswer) != missingFile {
-		return p.upsert(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldAnswer: record.Text(missingFile)}})
+	if waited >= batchDelay && one.delivery.Text(connection.FieldLastResponse) != missingFile {
+		return p.upsert(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)}})
 	}
-	source, warning := records.One(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
-	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Shelf().One(source.ID), warning) {
+	source, warning := records.Get(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
+	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Records().Get(source.ID), warning) {
 		return nil
 	}
-	return p.commit(ctx, integrationservice.Warning(source, warning, integrationservice.FileDelay(p.connection, missing[0].Name)))
+	return p.commit(ctx, integrationservice.AssigneeNote(source, warning, integrationservice.FileDelayNote(p.connection, missing[0].Name)))
 }
 
 // split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also
@@ -92,11 +92,11 @@ func (e envelope) split() (parts []envelope) {
 }
 
 // attachFiles adds the files of an envelope to its mail. Pictures that the text shows are embedded.
-func (p *mailSender) attachFiles(letter *mail.Letter, e envelope) error {
+func (p *mailSender) attachFiles(letter *mail.Outgoing, e envelope) error {
 	enclosed := map[record.ID]bool{}
 	for _, one := range e {
 		if entryfile.Size(one.files) > entryfile.BytesMax {
-			return &remote.Refusal{Answer: "its files are larger than 25 MiB", Final: true}
+			return &remote.Rejection{Response: "its files are larger than 25 MiB", Permanent: true}
 		}
 		for _, file := range one.files {
 			if enclosed[file.ID] {
@@ -105,12 +105,12 @@ func (p *mailSender) attachFiles(letter *mail.Letter, e envelope) error {
 			enclosed[file.ID] = true
 			content, err := p.readFile(file)
 			if err != nil {
-				return &remote.Refusal{Answer: fault.SentenceOf(err)}
+				return &remote.Rejection{Response: fault.SentenceOf(err)}
 			}
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.
-			if address := "/attachments/" + file.ID.String() + "/content"; attachment.Picture(file.Media) && strings.Contains(one.Text, address) {
-				part.Place = address
+			if address := "/attachments/" + file.ID.String() + "/content"; attachment.IsSafeImage(file.Media) && strings.Contains(one.Text, address) {
+				part.Placeholder = address
 			}
 			letter.Files = append(letter.Files, part)
 		}

@@ -35,7 +35,7 @@ type Config struct {
 	Store    *store.Store
 	// CatchUp waits until the query tables reflect everything in the store.
 	CatchUp  func(context.Context)
-	Leads    func() bool
+	IsLeader func() bool
 	Identity age.Identity
 	Log      *slog.Logger
 	// PollInterval is how often the leader looks for work. Zero means one second.
@@ -48,8 +48,8 @@ type Connector struct {
 	desk *desk.Desk
 
 	mu           sync.Mutex
-	book         identity.Book
-	bookRevision query.Edition
+	book         identity.AddressBook
+	bookRevision query.Version
 
 	receiving sync.Mutex // held while one incoming mail is stored
 }
@@ -72,7 +72,7 @@ func sleep(ctx context.Context, length time.Duration) bool {
 // Run runs the integrations whenever this node is the leader, until ctx ends.
 func (c *Connector) Run(ctx context.Context) {
 	for sleep(ctx, c.PollInterval) {
-		if c.Leads() {
+		if c.IsLeader() {
 			c.runAsLeader(ctx)
 		}
 	}
@@ -94,7 +94,7 @@ func (c *Connector) runAsLeader(ctx context.Context) {
 	} {
 		running.Go(func() { c.repeat(ctx, task) })
 	}
-	for c.Leads() && sleep(ctx, c.PollInterval) {
+	for c.IsLeader() && sleep(ctx, c.PollInterval) {
 	}
 }
 
@@ -180,7 +180,7 @@ func (c *Connector) commit(ctx context.Context, drafts ...record.Draft) error {
 func (c *Connector) upsert(ctx context.Context, all ...desk.Creation) error {
 	var drafts []record.Draft
 	for _, one := range all {
-		more, err := c.desk.Keeping(one)
+		more, err := c.desk.UpsertDrafts(one)
 		if err != nil {
 			return err
 		}
@@ -189,28 +189,28 @@ func (c *Connector) upsert(ctx context.Context, all ...desk.Creation) error {
 	return c.commit(ctx, drafts...)
 }
 
-func (c *Connector) peopleRevision() query.Edition {
-	return c.Services.Tables.For(identity.Person).Edition()
+func (c *Connector) peopleRevision() query.Version {
+	return c.Services.Tables.For(identity.Person).Version()
 }
 
 // AddressBook returns an index of all people as committed. Callers must not modify it.
-func (c *Connector) Book() (identity.Book, error) {
+func (c *Connector) AddressBook() (identity.AddressBook, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now := c.peopleRevision(); now != c.bookRevision {
-		records := c.desk.AgreedShelf()
-		all := records.All(identity.Person, nil)
+		records := c.desk.CommittedRecords()
+		all := records.Find(identity.Person, nil)
 		if records.Err() != nil {
 			return nil, records.Err()
 		}
-		c.book, c.bookRevision = identity.NewBook(all), now
+		c.book, c.bookRevision = identity.NewAddressBook(all), now
 	}
 	return c.book, nil
 }
 
 // SiteFor returns the code of the site in which a connection creates tickets: the site that it names, or else the organisation's first.
-func (c *Connector) SiteFor(records *desk.Shelf, of *record.State) string {
-	if site := cmp.Or(records.One(of.Ref(connection.FieldSite)), cmp.Or(records.All(identity.Site, nil)...)); site != nil {
+func (c *Connector) SiteFor(records *desk.RecordCache, of *record.State) string {
+	if site := cmp.Or(records.Get(of.Ref(connection.FieldSite)), cmp.Or(records.Find(identity.Site, nil)...)); site != nil {
 		return cmp.Or(site.Text(identity.FieldCode), c.Services.Actor.Site)
 	}
 	return c.Services.Actor.Site
@@ -219,5 +219,5 @@ func (c *Connector) SiteFor(records *desk.Shelf, of *record.State) string {
 // StoreFile stores the content of an attachment. Attachment ids are time-ordered, so the files of one edit keep their order.
 func (c *Connector) StoreFile(ctx context.Context, name, media string, content io.Reader) (attachment.File, error) {
 	blob, size, err := c.Store.Blobs().Put(ctx, content)
-	return attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: blob, Size: size, Name: attachment.Name(name), Media: attachment.Media(media)}, err
+	return attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: blob, Size: size, Name: attachment.SanitiseName(name), Media: attachment.NormaliseMediaType(media)}, err
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // dueDeliveries returns the job's deliveries that are due, oldest first. Editing the connection makes all waiting ones due.
-func (j *job) dueDeliveries(records *desk.Shelf) (due []*record.State) {
-	seen := j.desk.Shelf()
-	for _, one := range records.All(connection.KindDelivery, connection.WaitingAt(j.connection.ID)) {
-		timely := !one.Time(connection.FieldNextTry).After(j.Services.Now()) || one.Changed.At.Time().Before(j.configuredAt.Time())
+func (j *job) dueDeliveries(records *desk.RecordCache) (due []*record.State) {
+	seen := j.desk.Records()
+	for _, one := range records.Find(connection.KindDelivery, connection.WaitingDeliveriesFilter(j.connection.ID)) {
+		timely := !one.Time(connection.FieldNextAttempt).After(j.Services.Now()) || one.Changed.At.Time().Before(j.configuredAt.Time())
 		// A result that this node recorded just before it was killed may not be committed yet.
-		if view := seen.One(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed && one.Text(connection.FieldStanding) == connection.Waiting {
+		if view := seen.Get(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed && one.Text(connection.FieldDeliveryStatus) == connection.Waiting {
 			due = append(due, one)
 		}
 	}
@@ -29,11 +29,11 @@ func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, sta
 	var notes []desk.Creation
 	for _, one := range deliveries {
 		fields := map[string]record.Value{
-			connection.FieldStanding: record.Text(status), connection.FieldAnswer: j.sanitiseResponse(answer), connection.FieldNextTry: nil,
-			connection.FieldTries: record.Integer(one.Integer(connection.FieldTries) + 1),
+			connection.FieldDeliveryStatus: record.Text(status), connection.FieldLastResponse: j.sanitiseResponse(answer), connection.FieldNextAttempt: nil,
+			connection.FieldAttempts: record.Integer(one.Integer(connection.FieldAttempts) + 1),
 		}
 		if status == connection.Waiting {
-			fields[connection.FieldNextTry] = record.Instant(clock.At(next))
+			fields[connection.FieldNextAttempt] = record.Instant(clock.At(next))
 		}
 		notes = append(notes, desk.Creation{ID: one.ID, Fields: fields})
 	}
@@ -41,12 +41,12 @@ func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, sta
 }
 
 // scheduleRetry records a rejection and schedules the next attempt. It reports whether the deliveries have failed permanently instead.
-func (j *job) scheduleRetry(ctx context.Context, deliveries []*record.State, rejection *remote.Refusal) (failed bool, err error) {
-	wait, again := connection.Backoff(deliveries[0].Integer(connection.FieldTries) + 1)
-	if rejection.Final || !again {
+func (j *job) scheduleRetry(ctx context.Context, deliveries []*record.State, rejection *remote.Rejection) (failed bool, err error) {
+	wait, again := connection.Backoff(deliveries[0].Integer(connection.FieldAttempts) + 1)
+	if rejection.Permanent || !again {
 		return true, j.recordAttempt(ctx, deliveries, connection.Failed, rejection, time.Time{})
 	}
-	return false, j.recordAttempt(ctx, deliveries, connection.Waiting, rejection, j.Services.Now().Add(max(wait, rejection.After)))
+	return false, j.recordAttempt(ctx, deliveries, connection.Waiting, rejection, j.Services.Now().Add(max(wait, rejection.RetryAfter)))
 }
 
 // shutdownGrace is how long a delivery in progress may continue when the node stops. An interrupted one would be sent again.

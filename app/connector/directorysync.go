@@ -51,22 +51,22 @@ func (j *job) syncPeople(ctx context.Context) error {
 	}
 	defer directory.Close()
 	entries, err := directory.People(j.Services.Now())
-	records := j.desk.Shelf()
-	existing := records.All(identity.Person, nil)
+	records := j.desk.Records()
+	existing := records.Find(identity.Person, nil)
 	if err := cmp.Or(err, records.Err()); err != nil {
 		return err
 	}
 	for _, entry := range entries {
-		entry.Texts[identity.FieldSite] = records.SiteCalled(entry.Texts[identity.FieldSite])
+		entry.Texts[identity.FieldSite] = records.SiteNamed(entry.Texts[identity.FieldSite])
 	}
-	run, updates, working := people.Compare(j.connection.ID, entries, existing)
-	if !j.connection.Shown(connection.FieldApplies).AsFlag() {
+	run, updates, working := people.PlanSync(j.connection.ID, entries, existing)
+	if !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
 		return j.reportSuccess(ctx, run)
 	}
-	if run.Leavers.Count > max(working/leaversDivisor, 1, int(j.connection.Integer(connection.FieldLeavers))) {
+	if run.Leavers.Count > max(working/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
 		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldTrouble: record.Text(tooMany), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
+			connection.FieldError: record.Text(tooMany), connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
 	updates, spared, err := j.withoutLastAdministrator(updates)
@@ -86,7 +86,7 @@ func (j *job) syncPeople(ctx context.Context) error {
 	if spared {
 		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldTrouble: record.Text(stays), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
+			connection.FieldError: record.Text(stays), connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
 	return j.reportSuccess(ctx, run)
@@ -111,7 +111,7 @@ const leaverTemplate = "leaver"
 // offboarding creates the checklists for leavers whenever person records have changed.
 type offboarding struct {
 	*Connector
-	seen query.Edition
+	seen query.Version
 }
 
 func (l *offboarding) createChecklists(ctx context.Context) error {
@@ -119,11 +119,11 @@ func (l *offboarding) createChecklists(ctx context.Context) error {
 	if now == l.seen {
 		return nil
 	}
-	checklist, err := l.Services.Templated(ticket.Request, leaverTemplate)
+	checklist, err := l.Services.CreationFromTemplate(ticket.Request, leaverTemplate)
 	if err != nil || len(checklist.Fields) == 0 {
 		return err
 	}
-	checklist.Site = l.SiteFor(l.desk.AgreedShelf(), &record.State{})
+	checklist.Site = l.SiteFor(l.desk.CommittedRecords(), &record.State{})
 	drafts, err := peopleservice.LeaverChecklists(l.desk, checklist, l.Services.Now())
 	if err != nil {
 		return err

@@ -32,17 +32,17 @@ type dispatcher struct {
 const logBatchBytes = 256 << 10
 
 // silentActions are the actions that trigger no notifications.
-var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionFollow, desk.ActionKeep}
+var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert}
 
 // OutgoingMailboxes returns the mailboxes that can send, oldest first.
-func Senders(shelf *desk.Shelf) []*record.State {
-	return slices.DeleteFunc(shelf.All(connection.KindMailbox, nil), func(one *record.State) bool { return !slices.Contains(connection.Jobs(one), connection.Out) })
+func OutgoingMailboxes(shelf *desk.RecordCache) []*record.State {
+	return slices.DeleteFunc(shelf.Find(connection.KindMailbox, nil), func(one *record.State) bool { return !slices.Contains(connection.Jobs(one), connection.Outbound) })
 }
 
 // dispatchNewCommits processes the unread commits of all spaces.
 func (d *dispatcher) dispatchNewCommits(ctx context.Context) error {
-	shelf := d.desk.AgreedShelf()
-	outlets := append(Senders(shelf), shelf.All(connection.KindWebhook, nil)...)
+	shelf := d.desk.CommittedRecords()
+	outlets := append(OutgoingMailboxes(shelf), shelf.Find(connection.KindWebhook, nil)...)
 	if d.next == nil || len(outlets) == 0 {
 		d.next = map[record.Space]uint64{}
 	}
@@ -60,20 +60,20 @@ func (d *dispatcher) dispatchNewCommits(ctx context.Context) error {
 // readBatch processes the next commits of a space and saves its position at most once a minute. The first call for a space only finds
 // where to start.
 func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets []*record.State) (err error) {
-	progressID := connection.ProgressOf(uuid.Nil, string(space))
-	savedPosition := connection.PositionIn[clock.Stamp](d.desk.Shelf().One(progressID))
+	progressID := connection.ProgressID(uuid.Nil, string(space))
+	savedPosition := connection.DecodePosition[clock.Stamp](d.desk.Records().Get(progressID))
 	if d.next[space] == 0 {
 		oldest := slices.MinFunc(outlets, func(a, b *record.State) int { return cmp.Compare(a.Created.At, b.Created.At) })
 		// A mailbox that only received mail for a year must not send that year's replies now.
 		d.next[space], err = d.Store.LogSince(space, max(savedPosition, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-lookbackMax))))
 		return err
 	}
-	commits, err := d.Store.Steps(space, d.next[space], logBatchBytes)
+	commits, err := d.Store.CommitsWithRedacted(space, d.next[space], logBatchBytes)
 	if err != nil || len(commits) == 0 {
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.AgreedShelf(), outgoing: outlets}
+	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: outlets}
 	for i := range commits {
 		batch.addCommit(&commits[i])
 	}
@@ -82,7 +82,7 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets 
 	}
 	d.next[space] += uint64(len(commits))
 	if at := commits[len(commits)-1].Time; batch.hasRelevantEdits && at.Time().Sub(savedPosition.Time()) > time.Minute {
-		return d.upsert(ctx, desk.Creation{ID: progressID, Kind: connection.KindProgress, Fields: map[string]record.Value{connection.FieldPosition: connection.Position(at)}})
+		return d.upsert(ctx, desk.Creation{ID: progressID, Kind: connection.KindProgress, Fields: map[string]record.Value{connection.FieldPosition: connection.EncodePosition(at)}})
 	}
 	return nil
 }
@@ -93,7 +93,7 @@ const lookbackMax = 7 * 24 * time.Hour
 // deliveryBatch collects the deliveries that a run of commits triggers.
 type deliveryBatch struct {
 	*Connector
-	records          *desk.Shelf
+	records          *desk.RecordCache
 	outgoing         []*record.State
 	drafts           []record.Draft
 	hasRelevantEdits bool
@@ -109,8 +109,8 @@ func (n *deliveryBatch) addCommit(commit *store.Commit) {
 	n.hasRelevantEdits = true
 	outlets := slices.DeleteFunc(slices.Clone(n.outgoing), func(one *record.State) bool { return commit.Time.Time().Before(one.Created.At.Time()) })
 	for _, id := range outcome.Records() {
-		state := n.records.One(id)
-		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Clerical) {
+		state := n.records.Get(id)
+		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Internal) {
 			continue
 		}
 		for _, hook := range outlets {
@@ -128,8 +128,8 @@ func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 	notified := map[string]bool{}
 	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.records, state)...) {
 		for _, one := range peopleservice.Notices(n.records, about) {
-			if one.Edit == edit && one.Source == state.ID && !notified[one.Topic()] && n.shouldMail(&one, about) {
-				notified[one.Topic()] = true
+			if one.Edit == edit && one.Source == state.ID && !notified[one.DedupKey()] && n.shouldMail(&one, about) {
+				notified[one.DedupKey()] = true
 				n.addDelivery(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
 			}
 		}
@@ -140,17 +140,17 @@ func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 func (n *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
 	kind, known := n.desk.Kinds().Kind(name)
 	wanted := hook.Texts(connection.FieldKinds)
-	return len(wanted) == 0 && ticket.Is(name) || known && slices.ContainsFunc(wanted, func(word string) bool { return connection.Means(word, kind) })
+	return len(wanted) == 0 && ticket.IsTicket(name) || known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
 }
 
 // shouldMail reports whether a notice is sent by mail, considering the recipient's address and preferences.
 func (n *deliveryBatch) shouldMail(one *notification.Notice, about *record.State) bool {
-	person := n.desk.Shelf().One(one.Person) // a new sender may be committed a moment after their ticket
+	person := n.desk.Records().Get(one.Person) // a new sender may be committed a moment after their ticket
 	switch {
-	case identity.Address(person) == "" || !notification.WishesOf(person).Wants(notification.ByMail, one.Category()):
+	case identity.Address(person) == "" || !notification.PreferencesOf(person).IsEnabled(notification.ByMail, one.Category()):
 		return false
 	case one.Occasion == notification.Receipt:
-		first := cmp.Or(n.records.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
+		first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 		return first == nil || first.Created.Edit != about.Created.Edit || !first.Shown(connection.FieldNoReceipt).AsFlag()
 	}
 	return !one.Mailed && one.Occasion != notification.Mention || n.desk.IsAgent(one.Person)
@@ -159,7 +159,7 @@ func (n *deliveryBatch) shouldMail(one *notification.Notice, about *record.State
 // mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else its team's, its site's, or the
 // oldest. It returns nil if there is none.
 func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State) *record.State {
-	first := cmp.Or(n.records.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
+	first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 	for _, fits := range []func(*record.State) bool{
 		func(one *record.State) bool { return first != nil && first.Ref(connection.FieldConnection) == one.ID },
 		func(one *record.State) bool {
@@ -177,13 +177,13 @@ func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State)
 
 // addDelivery drafts a delivery through the connection by, unless it exists already or is a survey that the connection does not send.
 func (n *deliveryBatch) addDelivery(by, about *record.State, id, to record.ID, payload string) {
-	if by == nil || n.records.One(id) != nil || notification.OccasionIn(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
+	if by == nil || n.records.Get(id) != nil || notification.OccasionOfKey(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
-	draft, _, err := n.desk.DraftOf(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
-		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionKeep, Fields: map[string]record.Value{
+	draft, _, err := n.desk.CreationDraft(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
+		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionUpsert, Fields: map[string]record.Value{
 			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(by.ID), connection.FieldAbout: record.Ref(about.ID),
-			connection.FieldRecipient: record.Ref(to), connection.FieldTells: record.Text(payload), connection.FieldStanding: record.Text(connection.Waiting),
+			connection.FieldRecipient: record.Ref(to), connection.FieldTopic: record.Text(payload), connection.FieldDeliveryStatus: record.Text(connection.Waiting),
 		},
 	})
 	if n.err = cmp.Or(n.err, err); err == nil {

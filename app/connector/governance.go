@@ -19,12 +19,12 @@ const governanceInterval = 15 * time.Minute
 // whenChanged wraps a task so that it only runs when records of the given kinds have changed, and otherwise once every
 // governanceInterval.
 func (c *Connector) whenChanged(task func(context.Context) error, kinds ...string) func(context.Context) error {
-	var seen []query.Edition
+	var seen []query.Version
 	var ran time.Time
 	return func(ctx context.Context) error {
-		var editions []query.Edition
+		var editions []query.Version
 		for _, kind := range kinds {
-			editions = append(editions, c.Services.Tables.For(kind).Edition())
+			editions = append(editions, c.Services.Tables.For(kind).Version())
 		}
 		now := c.Services.Now().Truncate(governanceInterval)
 		if now.Equal(ran) && slices.Equal(editions, seen) {
@@ -40,7 +40,7 @@ func (c *Connector) whenChanged(task func(context.Context) error, kinds ...strin
 
 // applyAccessRules commits the edits that access grants and review campaigns currently require.
 func (c *Connector) applyAccessRules(ctx context.Context) error {
-	drafts, err := governanceservice.AccessEdits(c.desk, c.SiteFor(c.desk.AgreedShelf(), &record.State{}), c.Services.Now())
+	drafts, err := governanceservice.AccessEdits(c.desk, c.SiteFor(c.desk.CommittedRecords(), &record.State{}), c.Services.Now())
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (c *Connector) applyAccessRules(ctx context.Context) error {
 
 // recordControlResults records when a control becomes effective or ineffective, so that reports can show when it last was effective.
 func (c *Connector) recordControlResults(ctx context.Context) error {
-	turned, err := governanceapi.TurnedControls(ctx, c.Services)
+	turned, err := governanceapi.ControlStatusUpdates(ctx, c.Services)
 	if err != nil || len(turned) == 0 {
 		return err
 	}

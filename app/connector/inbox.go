@@ -70,12 +70,12 @@ func (r *mailReader) run(ctx context.Context) error {
 
 // readFolder imports new messages first and those that failed before last, because a damaged one may end the connection.
 func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error {
-	start := inbox.Resume(connection.PositionIn[remote.Bookmark](r.progress()))
+	start := inbox.Resume(connection.DecodePosition[remote.Bookmark](r.progress()))
 	if start.Validity != r.bookmark.Validity { // the server has renumbered the folder
 		clear(r.unmarked)
 		clear(r.unreadable)
 	}
-	fresh, end, err := inbox.New(start)
+	fresh, end, err := inbox.NewMessages(start)
 	if err != nil {
 		return err
 	}
@@ -93,8 +93,8 @@ func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error 
 	}
 	r.succeeded = true
 	return r.updateProgress(ctx, map[string]record.Value{
-		connection.FieldTrouble: record.Text(unreadableMail), connection.FieldAnswer: r.sanitiseResponse(r.unreadableList()),
-		connection.FieldPosition: connection.Position(r.bookmark),
+		connection.FieldError: record.Text(unreadableMail), connection.FieldLastResponse: r.sanitiseResponse(r.unreadableList()),
+		connection.FieldPosition: connection.EncodePosition(r.bookmark),
 	})
 }
 
@@ -104,9 +104,9 @@ func (r *mailReader) unreadableList() string {
 
 // receiveBatch imports messages. It moves the bookmark and marks them as read only once the resulting edits are committed.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
-	records := r.desk.AgreedShelf()
-	arrival := integrationservice.Arrival{Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.Numbered}
-	if arrival.Book, err = r.Book(); err != nil {
+	records := r.desk.CommittedRecords()
+	arrival := integrationservice.IncomingMail{Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber}
+	if arrival.Book, err = r.AddressBook(); err != nil {
 		return err
 	}
 	var written []record.EditID
@@ -130,10 +130,10 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mail
 	if interrupted == nil {
 		return nil
 	}
-	return cmp.Or(r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.Position(r.bookmark)}), interrupted)
+	return cmp.Or(r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(r.bookmark)}), interrupted)
 }
 
-func (r *mailReader) fetchAndReceive(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.Arrival, uid imap.UID) ([]record.EditID, error) {
+func (r *mailReader) fetchAndReceive(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.IncomingMail, uid imap.UID) ([]record.EditID, error) {
 	if r.unmarked[uid] {
 		return nil, nil
 	}

@@ -16,7 +16,7 @@ import (
 
 // receiveMail stores a raw mail with its attachments and writes the edits that follow from it. For a mail that was received before, it
 // returns the edits that are still pending.
-func (j *job) receiveMail(ctx context.Context, a integrationservice.Arrival, raw []byte) (written []record.EditID, err error) {
+func (j *job) receiveMail(ctx context.Context, a integrationservice.IncomingMail, raw []byte) (written []record.EditID, err error) {
 	a.Mail = mail.Read(raw)
 	// Each mailbox has a job of its own, and what a mail becomes depends on the copies that the others have stored.
 	j.receiving.Lock()
@@ -51,8 +51,8 @@ func (j *job) receiveMail(ctx context.Context, a integrationservice.Arrival, raw
 	return j.append(ctx, drafts)
 }
 
-func ownAddresses(records *desk.Shelf) (own []string) {
-	for _, mailbox := range records.All(connection.KindMailbox, nil) {
+func ownAddresses(records *desk.RecordCache) (own []string) {
+	for _, mailbox := range records.Find(connection.KindMailbox, nil) {
 		own = append(own, strings.ToLower(mailbox.Text(identity.FieldEmail)))
 	}
 	return own

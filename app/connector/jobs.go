@@ -39,14 +39,14 @@ const retryMax = time.Minute
 
 // reconcileJobs starts, restarts and stops jobs so that they match the committed connections.
 func (c *supervisor) reconcileJobs(ctx context.Context) error {
-	records, wanted := c.desk.AgreedShelf(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool { return !connection.Runs(one) }) {
+	records, wanted := c.desk.CommittedRecords(), map[record.ID]*job{}
+	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool { return !connection.IsActive(one) }) {
 		changed := state.Changed.At
-		if secret := records.One(connection.SecretOf(state.ID)); secret != nil {
+		if secret := records.Get(connection.SecretID(state.ID)); secret != nil {
 			changed = max(changed, secret.Changed.At)
 		}
 		for _, direction := range connection.Jobs(state) {
-			id := connection.ProgressOf(state.ID, direction)
+			id := connection.ProgressID(state.ID, direction)
 			j := c.jobs[id]
 			if j == nil || j.configuredAt != changed || j.connection.Changed != state.Changed {
 				j.stopAndWait()
@@ -79,10 +79,10 @@ func (j *job) stopAndWait() {
 // start runs the job in a goroutine, and runs it again with increasing delays whenever it fails.
 func (j *job) start(ctx context.Context, direction string) {
 	work := map[string]func(context.Context) error{
-		connection.KindMailbox + connection.In:   newMailReader(j).run,
-		connection.KindMailbox + connection.Out:  newMailSender(j).run,
-		connection.KindDirectory + connection.In: j.runDirectorySync,
-		connection.KindWebhook + connection.Out:  j.runWebhook,
+		connection.KindMailbox + connection.Inbound:   newMailReader(j).run,
+		connection.KindMailbox + connection.Outbound:  newMailSender(j).run,
+		connection.KindDirectory + connection.Inbound: j.runDirectorySync,
+		connection.KindWebhook + connection.Outbound:  j.runWebhook,
 	}[j.connection.Kind+direction]
 	ctx, j.cancel = context.WithCancel(ctx)
 	j.done.Go(func() {
@@ -111,22 +111,22 @@ func (j *job) updateProgress(ctx context.Context, fields map[string]record.Value
 // reportSuccess clears the job's error and saves its position.
 func (j *job) reportSuccess(ctx context.Context, position any) error {
 	j.succeeded = true
-	return j.updateProgress(ctx, map[string]record.Value{connection.FieldTrouble: nil, connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(position)})
+	return j.updateProgress(ctx, map[string]record.Value{connection.FieldError: nil, connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(position)})
 }
 
 // reportFailure stores and logs an error, unless the progress record already shows it.
 func (j *job) reportFailure(ctx context.Context, failure error) {
 	sentence := fault.SentenceOf(failure)
-	if before := j.progress(); before != nil && before.Text(connection.FieldTrouble) == sentence && before.Changed.At >= j.configuredAt {
+	if before := j.progress(); before != nil && before.Text(connection.FieldError) == sentence && before.Changed.At >= j.configuredAt {
 		return
 	}
-	fields := map[string]record.Value{connection.FieldTrouble: record.Text(sentence), connection.FieldAnswer: j.sanitiseResponse(errors.Unwrap(failure))}
+	fields := map[string]record.Value{connection.FieldError: record.Text(sentence), connection.FieldLastResponse: j.sanitiseResponse(errors.Unwrap(failure))}
 	if err := j.updateProgress(ctx, fields); ctx.Err() == nil {
 		j.Log.Warn("a connection does not work", "connection", j.connection.ID, "why", sentence, "noted", err == nil)
 	}
 }
 
-func (j *job) progress() *record.State { return j.desk.Shelf().One(j.id) }
+func (j *job) progress() *record.State { return j.desk.Records().Get(j.id) }
 
 const responseBytesMax = 400
 

@@ -24,8 +24,8 @@ import (
 
 const referencesMax = 10
 
-func (c *Connector) newMail(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
-	return &mail.Letter{
+func (c *Connector) newMail(mailbox *record.State, to mail.Address, subject, text string) *mail.Outgoing {
+	return &mail.Outgoing{
 		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
 		Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
 	}
@@ -47,7 +47,7 @@ func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subj
 		return nil
 	}
 	letter := c.newMail(mailbox, mail.Address{Email: to}, subject, text)
-	letter.ID = mail.IDOf("", uuid.New(), letter.From.Email)
+	letter.ID = mail.MessageID("", uuid.New(), letter.From.Email)
 	return sender.Send(letter)
 }
 
@@ -59,7 +59,7 @@ func (p *mailSender) subject(about *record.State) string {
 
 // renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
 func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) string {
-	return peopleconfig.Wording(p.Services.Config.Words().Configuration()).Say(cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion, notification.Facts{
+	return peopleconfig.Wording(p.Services.Config.Published().Configuration()).Render(cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion, notification.Placeholders{
 		Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.subject(one.about)), Title: one.about.Text(trait.FieldTitle),
 		By: cmp.Or(p.desk.NameOf(one.Author), p.connection.Text(trait.FieldTitle)), Text: text,
 	})
@@ -67,7 +67,7 @@ func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) s
 
 // compose builds the mail for an envelope, and never returns a nil mail. The error is a *remote.Rejection if its files are too large or
 // cannot be read.
-func (p *mailSender) compose(records *desk.Shelf, e envelope) (*mail.Letter, error) {
+func (p *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgoing, error) {
 	first, abouts := &e[0], map[*record.State]bool{}
 	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
 	var parts, headed []string
@@ -79,11 +79,11 @@ func (p *mailSender) compose(records *desk.Shelf, e envelope) (*mail.Letter, err
 	if len(abouts) > 1 {
 		digest := p.newMail(p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
 		// a reply to a digest belongs to none of its records
-		digest.ID = mail.IDOf("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
+		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
 	}
 	letter := p.newMail(p.connection, to, p.subject(first.about), strings.Join(append(slices.Compact(parts), p.footer(records, e)), "\n\n"))
-	letter.ID = mail.IDOf(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, letter.From.Email)
+	letter.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, letter.From.Email)
 	letter.References, letter.Submitted = threadReferences(records, first.about, letter.From.Email), e.autoSubmitted()
 	if len(letter.References) > 1 {
 		letter.Subject = "Re: " + letter.Subject
@@ -95,7 +95,7 @@ func (p *mailSender) compose(records *desk.Shelf, e envelope) (*mail.Letter, err
 // notice is internal, a rating after a survey.
 func (e envelope) primaryNotice() *pendingNotice {
 	decides := func(one pendingNotice) bool {
-		return one.Occasion == notification.Survey || one.Occasion != notification.Reply && !notification.ForCaller(one.Occasion)
+		return one.Occasion == notification.Survey || one.Occasion != notification.Reply && !notification.IsForRequester(one.Occasion)
 	}
 	return &e[max(slices.IndexFunc(e, decides), 0)]
 }
@@ -107,43 +107,43 @@ func (e envelope) autoSubmitted() string {
 		switch isMessage := one.Occasion == notification.Answer || one.Occasion == notification.Reply; {
 		case one.Occasion == notification.Answer && one.Author != (record.ID{}):
 			return ""
-		case one.Occasion != notification.Receipt && (!isMessage || one.Author != (record.ID{}) || !ticket.Is(one.about.Kind)):
+		case one.Occasion != notification.Receipt && (!isMessage || one.Author != (record.ID{}) || !ticket.IsTicket(one.about.Kind)):
 			submitted = mail.Generated
 		}
 	}
 	return submitted
 }
 
-func (p *mailSender) footer(records *desk.Shelf, e envelope) string {
+func (p *mailSender) footer(records *desk.RecordCache, e envelope) string {
 	first := e.primaryNotice()
 	var lines []string
-	unanswered := []string{notification.Approval, notification.Survey, notification.CallOut} // these contain their own instructions
-	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.In) && !slices.Contains(unanswered, first.Occasion) {
+	unanswered := []string{notification.Approval, notification.Survey, notification.Page} // these contain their own instructions
+	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.Inbound) && !slices.Contains(unanswered, first.Occasion) {
 		lines = append(lines, p.renderTemplate(first, notification.Footer, ""))
 	}
-	shown := first.Occasion == notification.Approval || ticket.Is(first.about.Kind) && ticketservice.TakesPart(first.about, first.to.ID)
-	if portal := Portal(records); shown && portal != nil && connection.PortalAddress(portal) != "" {
+	shown := first.Occasion == notification.Approval || ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)
+	if portal := ActivePortal(records); shown && portal != nil && connection.PortalAddress(portal) != "" {
 		lines = append(lines, p.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
 	}
 	return strings.Join(lines, "\n")
 }
 
 // ActivePortal returns the record of the portal that is being served, or nil.
-func Portal(records *desk.Shelf) *record.State {
-	return cmp.Or(slices.DeleteFunc(records.All(connection.KindPortal, nil), func(one *record.State) bool { return !connection.Runs(one) })...)
+func ActivePortal(records *desk.RecordCache) *record.State {
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(one *record.State) bool { return !connection.IsActive(one) })...)
 }
 
 // threadReferences returns an id that all mails about a record share, followed by the ids of the latest incoming mails. It leaves out
 // the mails of people who joined through a merge, because a Message-ID often reveals its sender.
-func threadReferences(records *desk.Shelf, about *record.State, from string) (ids []string) {
+func threadReferences(records *desk.RecordCache, about *record.State, from string) (ids []string) {
 	private := map[record.EditID]bool{}
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
-		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) || !ticket.Admits(ticket.AudienceOf(about.ID, reply), about.ID)
+		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) || !ticket.AudienceIncludes(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
-	for _, one := range records.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
+	for _, one := range records.Referring(connection.KindMail, connection.FieldAbout, about.ID) {
 		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {
 			ids = append(ids, one.Text(connection.FieldMessageID))
 		}
 	}
-	return append([]string{mail.IDOf(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
+	return append([]string{mail.MessageID(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
 }

@@ -69,7 +69,7 @@ func (p *mailSender) run(ctx context.Context) error {
 		return err
 	}
 	for ctx.Err() == nil {
-		records := p.desk.AgreedShelf()
+		records := p.desk.CommittedRecords()
 		pending, obsolete := p.resolveDeliveries(records)
 		if records.Err() != nil {
 			return records.Err()
@@ -93,10 +93,10 @@ func (p *mailSender) run(ctx context.Context) error {
 
 // resolveDeliveries finds the notice for each due delivery, and the deliveries that are obsolete. Notices are computed at sending time,
 // so that nothing goes out that has been undone.
-func (p *mailSender) resolveDeliveries(records *desk.Shelf) (pending []pendingNotice, obsolete []*record.State) {
+func (p *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pendingNotice, obsolete []*record.State) {
 	own, notices := ownAddresses(records), map[*record.State][]notification.Notice{}
 	for _, delivery := range p.dueDeliveries(records) {
-		about, to := records.One(delivery.Ref(connection.FieldAbout)), records.One(delivery.Ref(connection.FieldRecipient))
+		about, to := records.Get(delivery.Ref(connection.FieldAbout)), records.Get(delivery.Ref(connection.FieldRecipient))
 		if about == nil || to == nil {
 			continue // not committed yet
 		}
@@ -104,11 +104,11 @@ func (p *mailSender) resolveDeliveries(records *desk.Shelf) (pending []pendingNo
 			notices[about] = peopleservice.Notices(records, about)
 		}
 		at := slices.IndexFunc(notices[about], func(n notification.Notice) bool {
-			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTells)
+			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTopic)
 		})
 		if address := strings.ToLower(identity.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
 			obsolete = append(obsolete, delivery)
-		} else if !notification.WishesOf(to).Holds(notices[about][at].Occasion, p.Services.Now()) {
+		} else if !notification.PreferencesOf(to).IsHeldBack(notices[about][at].Occasion, p.Services.Now()) {
 			pending = append(pending, pendingNotice{notices[about][at], delivery, about, to, p.filesFor(records, &notices[about][at], to)})
 		}
 	}
@@ -128,10 +128,10 @@ func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	for key, e := range envelopes {
 		slices.SortStableFunc(e, compareByTime)
 		switch {
-		case slices.ContainsFunc(e, func(one pendingNotice) bool { return one.Occasion == notification.CallOut }):
+		case slices.ContainsFunc(e, func(one pendingNotice) bool { return one.Occasion == notification.Page }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
-		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
+		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.IsForRequester(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)
@@ -151,7 +151,7 @@ func compareByTime(a, b pendingNotice) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.delivery.ID[:], b.delivery.ID[:]))
 }
 
-func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.Shelf, envelopes []envelope) error {
+func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.RecordCache, envelopes []envelope) error {
 	graceCtx, end := withShutdownGrace(ctx)
 	defer end()
 	sender, err := account.OpenSender(graceCtx)
@@ -170,7 +170,7 @@ func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, recor
 }
 
 // sendEnvelope sends one mail and records the result on its deliveries. Automatic replies above the limit are dropped.
-func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.Shelf, e envelope) error {
+func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.RecordCache, e envelope) error {
 	now, to := p.Services.Now(), e[0].to.ID
 	p.autoReplies[to] = slices.DeleteFunc(p.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
 	letter, err := p.compose(records, e)
@@ -180,7 +180,7 @@ func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, re
 	if err == nil {
 		err = sender.Send(letter)
 	}
-	if rejection, is := errors.AsType[*remote.Refusal](err); is {
+	if rejection, is := errors.AsType[*remote.Rejection](err); is {
 		return p.handleRejection(ctx, records, e, rejection)
 	}
 	if err != nil {
@@ -196,19 +196,19 @@ func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, re
 }
 
 // handleRejection schedules a retry, or treats a permanent rejection as a bounce.
-func (p *mailSender) handleRejection(ctx context.Context, records *desk.Shelf, e envelope, rejection *remote.Refusal) error {
+func (p *mailSender) handleRejection(ctx context.Context, records *desk.RecordCache, e envelope, rejection *remote.Rejection) error {
 	if failed, err := p.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
 		return err
 	}
 	first := e[0]
 	bounce := mail.Bounce{Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: p.sanitiseResponse(rejection).AsText()}
-	if bounce.Lasting() {
+	if bounce.IsBadAddress() {
 		if err := p.upsert(ctx, desk.Creation{ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)}}); err != nil {
 			return err
 		}
 	}
-	if !notification.ForCaller(first.Occasion) { // a warning that cannot be mailed would cause another warning
+	if !notification.IsForRequester(first.Occasion) { // a warning that cannot be mailed would cause another warning
 		return nil
 	}
-	return p.commit(ctx, integrationservice.Warning(records.One(first.Source), first.delivery.ID, integrationservice.Undelivered(p.connection, bounce)))
+	return p.commit(ctx, integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(p.connection, bounce)))
 }

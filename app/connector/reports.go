@@ -22,16 +22,16 @@ import (
 // issueReports generates each scheduled report once for the week or month that has ended, and posts it as a reply on the report's
 // record. Watchers receive the reply and the file by mail.
 func (c *Connector) issueReports(ctx context.Context) error {
-	records := c.desk.AgreedShelf()
-	for _, report := range records.All(reporting.KindReport, nil) {
-		ended, unscheduled := metrics.PeriodCalled(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
+	records := c.desk.CommittedRecords()
+	for _, report := range records.Find(reporting.KindReport, nil) {
+		ended, unscheduled := metrics.NamedPeriod(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
 		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
 		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })
 		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
 			continue
 		}
-		switch file, err := reportingapi.Issue(ctx, c.Services, report); {
+		switch file, err := reportingapi.RenderScheduledReport(ctx, c.Services, report); {
 		case fault.Is(err, fault.Invalid): // the report's settings are invalid; it is tried again once it is edited
 			m.ID, m.Text, m.Note = uuid.NewSHA1(m.ID, []byte(report.Changed.Edit.String())), fault.SentenceOf(err), true
 		case err != nil:

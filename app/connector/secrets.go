@@ -28,7 +28,7 @@ const (
 
 // nodeRecipients returns the age recipients of all nodes that are not revoked, and their concatenated ids.
 func (c *Connector) nodeRecipients() (recipients []age.Recipient, ids string) {
-	for _, device := range c.desk.AgreedShelf().All(identity.Device, map[string][]string{identity.FieldRole: {identity.RoleNode}}) {
+	for _, device := range c.desk.CommittedRecords().Find(identity.Device, map[string][]string{identity.FieldRole: {identity.RoleNode}}) {
 		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // an invalid key fails the check below
 		recipient, err := enrol.FileRecipient(key)
 		genuine := err == nil && identity.DeviceRecord(record.DeviceOf(key)) == device.ID
@@ -40,14 +40,14 @@ func (c *Connector) nodeRecipients() (recipients []age.Recipient, ids string) {
 }
 
 // EncryptSecret encrypts a connection's secret so that only the nodes can read it. Any device can do this offline.
-func (c *Connector) Seal(of *record.State, secret string) (record.Value, error) {
+func (c *Connector) EncryptSecret(of *record.State, secret string) (record.Value, error) {
 	recipients, ids := c.nodeRecipients()
 	var file bytes.Buffer
 	sealing, err := age.Encrypt(&file, recipients...)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Unavailable, "connector.Seal", "This device knows no sync node yet. Wait until it is up to date.")
 	}
-	_, err = io.WriteString(sealing, connection.Audience(of)+"\n"+secret)
+	_, err = io.WriteString(sealing, connection.SecretAudience(of)+"\n"+secret)
 	err = cmp.Or(err, sealing.Close())
 	return record.Named(map[string]record.Value{ciphertextKey: record.Bytes(file.Bytes()), recipientsKey: record.Text(ids)}), err
 }
@@ -56,7 +56,7 @@ func (c *Connector) Seal(of *record.State, secret string) (record.Value, error) 
 // encrypted for another server or other nodes.
 func (c *Connector) Secret(of *record.State) (string, error) {
 	const op = "connector.Secret"
-	stored, err := c.Store.Committed(connection.SecretOf(of.ID))
+	stored, err := c.Store.Committed(connection.SecretID(of.ID))
 	if err != nil || stored == nil {
 		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "Its secret is still missing."))
 	}
@@ -65,7 +65,7 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	if err == nil {
 		plain, err = io.ReadAll(opened)
 	}
-	secret, meant := strings.CutPrefix(string(plain), connection.Audience(of)+"\n")
+	secret, meant := strings.CutPrefix(string(plain), connection.SecretAudience(of)+"\n")
 	if err != nil || !meant {
 		return "", fault.New(fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.")
 	}
@@ -74,9 +74,9 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 
 // reencryptSecrets encrypts the secrets again when the set of nodes has changed, so that any node can become the leader.
 func (c *Connector) reencryptSecrets(ctx context.Context) error {
-	records := c.desk.AgreedShelf()
+	records := c.desk.CommittedRecords()
 	for _, state := range integrationservice.Connections(records) {
-		stored := records.One(connection.SecretOf(state.ID))
+		stored := records.Get(connection.SecretID(state.ID))
 		if _, ids := c.nodeRecipients(); stored == nil || stored.Shown(connection.FieldSealed).AsNamed()[recipientsKey].AsText() == ids {
 			continue
 		}
@@ -84,9 +84,9 @@ func (c *Connector) reencryptSecrets(ctx context.Context) error {
 		if err != nil {
 			continue // the connection's job reports this error
 		}
-		sealed, err := c.Seal(state, secret)
+		sealed, err := c.EncryptSecret(state, secret)
 		if err == nil {
-			err = c.commit(ctx, record.Draft{Space: stored.Space, Action: desk.ActionKeep, Mutations: []record.Mutation{stored.Setting(connection.FieldSealed, sealed)}})
+			err = c.commit(ctx, record.Draft{Space: stored.Space, Action: desk.ActionUpsert, Mutations: []record.Mutation{stored.SetMutation(connection.FieldSealed, sealed)}})
 		}
 		if err != nil {
 			return err
@@ -98,8 +98,8 @@ func (c *Connector) reencryptSecrets(ctx context.Context) error {
 // account returns the servers and credentials of a mailbox. One that only sends through a relay needs no secret.
 func (c *Connector) account(mailbox *record.State) (*remote.Account, error) {
 	secret, err := c.Secret(mailbox)
-	if imap, _ := connection.Servers(mailbox); err != nil && (imap != "" || !fault.Is(err, fault.NotFound)) {
+	if imap, _ := connection.MailServers(mailbox); err != nil && (imap != "" || !fault.Is(err, fault.NotFound)) {
 		return nil, err
 	}
-	return remote.AccountOf(mailbox, secret)
+	return remote.NewAccount(mailbox, secret)
 }

@@ -53,18 +53,18 @@ const goneMessage = "The address says that it is gone (410). Change the webhook 
 // runWebhook sends due deliveries until one fails or ctx ends. After a 410 response it sends nothing until the webhook is edited.
 func (j *job) runWebhook(ctx context.Context) error {
 	secret, secretErr := j.Secret(j.connection)
-	trust, err := remote.Trusting(j.connection.Text(connection.FieldCertificate))
+	trust, err := remote.NewTrust(j.connection.Text(connection.FieldCertificate))
 	if err := cmp.Or(secretErr, err); err != nil {
 		return err
 	}
 	hook := remote.Webhook{URL: j.connection.Text(connection.FieldURL), Secret: secret, Trust: trust}
 	if before := j.progress(); before == nil || before.Changed.At < j.configuredAt {
 		err = j.reportSuccess(ctx, nil)
-	} else if before.Text(connection.FieldTrouble) == goneMessage {
+	} else if before.Text(connection.FieldError) == goneMessage {
 		return fault.New(fault.NotFound, "connector.callWebhook", goneMessage)
 	}
 	for err == nil && sleep(ctx, j.PollInterval) {
-		for _, delivery := range j.dueDeliveries(j.desk.AgreedShelf()) {
+		for _, delivery := range j.dueDeliveries(j.desk.CommittedRecords()) {
 			if err = j.sendWebhook(ctx, hook, delivery); err != nil {
 				break
 			}
@@ -79,16 +79,16 @@ func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *re
 	graceCtx, end := withShutdownGrace(ctx)
 	defer end()
 	one := []*record.State{delivery}
-	answer, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTells)), j.Services.Now())
+	answer, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTopic)), j.Services.Now())
 	if callErr == nil {
 		return cmp.Or(j.recordAttempt(ctx, one, connection.Sent, answer, time.Time{}), j.reportSuccess(ctx, nil))
 	}
-	rejection, answered := errors.AsType[*remote.Refusal](callErr)
+	rejection, answered := errors.AsType[*remote.Rejection](callErr)
 	if !answered {
 		return callErr // the node may be offline, which does not count as an attempt
 	}
-	if _, err := j.scheduleRetry(ctx, one, rejection); err != nil || !rejection.Final {
-		sleep(ctx, min(rejection.After, retryMax))
+	if _, err := j.scheduleRetry(ctx, one, rejection); err != nil || !rejection.Permanent {
+		sleep(ctx, min(rejection.RetryAfter, retryMax))
 		return err
 	}
 	return fault.Wrap(rejection, fault.NotFound, "connector.call", goneMessage)

@@ -19,8 +19,8 @@ type Keys struct {
 }
 
 // Means returns the keys in the form that package vault takes.
-func (k Keys) Means() vault.Means {
-	return vault.Means{Keyring: k.Keyring, Passphrase: k.Passphrase, Again: k.Again, Recovery: k.Recovery}
+func (k Keys) Means() vault.Credentials {
+	return vault.Credentials{Keyring: k.Keyring, Passphrase: k.Passphrase, PassphraseAgain: k.Again, Recovery: k.Recovery}
 }
 
 // Unlock sets Key if the folder is encrypted. After the recovery code was used, it tries to make the folder open without the code in
@@ -34,7 +34,7 @@ func (f *Folder) Unlock(keys Keys) error {
 	if f.Key, err = vault.Open(f.Dir, means); err != nil || means.Recovery == "" {
 		return err
 	}
-	err = vault.Renew(f.Dir, means, f.Random)
+	err = vault.Reseal(f.Dir, means, f.Random)
 	if fault.Is(err, vault.PassphraseUnconfirmed) {
 		f.Key = nil
 		return err
@@ -70,7 +70,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recovery string, err e
 		if err := f.Unlock(keys); err != nil {
 			return "", err
 		}
-		return vault.Reissue(f.Dir, keys.Means(), f.Random)
+		return vault.ReplaceRecoveryCode(f.Dir, keys.Means(), f.Random)
 	case left:
 		if err := vault.Discard(f.Dir); err != nil {
 			return "", err
@@ -86,7 +86,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recovery string, err e
 	if !wanted {
 		return "", nil
 	}
-	f.Key, recovery, err = vault.Create(f.Dir, vault.Wish{Passphrase: keys.Passphrase}, keys.Keyring, f.Random)
+	f.Key, recovery, err = vault.Create(f.Dir, vault.Options{Passphrase: keys.Passphrase}, keys.Keyring, f.Random)
 	return recovery, err
 }
 

@@ -50,5 +50,5 @@ func (f *Folder) SavePlace(at Place) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.ReplaceBoth(f.placeFile(), raw, 0o600)
+	return diskfile.ReplaceWithBackup(f.placeFile(), raw, 0o600)
 }

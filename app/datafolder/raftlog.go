@@ -14,7 +14,7 @@ const RaftLogAsidePrefix = "raft.before-"
 
 // SetRaftLogAside renames the Raft log of a replaced cluster. It is never read again.
 func (f *Folder) SetRaftLogAside() error {
-	if err := upgrade.Drop(f.Dir); err != nil { // the pre-upgrade copy holds that log too
+	if err := upgrade.RemoveCopy(f.Dir); err != nil { // the pre-upgrade copy holds that log too
 		return err
 	}
 	aside := f.Path(RaftLogAsidePrefix + f.Wall().UTC().Format("20060102T150405.000"))

@@ -71,7 +71,7 @@ func TestNothingIsSentBeforeThePageIsThere(t *testing.T) {
 	})
 }
 
-func TestWhatIsGatheredNeverSaysLess(t *testing.T) {
+func TestBatchingLosesNoChanges(t *testing.T) {
 	var hundreds []string
 	for i := range eventIDsMax + 1 {
 		hundreds = append(hundreds, strconv.Itoa(i))
@@ -115,7 +115,7 @@ func TestWhatIsGatheredNeverSaysLess(t *testing.T) {
 	}
 }
 
-func TestRelayEndsWithItsContext(t *testing.T) {
+func TestForwardChangesEndsWithItsContext(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(context.Background())
 		ended := make(chan struct{})
@@ -129,7 +129,7 @@ func TestRelayEndsWithItsContext(t *testing.T) {
 	})
 }
 
-func TestEveryKeyArrivesAndEventsKeepTheirDistance(t *testing.T) {
+func TestEveryIDArrivesAndEventsAreRateLimited(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		gaps := rapid.SliceOfN(rapid.IntRange(0, 120), 1, 40).Draw(rt, "gaps in ms")
 		synctest.Test(t, func(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-func TestRunWithoutAWindowNamesTheBrowser(t *testing.T) {
+func TestRunWithoutADisplaySuggestsTheBrowser(t *testing.T) {
 	if Available() && runtime.GOOS != "linux" {
 		t.Log("a display is always there on this system")
 		return

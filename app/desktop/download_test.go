@@ -26,7 +26,7 @@ func serveParts(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func TestAnswersAreSavedWhereThePersonSays(t *testing.T) {
+func TestResponsesAreSavedToTheChosenPath(t *testing.T) {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "work")
 	w := &Window{shell: &fakeShell{path: path}, handler: http.HandlerFunc(serveParts)}
@@ -47,7 +47,7 @@ func TestAnswersAreSavedWhereThePersonSays(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeSavedLeavesNothing(t *testing.T) {
+func TestFailedDownloadLeavesNoFile(t *testing.T) {
 	for code, addresses := range map[fault.Code][]string{
 		fault.NotFound: {"/api/v1/nothing"}, fault.Unavailable: {"/api/v1/cut"}, fault.Invalid: {"https://example.org/api/v1/part/1"}, fault.Conflict: {"/api/v1/part/1", "/api/v1/part/2"},
 	} {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestWhatKeepsTheWindowFromOpeningIsToldByWhatThereIs(t *testing.T) {
+func TestMessageIsShownByTheBestInstalledProgram(t *testing.T) {
 	const text = "The passphrase does not open this data folder. <b>Correct it</b>, or use --recovery-code."
 	for _, c := range []struct {
 		there []string

@@ -42,7 +42,7 @@ func (s *fakeShell) notify(title, body string) error {
 	return err
 }
 
-func TestDialogsSayWhatThePersonChose(t *testing.T) {
+func TestDialogsReturnTheChosenPath(t *testing.T) {
 	w := &Window{shell: &fakeShell{path: "/tmp/log.csv"}}
 	if got, err := w.OpenFile(FileDialogOptions{}); err != nil || got != (DialogResult{Path: "/tmp/log.csv"}) {
 		t.Fatalf("got %v %v", got, err)
@@ -106,7 +106,7 @@ func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
 	}
 }
 
-func TestFailuresOfTheSystemBecomeSentences(t *testing.T) {
+func TestSystemFailuresBecomeFaults(t *testing.T) {
 	w := &Window{shell: &fakeShell{path: "/half", err: errors.New("no bus")}}
 	if got, err := w.SaveFile(FileDialogOptions{}); !fault.Is(err, fault.Unavailable) || got != (DialogResult{}) {
 		t.Fatalf("got %v %v", got, err)
@@ -116,7 +116,7 @@ func TestFailuresOfTheSystemBecomeSentences(t *testing.T) {
 	}
 }
 
-func TestTextIsSavedWhereThePersonSays(t *testing.T) {
+func TestTextIsSavedToTheChosenPath(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "tickets.csv")
 	w := &Window{shell: &fakeShell{path: path}}
 	if got, err := w.SaveText(FileDialogOptions{Name: "tickets.csv"}, "número;título\n"); err != nil || got.Path != path {
@@ -135,7 +135,7 @@ func TestTextIsSavedWhereThePersonSays(t *testing.T) {
 	}
 }
 
-func TestOnlyOutsideAddressesAreOpened(t *testing.T) {
+func TestOnlyExternalLinksAreOpened(t *testing.T) {
 	cases := []struct {
 		address string
 		opened  bool

@@ -24,7 +24,7 @@ type Draft struct {
 }
 
 // Sequence orders the updates that one page sends. Requests from a page that is closing may arrive out of order.
-type Turn struct {
+type Sequence struct {
 	Page   string
 	Number int64
 }
@@ -45,7 +45,7 @@ type Drafts struct {
 	files     *fileStore // nil until the drafts are loaded
 	drafts    map[string]Draft
 	bytes     int
-	sequences map[string]Turn // the latest update of each draft, including deleted ones
+	sequences map[string]Sequence // the latest update of each draft, including deleted ones
 }
 
 // The reserved keys under which the recently opened records and the unconfirmed secrets are stored. No draft may use them.
@@ -72,7 +72,7 @@ func (d *Drafts) ensureLoaded() error {
 	if err != nil {
 		return err
 	}
-	d.files, d.drafts, d.bytes, d.sequences = files, map[string]Draft{}, 0, map[string]Turn{}
+	d.files, d.drafts, d.bytes, d.sequences = files, map[string]Draft{}, 0, map[string]Sequence{}
 	for _, draft := range found {
 		d.cache(draft)
 	}
@@ -103,7 +103,7 @@ func (d *Drafts) All() ([]Draft, error) {
 
 // Save stores a draft durably, replacing the previous one. It ignores the draft if a later update from the same page has already
 // arrived.
-func (d *Drafts) Keep(draft Draft, sequence Turn) error {
+func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	const op = "drafts.Keep"
 	switch {
 	case isReservedKey(draft.Key) || len(draft.Key) > limit.DraftKeyBytesMax:
@@ -124,7 +124,7 @@ func (d *Drafts) Keep(draft Draft, sequence Turn) error {
 }
 
 // Delete removes a draft that was saved or discarded.
-func (d *Drafts) Drop(key string, sequence Turn) error {
+func (d *Drafts) Delete(key string, sequence Sequence) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil || isReservedKey(key) || !d.acceptSequence(key, sequence) {
@@ -134,7 +134,7 @@ func (d *Drafts) Drop(key string, sequence Turn) error {
 }
 
 // acceptSequence reports whether an update is newer than the last one from its page, and records it if so.
-func (d *Drafts) acceptSequence(key string, sequence Turn) bool {
+func (d *Drafts) acceptSequence(key string, sequence Sequence) bool {
 	if last := d.sequences[key]; last.Page == sequence.Page && last.Number >= sequence.Number {
 		return false
 	}
@@ -172,7 +172,7 @@ func (d *Drafts) remove(key string) error {
 }
 
 // DeleteFunc removes the drafts for which isObsolete returns true.
-func (d *Drafts) Forget(isObsolete func(*Draft) (bool, error)) error {
+func (d *Drafts) DeleteFunc(isObsolete func(*Draft) (bool, error)) error {
 	all, err := d.All()
 	if err != nil {
 		return err
@@ -198,7 +198,7 @@ func (d *Drafts) Forget(isObsolete func(*Draft) (bool, error)) error {
 const recentRecordsMax = 8
 
 // RecentRecords returns the ids of the records that were opened last, most recent first.
-func (d *Drafts) Opened() ([]string, error) {
+func (d *Drafts) RecentRecords() ([]string, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {
@@ -216,7 +216,7 @@ func (d *Drafts) recentRecords() []string {
 }
 
 // AddRecentRecord remembers that a record was opened.
-func (d *Drafts) NoteOpened(id string, now time.Time) error {
+func (d *Drafts) AddRecentRecord(id string, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {

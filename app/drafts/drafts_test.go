@@ -34,7 +34,7 @@ func saveDrafts(t *testing.T, d *drafts.Drafts, pairs ...string) {
 	for i := 0; i < len(pairs); i += 2 {
 		raw, err := json.Marshal(pairs[i+1])
 		if err == nil {
-			err = d.Keep(drafts.Draft{Key: pairs[i], At: noon.Add(time.Duration(i) * time.Minute), Value: raw}, drafts.Turn{Page: rand.Text(), Number: 1})
+			err = d.Save(drafts.Draft{Key: pairs[i], At: noon.Add(time.Duration(i) * time.Minute), Value: raw}, drafts.Sequence{Page: rand.Text(), Number: 1})
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -70,7 +70,7 @@ func TestDraftsSurviveTheProgram(t *testing.T) {
 		first := openDrafts(folder, key)
 		expectDrafts(t, first)
 		saveDrafts(t, first, "t1/note", "half a sen", "new-incident", "VPN", "t1/note", "half a sentence", "t2/title", "x")
-		if err := first.Drop("t2/title", drafts.Turn{Page: "p", Number: 1}); err != nil {
+		if err := first.Delete("t2/title", drafts.Sequence{Page: "p", Number: 1}); err != nil {
 			t.Error(name, err)
 		}
 		expectDrafts(t, first, `t1/note="half a sentence"`, `new-incident="VPN"`)
@@ -78,18 +78,18 @@ func TestDraftsSurviveTheProgram(t *testing.T) {
 	}
 }
 
-func TestRequestsThatOvertakeEachOther(t *testing.T) {
+func TestOutOfOrderUpdatesAreIgnored(t *testing.T) {
 	d := openDrafts(t.TempDir(), nil)
 	keep := func(page string, number int64, text string) {
 		t.Helper()
-		if err := d.Keep(drafts.Draft{Key: "note", At: noon, Value: json.RawMessage(text)}, drafts.Turn{Page: page, Number: number}); err != nil {
+		if err := d.Save(drafts.Draft{Key: "note", At: noon, Value: json.RawMessage(text)}, drafts.Sequence{Page: page, Number: number}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	keep("a", 2, `"new"`)
 	keep("a", 1, `"old"`)
 	expectDrafts(t, d, `note="new"`)
-	if err := d.Drop("note", drafts.Turn{Page: "a", Number: 4}); err != nil {
+	if err := d.Delete("note", drafts.Sequence{Page: "a", Number: 4}); err != nil {
 		t.Fatal(err)
 	}
 	keep("a", 3, `"late"`)
@@ -110,7 +110,7 @@ func TestAnEncryptedFolderHoldsNoDraftInTheClear(t *testing.T) {
 		t.Fatal(err)
 	}
 	saveDrafts(t, d, "Fussmatte/note", "under the Fussmatte")
-	if err := d.NoteOpened("Fussmatte", noon); err != nil {
+	if err := d.AddRecentRecord("Fussmatte", noon); err != nil {
 		t.Fatal(err)
 	}
 	if folderContains(t, folder, "Fussmatte") {
@@ -138,7 +138,7 @@ func folderContains(t *testing.T, folder, text string) (contains bool) {
 	return contains
 }
 
-func TestADamagedDraftCostsNoOther(t *testing.T) {
+func TestDamagedDraftDoesNotAffectOthers(t *testing.T) {
 	folder := t.TempDir()
 	saveDrafts(t, openDrafts(folder, key), "a", "1")
 	files, err := os.ReadDir(folder)
@@ -160,12 +160,12 @@ func TestOpenedRecords(t *testing.T) {
 	folder := t.TempDir()
 	d := openDrafts(folder, nil)
 	for _, id := range strings.Split("a b c d e f g h i b", " ") {
-		if err := d.NoteOpened(id, noon); err != nil {
+		if err := d.AddRecentRecord(id, noon); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for _, d := range []*drafts.Drafts{d, openDrafts(folder, nil)} {
-		if ids, err := d.Opened(); err != nil || strings.Join(ids, " ") != "b i h g f e d c" {
+		if ids, err := d.RecentRecords(); err != nil || strings.Join(ids, " ") != "b i h g f e d c" {
 			t.Errorf("opened were %q, %v", ids, err)
 		}
 		expectDrafts(t, d)
@@ -179,14 +179,14 @@ func TestDraftsAreBounded(t *testing.T) {
 		"a long key":  {Key: strings.Repeat("k", limit.DraftKeyBytesMax+1), Value: json.RawMessage(`1`)},
 		"a long text": {Key: "k", Value: json.RawMessage(`"` + strings.Repeat("x", limit.DraftBytesMax) + `"`)},
 	} {
-		if err := d.Keep(draft, drafts.Turn{Page: "p", Number: 1}); !fault.Is(err, fault.Invalid) {
+		if err := d.Save(draft, drafts.Sequence{Page: "p", Number: 1}); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	large := json.RawMessage(`"` + strings.Repeat("x", limit.DraftBytesMax-2) + `"`)
 	var err error
 	for i := range limit.DraftsBytesMax/limit.DraftBytesMax + 1 {
-		if err = d.Keep(drafts.Draft{Key: "k" + string(rune('0'+i)), Value: large}, drafts.Turn{Page: "p", Number: 1}); err != nil {
+		if err = d.Save(drafts.Draft{Key: "k" + string(rune('0'+i)), Value: large}, drafts.Sequence{Page: "p", Number: 1}); err != nil {
 			break
 		}
 	}

@@ -12,10 +12,10 @@ type Secrets struct {
 }
 
 // IsEmpty reports whether there is nothing to write down.
-func (s Secrets) None() bool { return s == Secrets{} }
+func (s Secrets) IsEmpty() bool { return s == Secrets{} }
 
 // UnconfirmedSecrets returns the secrets that nobody has confirmed writing down.
-func (d *Drafts) Unwritten() (Secrets, error) {
+func (d *Drafts) UnconfirmedSecrets() (Secrets, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {
@@ -33,7 +33,7 @@ func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
 
 // SaveUnconfirmedSecrets stores secrets until ConfirmSecrets, so that neither a reload nor a crash loses them. Each non-empty one
 // replaces its predecessor.
-func (d *Drafts) KeepUnwritten(made Secrets, now time.Time) error {
+func (d *Drafts) SaveUnconfirmedSecrets(made Secrets, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {
@@ -54,7 +54,7 @@ func (d *Drafts) KeepUnwritten(made Secrets, now time.Time) error {
 }
 
 // ConfirmSecrets deletes the secrets, once somebody has written them down.
-func (d *Drafts) Written() error {
+func (d *Drafts) ConfirmSecrets() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {

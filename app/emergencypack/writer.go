@@ -21,8 +21,8 @@ import (
 
 // The names of a pack's files.
 const (
-	PaperName = "emergency-pack.pdf"
-	PageName  = "emergency-pack.html"
+	PDFName  = "emergency-pack.pdf"
+	HTMLName = "emergency-pack.html"
 )
 
 const (
@@ -41,7 +41,7 @@ type Order struct {
 }
 
 // State is the current order, with its encryption and the outcome of the last write.
-type Kept struct {
+type State struct {
 	Order
 	Lock    *htmldoc.Lock `json:"lock,omitempty"`
 	Written time.Time     `json:"written,omitzero"`
@@ -49,13 +49,13 @@ type Kept struct {
 }
 
 // Files are the files of a pack. An encrypted pack has no separate PDF, because that is embedded in its HTML page.
-type Files struct{ Paper, Page []byte }
+type Files struct{ PDF, HTML []byte }
 
 // Writer writes the pack and refreshes it weekly. It is safe for concurrent use.
-type Keeper struct {
-	File string // the file that stores the State
-	Make func(context.Context, Kept) (Files, error)
-	Now  func() time.Time
+type Writer struct {
+	File   string // the file that stores the State
+	Render func(context.Context, State) (Files, error)
+	Now    func() time.Time
 
 	writing   sync.Mutex
 	lastError atomic.Value // the message of the last failure
@@ -63,7 +63,7 @@ type Keeper struct {
 
 // State returns the current state. It fails with fault.Corrupt if that cannot be read. Nothing is then written until there is a new
 // order, because the old one may have required encryption.
-func (k *Keeper) Kept() (state Kept, err error) {
+func (k *Writer) State() (state State, err error) {
 	raw, err := os.ReadFile(k.File)
 	if errors.Is(err, fs.ErrNotExist) {
 		return state, nil
@@ -72,7 +72,7 @@ func (k *Keeper) Kept() (state Kept, err error) {
 		err = json.Unmarshal(raw, &state)
 	}
 	if err != nil {
-		return Kept{}, fault.Wrap(err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.")
+		return State{}, fault.Wrap(err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.")
 	}
 	state.Trouble, _ = k.lastError.Load().(string)
 	return state, nil
@@ -80,12 +80,12 @@ func (k *Keeper) Kept() (state Kept, err error) {
 
 // Configure stores a new order and writes the pack at once. An encrypted order without a passphrase keeps the previous one. On
 // fault.Invalid or a disk error, the previous order stays in force.
-func (k *Keeper) Place(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
+func (k *Writer) Configure(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
 	const op = "pack.Place"
 	k.writing.Lock()
 	defer k.writing.Unlock()
-	before, _ := k.Kept() // an unreadable state is replaced
-	state := Kept{Order: order}
+	before, _ := k.State() // an unreadable state is replaced
+	state := State{Order: order}
 	if state.Folder = strings.Trim(order.Folder, ` "`); state.Folder != "" && !filepath.IsAbs(state.Folder) {
 		return fault.New(fault.Invalid, op, "Give the whole path of the folder.")
 	}
@@ -105,14 +105,14 @@ func (k *Keeper) Place(ctx context.Context, order Order, encrypted bool, passphr
 
 // Refresh rewrites the pack if it is a week old or missing from the folder, as on a different USB drive. State reports a failure until
 // a write succeeds.
-func (k *Keeper) Renew(ctx context.Context) {
+func (k *Writer) Refresh(ctx context.Context) {
 	k.writing.Lock()
 	defer k.writing.Unlock()
-	state, err := k.Kept()
+	state, err := k.State()
 	if err != nil || state.Folder == "" {
 		return
 	}
-	_, statErr := os.Stat(filepath.Join(state.Folder, PageName))
+	_, statErr := os.Stat(filepath.Join(state.Folder, HTMLName))
 	if k.Now().Sub(state.Written).Abs() < refreshAfter && (statErr == nil || !isFolder(state.Folder)) {
 		return // the USB drive may stay in the safe while the pack is current
 	}
@@ -126,7 +126,7 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-func (k *Keeper) writeAndSave(ctx context.Context, state Kept) error {
+func (k *Writer) writeAndSave(ctx context.Context, state State) error {
 	if state.Folder != "" {
 		if err := k.writeFiles(ctx, state); err != nil {
 			return err
@@ -141,21 +141,21 @@ func (k *Keeper) writeAndSave(ctx context.Context, state Kept) error {
 	return writeFault(diskfile.Replace(k.File, raw, 0o600))
 }
 
-func (k *Keeper) writeFiles(ctx context.Context, state Kept) error {
+func (k *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
 		return fault.New(fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.")
 	}
-	files, err := k.Make(ctx, state)
+	files, err := k.Render(ctx, state)
 	if err != nil {
 		return err
 	}
 	const readable = 0o644 // others must be able to read it when its owner is absent
-	if err := diskfile.Replace(filepath.Join(state.Folder, PageName), files.Page, readable); err != nil {
+	if err := diskfile.Replace(filepath.Join(state.Folder, HTMLName), files.HTML, readable); err != nil {
 		return writeFault(err)
 	}
-	pdfPath := filepath.Join(state.Folder, PaperName)
+	pdfPath := filepath.Join(state.Folder, PDFName)
 	if state.Lock == nil {
-		return writeFault(diskfile.Replace(pdfPath, files.Paper, readable))
+		return writeFault(diskfile.Replace(pdfPath, files.PDF, readable))
 	}
 	if err := os.Remove(pdfPath); !errors.Is(err, fs.ErrNotExist) { // left from before the pack was encrypted
 		return writeFault(err)

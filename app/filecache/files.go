@@ -37,9 +37,9 @@ type Config struct {
 	// KeepsAll is true on a node, which other devices rely on to keep every file whatever its settings.
 	KeepsAll bool
 	// IsExcluded reports whether a device is revoked or was left behind by a cluster recovery. Its copies do not count.
-	Out  func(record.DeviceID) bool
-	Wall func() time.Time
-	Log  *slog.Logger
+	IsExcluded func(record.DeviceID) bool
+	Wall       func() time.Time
+	Log        *slog.Logger
 }
 
 // Store provides the records that files are attached to.
@@ -49,8 +49,8 @@ type Store interface {
 
 // Sharing transfers files between devices.
 type Sharing interface {
-	Look()                          // makes the sessions request the files that are wanted now
-	Fetching(hash record.Hash) bool // reports whether a file is being downloaded
+	RefreshWantedFiles()              // makes the sessions request the files that are wanted now
+	IsFetching(hash record.Hash) bool // reports whether a file is being downloaded
 }
 
 // Files manages the attachments of this device for sync sessions and users. It is safe for concurrent use and must be closed.
@@ -93,7 +93,7 @@ func (f *Files) Close() error {
 }
 
 // SetSharing sets the component that transfers files.
-func (f *Files) Share(with Sharing) {
+func (f *Files) SetSharing(with Sharing) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.sharing = with
@@ -128,7 +128,7 @@ func (f *Files) notifySessions() {
 	sharing := f.sharing
 	f.mu.Unlock()
 	if sharing != nil {
-		sharing.Look()
+		sharing.RefreshWantedFiles()
 	}
 }
 
@@ -153,7 +153,7 @@ func (f *Files) Wanted(limit int) []record.Hash {
 		f.wanted, f.wantedRevision = f.computeWanted(policy, now)
 		f.policy, f.wantedAt = policy, now
 	}
-	if len(f.wanted) == 0 || f.Room(freeBytesMin) != nil {
+	if len(f.wanted) == 0 || f.CheckDiskSpace(freeBytesMin) != nil {
 		return nil
 	}
 	return slices.Clone(f.wanted[:min(len(f.wanted), max(limit, 0))])
@@ -174,7 +174,7 @@ func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash,
 		if known {
 			still[one.Hash] = info
 		}
-		begun := f.Begun(one.Hash)
+		begun := f.IsRequested(one.Hash)
 		if begun || !known || policyKeeps(policy, info, now) {
 			all = append(all, candidate{one.Hash, begun, info.at})
 		}
@@ -242,26 +242,26 @@ func (f *Files) HeldBy(h record.Hash, keeper record.DeviceID) {
 	if f.cfg.KeepsAll {
 		return
 	}
-	if known, is := f.Keeper(h); is && !f.cfg.Out(known) {
+	if known, is := f.Holder(h); is && !f.cfg.IsExcluded(known) {
 		return
 	}
-	if err := f.NoteHeld(h, keeper); err != nil {
+	if err := f.SetHolder(h, keeper); err != nil {
 		f.cfg.Log.Warn("who keeps a file could not be noted, so it stays here", "error", err)
 	}
 }
 
-// Standing returns whether a file is here, downloading, queued or only on other devices.
-func (f *Files) Standing(h record.Hash) api.FileStanding {
+// Status returns whether a file is here, downloading, queued or only on other devices.
+func (f *Files) Status(h record.Hash) api.FileStatus {
 	if f.Has(h) {
-		return api.FileStanding{State: api.FileHere}
+		return api.FileStatus{State: api.FileHere}
 	}
-	standing := api.FileStanding{State: api.FileElsewhere, Received: f.Partial(h)}
+	standing := api.FileStatus{State: api.FileElsewhere, Received: f.Partial(h)}
 	f.mu.Lock()
 	sharing := f.sharing
 	f.mu.Unlock()
 	switch {
-	case sharing != nil && sharing.Fetching(h):
-		standing.State = api.FileComing
+	case sharing != nil && sharing.IsFetching(h):
+		standing.State = api.FileDownloading
 	case slices.Contains(f.Wanted(math.MaxInt), h):
 		standing.State = api.FileWaiting
 	}
@@ -270,7 +270,7 @@ func (f *Files) Standing(h record.Hash) api.FileStanding {
 
 // Fetch requests a file now, whatever the policy says.
 func (f *Files) Fetch(h record.Hash) error {
-	if err := f.Wish(h); err != nil {
+	if err := f.Request(h); err != nil {
 		return err
 	}
 	f.notifySessions()
@@ -304,7 +304,7 @@ func (f *Files) Evict(ctx context.Context) (int, error) {
 	if fixed || policy.Keep != prefs.KeepRecent && policy.Keep != prefs.KeepDemand {
 		return 0, nil
 	}
-	named, err := f.Named()
+	named, err := f.Referenced()
 	if err != nil {
 		return 0, err
 	}
@@ -331,21 +331,21 @@ func (f *Files) Evict(ctx context.Context) (int, error) {
 }
 
 func (f *Files) canEvict(h record.Hash, now time.Time) bool {
-	since, err := f.Since(h)
+	since, err := f.StoredAt(h)
 	if err != nil || now.Sub(since) < evictionGrace {
 		return false
 	}
-	keeper, known := f.Keeper(h)
-	return known && !f.cfg.Out(keeper)
+	keeper, known := f.Holder(h)
+	return known && !f.cfg.IsExcluded(keeper)
 }
 
-// Figures counts all attachments, and the number and size of those on this device.
-func (f *Files) Figures() (api.FileFigures, error) {
-	named, err := f.Named()
+// Stats counts all attachments, and the number and size of those on this device.
+func (f *Files) Stats() (api.FileStats, error) {
+	named, err := f.Referenced()
 	if err != nil {
-		return api.FileFigures{}, err
+		return api.FileStats{}, err
 	}
-	var figures api.FileFigures
+	var figures api.FileStats
 	seen := make(map[record.Hash]bool, len(named))
 	for _, one := range named {
 		if seen[one.Hash] {

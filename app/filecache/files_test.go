@@ -39,8 +39,8 @@ type fixture struct {
 }
 
 func (b *fixture) now() time.Time                 { return time.Now().Add(time.Duration(b.ahead.Load())) }
-func (b *fixture) Look()                          { b.looked.Add(1) }
-func (b *fixture) Fetching(record.Hash) bool      { return false }
+func (b *fixture) RefreshWantedFiles()            { b.looked.Add(1) }
+func (b *fixture) IsFetching(record.Hash) bool    { return false }
 func (b *fixture) isRevoked(record.DeviceID) bool { return b.revoked.Load() }
 func (b *fixture) setDaysAhead(n int)             { b.ahead.Store(int64(time.Duration(n) * 24 * time.Hour)) }
 func (b *fixture) check(err error) {
@@ -61,8 +61,8 @@ func newFixture(t *testing.T, node bool) *fixture {
 	b.check(err)
 	own, err := prefs.Open(filepath.Join(t.TempDir(), "settings.json"))
 	b.check(err)
-	b.files = New(Config{Store: b.store, Blobs: b.store.Blobs(), Prefs: own, KeepsAll: node, Out: b.isRevoked, Wall: b.now, Log: slog.New(slog.DiscardHandler)})
-	b.files.Share(b)
+	b.files = New(Config{Store: b.store, Blobs: b.store.Blobs(), Prefs: own, KeepsAll: node, IsExcluded: b.isRevoked, Wall: b.now, Log: slog.New(slog.DiscardHandler)})
+	b.files.SetSharing(b)
 	t.Cleanup(func() {
 		if err := b.files.Close(); err != nil {
 			t.Error(err)
@@ -85,7 +85,7 @@ func (b *fixture) attach(content []byte) record.Hash {
 func (b *fixture) attachWithSize(hash record.Hash, size int64) {
 	b.Helper()
 	id := uuid.Must(uuid.NewV7())
-	f := attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: hash, Name: "a.bin", Size: size, Media: attachment.Anything}
+	f := attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: hash, Name: "a.bin", Size: size, Media: attachment.OctetStream}
 	_, err := b.store.Append(
 		b.Context(),
 		record.Draft{Space: record.SiteSpace("LYO"), Action: "attach", Blobs: []record.Hash{hash}, Mutations: []record.Mutation{
@@ -115,15 +115,15 @@ func TestEachPolicyWantsItsFiles(t *testing.T) {
 	b.expectWanted(small)
 	b.setDaysAhead(80)
 	b.expectWanted()
-	if standing := b.files.Standing(old); standing.State != api.FileElsewhere {
+	if standing := b.files.Status(old); standing.State != api.FileElsewhere {
 		t.Errorf("an old file is %+v", standing)
 	}
 	b.check(b.files.SetPolicy(prefs.Files{Keep: prefs.KeepDemand, Days: 1, Megabytes: 1}))
 	b.expectWanted()
 	b.check(b.files.Fetch(old))
 	b.expectWanted(old)
-	if b.looked.Load() != 3 || b.files.Standing(old).State != api.FileWaiting {
-		t.Errorf("sessions were told %d times; the file is %+v", b.looked.Load(), b.files.Standing(old))
+	if b.looked.Load() != 3 || b.files.Status(old).State != api.FileWaiting {
+		t.Errorf("sessions were told %d times; the file is %+v", b.looked.Load(), b.files.Status(old))
 	}
 	b.check(b.files.SetPolicy(prefs.Files{Keep: "of a newer version"}))
 	b.expectWanted(old, small, large)
@@ -151,7 +151,7 @@ func TestAnOwnFileStaysUntilANodeKeepsIt(t *testing.T) {
 	hash := b.attach([]byte("content"))
 	_, _, err := b.store.Blobs().Put(t.Context(), bytes.NewReader([]byte("content")))
 	b.check(err)
-	b.check(b.files.Blobs.NoteHeld(record.Hash{1}, record.DeviceID{2}))
+	b.check(b.files.Blobs.SetHolder(record.Hash{1}, record.DeviceID{2}))
 	tidy := func(want int, when string) {
 		t.Helper()
 		if dropped, err := b.files.Evict(t.Context()); err != nil || dropped != want {
@@ -170,8 +170,8 @@ func TestAnOwnFileStaysUntilANodeKeepsIt(t *testing.T) {
 	tidy(0, "a day after it came")
 	b.setDaysAhead(30)
 	tidy(1, "later")
-	if b.files.Standing(hash).State != api.FileElsewhere {
-		t.Errorf("it is %+v", b.files.Standing(hash))
+	if b.files.Status(hash).State != api.FileElsewhere {
+		t.Errorf("it is %+v", b.files.Status(hash))
 	}
 	b.expectWanted()
 }
@@ -182,14 +182,14 @@ func TestAFileStaysWhereItsKeeperIsLost(t *testing.T) {
 	b := newFixture(t, false)
 	lost, next := record.DeviceID{2}, record.DeviceID{3}
 	recovered := false
-	b.files.cfg.Out = func(device record.DeviceID) bool { return recovered && device == lost }
+	b.files.cfg.IsExcluded = func(device record.DeviceID) bool { return recovered && device == lost }
 	hash := b.attach([]byte("content"))
 	_, _, err := b.store.Blobs().Put(t.Context(), bytes.NewReader([]byte("content")))
 	b.check(err)
 	b.check(b.files.cfg.Prefs.Update(func(s *prefs.Settings) { s.Files.Keep = prefs.KeepDemand }))
 	b.files.HeldBy(hash, lost)
 	b.files.HeldBy(hash, next)
-	if keeper, _ := b.files.Keeper(hash); keeper != lost {
+	if keeper, _ := b.files.Holder(hash); keeper != lost {
 		t.Errorf("each node that has it is noted anew: %v", keeper)
 	}
 	recovered = true
@@ -212,7 +212,7 @@ func TestAPeerCannotSendMoreThanWasAttached(t *testing.T) {
 	if done, err := b.files.WriteChunk(t.Context(), hash, 0, 7, []byte("content")); !done || err != nil {
 		t.Errorf("the true one: %v, %v", done, err)
 	}
-	if figures, err := b.files.Figures(); err != nil || figures != (api.FileFigures{Files: 1, Here: 1, Bytes: 7}) {
+	if figures, err := b.files.Stats(); err != nil || figures != (api.FileStats{Files: 1, Here: 1, Bytes: 7}) {
 		t.Errorf("the figures are %+v, %v", figures, err)
 	}
 }

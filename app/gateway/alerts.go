@@ -13,14 +13,14 @@ import (
 )
 
 // RecordAlerts stores the signals that one source reports.
-type TakeAlerts func(context.Context, []alert.Signal) error
+type RecordAlerts func(context.Context, []alert.Signal) error
 
 // concurrentAlertsMax limits the requests in memory. Further ones wait.
 const concurrentAlertsMax = 16
 
 // Alerts returns the endpoint for monitoring tools, below alert.IntakePath. It reads no body until authenticate has accepted the token,
 // and responds once everything is on disk. Errors that the tool did not cause are a 503, which makes tools retry.
-func Alerts(authenticate func(source, token string) (TakeAlerts, error)) http.Handler {
+func Alerts(authenticate func(source, token string) (RecordAlerts, error)) http.Handler {
 	slots := make(chan struct{}, concurrentAlertsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost && r.Method != http.MethodPut {
@@ -48,15 +48,15 @@ func requestToken(r *http.Request) string {
 	return strings.TrimSpace(cmp.Or(r.URL.Query().Get("token"), password, bearer))
 }
 
-func handleAlertRequest(w http.ResponseWriter, r *http.Request, take TakeAlerts) error {
+func handleAlertRequest(w http.ResponseWriter, r *http.Request, take RecordAlerts) error {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
 		return fault.New(fault.Invalid, "gateway.Alerts", "Send the alert as application/json, not as multipart/form-data.")
 	}
-	body, err := io.ReadAll(io.LimitReader(r.Body, alert.BytesMax+1))
+	body, err := io.ReadAll(io.LimitReader(r.Body, alert.MaxBodyBytes+1))
 	if err != nil {
 		return fault.Wrap(err, fault.Unavailable, "gateway.Alerts", "The call did not arrive whole. Send it again.")
 	}
-	signals, err := alert.Read(body)
+	signals, err := alert.Parse(body)
 	if err != nil {
 		return err
 	}

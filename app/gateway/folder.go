@@ -58,7 +58,7 @@ func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 	defer ticker.Stop()
 	failing := false
 	for {
-		err := f.Look(ctx)
+		err := f.Scan(ctx)
 		if err != nil && !failing && ctx.Err() == nil {
 			log.Warn("inventories wait in their folder; they are tried again", "error", err)
 		}
@@ -72,7 +72,7 @@ func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 }
 
 // Scan imports, oldest first, the files that have not changed since the previous scan. Other files may still be being written.
-func (f *Folder) Look(ctx context.Context) error {
+func (f *Folder) Scan(ctx context.Context) error {
 	entries, err := fs.ReadDir(f.root.FS(), ".")
 	if err != nil {
 		return err

@@ -33,7 +33,7 @@ type Config struct {
 	Certificate string // a PEM file with certificate and key; empty for plain HTTP
 	Secret      []byte // the secret URLs are derived from it
 	// Endpoints are served at secret URLs, by name. Knowing one URL reveals nothing about the others.
-	Doors map[string]http.Handler
+	Endpoints map[string]http.Handler
 	// Alerts, if set, is served below alert.IntakePath. It authenticates its callers by token.
 	Alerts http.Handler
 	// Scripts, if set, is served below api.Base. It authenticates its callers by token.
@@ -132,7 +132,7 @@ const (
 // Addresses returns the URL of each endpoint, by name.
 func (g *Gateway) Addresses() map[string]string {
 	addresses := map[string]string{}
-	for endpoint := range g.config.Doors {
+	for endpoint := range g.config.Endpoints {
 		addresses[endpoint] = g.origin + "/" + g.urlSecret(endpoint) + "/" + endpoint
 	}
 	for _, endpoint := range g.public {
@@ -149,7 +149,7 @@ func (g *Gateway) route(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	key, name, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
-	endpoint := g.config.Doors[name]
+	endpoint := g.config.Endpoints[name]
 	if endpoint == nil || !hmac.Equal([]byte(key), []byte(g.urlSecret(name))) {
 		w.Header().Set("Connection", "close")
 		http.Error(w, "There is nothing at this address. Holdfast prints the right ones when it starts.", http.StatusNotFound)

@@ -15,7 +15,7 @@ import (
 	"holdfast/app/gateway"
 )
 
-func TestADoorOpensToItsOwnAddressOnly(t *testing.T) {
+func TestEndpointIsServedOnlyAtItsOwnSecretURL(t *testing.T) {
 	tlsServer := httptest.NewTLSServer(nil) // provides a certificate and a client that trusts it
 	defer tlsServer.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(tlsServer.TLS.Certificates[0].PrivateKey)
@@ -27,7 +27,7 @@ func TestADoorOpensToItsOwnAddressOnly(t *testing.T) {
 	}
 	open := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 	served, err := gateway.Serve(gateway.Config{
-		Address: "127.0.0.1:0", Certificate: file, Secret: []byte("secret"), Doors: map[string]http.Handler{"front": open, "back": open},
+		Address: "127.0.0.1:0", Certificate: file, Secret: []byte("secret"), Endpoints: map[string]http.Handler{"front": open, "back": open},
 		Log: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {

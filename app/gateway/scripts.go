@@ -12,7 +12,7 @@ import (
 // Script is the access that a token grants: the API, acting as a person.
 type Script struct {
 	Operations http.Handler
-	Writes     bool
+	CanWrite   bool
 }
 
 // scriptRoutes are the routes that scripts may call, which concern records. The other routes concern the node itself: its files, keys
@@ -35,7 +35,7 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 			writeProblem(w, http.StatusUnauthorized, fault.Forbidden, fault.SentenceOf(err))
 		case err != nil:
 			writeProblem(w, http.StatusServiceUnavailable, fault.CodeOf(err), fault.SentenceOf(err))
-		case r.Method == http.MethodPost && !script.Writes:
+		case r.Method == http.MethodPost && !script.CanWrite:
 			writeProblem(w, http.StatusForbidden, fault.Forbidden, "This token may only read. Change that on its page.")
 		default:
 			script.Operations.ServeHTTP(w, r)

@@ -35,7 +35,7 @@ func gcPercent(live, allocated uint64) int {
 }
 
 // TuneGC adjusts the garbage collector until ctx ends. It does nothing if GOGC is set.
-func KeepTight(ctx context.Context) {
+func TuneGC(ctx context.Context) {
 	if os.Getenv("GOGC") != "" {
 		return
 	}

@@ -23,8 +23,8 @@ type DeviceWalker struct {
 // EachView implements exchange.Walker.
 func (w DeviceWalker) EachView(ctx context.Context, yield func(*record.State) error) error {
 	w.CatchUp(ctx)
-	devices := w.Tables.For(asset.Asset).KnownAs(w.Matches, asset.FieldTag, asset.FieldSerial)
-	for _, id := range append(devices, w.Tables.For(identity.Person).Having(nil)...) {
+	devices := w.Tables.For(asset.Asset).FindByName(w.Matches, asset.FieldTag, asset.FieldSerial)
+	for _, id := range append(devices, w.Tables.For(identity.Person).Matching(nil)...) {
 		state, err := w.Store.View(id)
 		if err == nil && state != nil {
 			err = yield(state)

@@ -51,7 +51,7 @@ func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Def
 		return strconv.FormatBool(value.AsFlag())
 	case record.TypeInstant:
 		if zone := x.config.Zone(); field.Day { // with the site's offset, so that the text begins with the date
-			return sla.DateMeant(value.AsInstant().Time(), zone).Midnight(zone).In(zone).Format(time.RFC3339)
+			return sla.DateFromStored(value.AsInstant().Time(), zone).Midnight(zone).In(zone).Format(time.RFC3339)
 		}
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeChoice:
@@ -62,7 +62,7 @@ func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Def
 		}
 	}
 	if field.Name == asset.FieldSoftware {
-		program := asset.ProgramIn(value.AsText())
+		program := asset.ParseProgram(value.AsText())
 		return strings.TrimSpace(program.Name + " " + program.Version)
 	}
 	if letters := []rune(value.AsText()); len(letters) > textRunesMax {
@@ -78,5 +78,5 @@ func (x *Imports) titleOf(s *exchange.Summary, id record.ID) string {
 			return state.Shown(kind.Title).AsText()
 		}
 	}
-	return s.Newcomers[id]
+	return s.NewTitles[id]
 }

@@ -36,8 +36,8 @@ type Store interface {
 
 // Files stores this device's attachments.
 type Files interface {
-	exchange.Keeper
-	exchange.Opener
+	exchange.BlobWriter
+	exchange.BlobOpener
 }
 
 // Config holds the dependencies of Imports.
@@ -47,22 +47,22 @@ type Config struct {
 	Files Files
 	Kinds func() record.Catalogue // from the current configuration
 	// DeviceWalker returns a walker over all people and the assets whose name, tag or serial number matches. It omits archived records.
-	AroundDevices func(matches func(name string) bool) exchange.Walker
-	Actor         desk.Actor
-	May           func(permission string) (bool, error)
+	DeviceWalker func(matches func(name string) bool) exchange.Walker
+	Actor        desk.Actor
+	May          func(permission string) (bool, error)
 	// LogMapping parses a mapping for incident logs and returns it with its text. An empty text selects the configured mapping.
 	LogMapping func(text string) (config.Mapping, string, error)
 	// Initial returns the initial state of a kind, and RequiredFields the fields that a person must fill in to create a record.
-	Initial func(kind string) string
-	Asked   func(kind string) []string
+	Initial        func(kind string) string
+	RequiredFields func(kind string) []string
 	// Choices returns the options of a choice field.
 	Choices func(kind, field string) []api.Choice
 	// Validate returns why the Raft cluster would reject an import's edit, or "" if it would accept it.
-	Refusal func(record.Draft) (string, error)
+	Validate func(record.Draft) (string, error)
 	// Phase returns the phase of a workflow state.
 	Phase func(kind, state string) string
 	// MappingsPath is the file of saved mappings. If it is empty, they last only until the program exits.
-	Kept string
+	MappingsPath string
 	// Zone returns the site's time zone, in which times without a zone are read.
 	Zone func() *time.Location
 	Wall func() time.Time
@@ -84,7 +84,7 @@ type Imports struct {
 
 // job is one import.
 type job struct {
-	request  api.ImportWish
+	request  api.ImportRequest
 	view     api.Import // guarded by Imports.mu
 	path     string
 	chunks   int
@@ -112,7 +112,7 @@ func New(c Config) (*Imports, error) {
 	if _, err := rand.Read(key); err != nil {
 		return nil, err
 	}
-	kept, err := loadMappings(c.Kept)
+	kept, err := loadMappings(c.MappingsPath)
 	if err != nil {
 		return nil, fault.Wrap(
 			err,
@@ -136,7 +136,7 @@ func (x *Imports) Close() error {
 const jobsMax = 64
 
 // Begin creates an import job that is ready to receive the file.
-func (x *Imports) Begin(_ context.Context, wish api.ImportWish) (api.Import, error) {
+func (x *Imports) Begin(_ context.Context, wish api.ImportRequest) (api.Import, error) {
 	const op = "imports.Begin"
 	if may, err := x.config.May("ticket.import"); err != nil || !may {
 		return api.Import{}, errors.Join(err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."))
@@ -232,7 +232,7 @@ func (x *Imports) Import(id string) (api.Import, error) {
 }
 
 // ImportedRecords returns the records that an import stored or found to exist.
-func (x *Imports) Brought(id string) ([]record.ID, error) {
+func (x *Imports) ImportedRecords(id string) ([]record.ID, error) {
 	j, err := x.find(id)
 	if err != nil {
 		return nil, err
@@ -274,7 +274,7 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 		}
 		summary := exchange.NewSummary()
 		if !source.hasOpenQuestions {
-			summary, err = exchange.Plan(ctx, x.withValidation(j, exchange.Keeping(ctx, source, x.config.Files, true)), x.progress(j))
+			summary, err = exchange.Plan(ctx, x.withValidation(j, exchange.WithAttachments(ctx, source, x.config.Files, true)), x.progress(j))
 		}
 		x.update(j, func(view *api.Import) {
 			view.Plan = x.planOf(&summary)
@@ -289,8 +289,8 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 // withValidation rejects the items that the Raft cluster would reject, and remembers them in the job for the run.
 func (x *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
 	j.refused = map[record.ID]string{}
-	return exchange.Refusing(source, func(item *exchange.Item) (string, error) {
-		reason, err := x.config.Refusal(item.Draft(x.space(), x.config.Actor.Person))
+	return exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
+		reason, err := x.config.Validate(item.Draft(x.space(), x.config.Actor.Person))
 		if reason != "" {
 			j.refused[item.Record] = reason
 		}
@@ -313,12 +313,12 @@ func (x *Imports) Run(_ context.Context, id string) error {
 			return err
 		}
 		space := record.SiteSpace(x.config.Actor.Site)
-		known := exchange.Refusing(
-			exchange.Keeping(ctx, source, x.config.Files, false),
+		known := exchange.WithValidation(
+			exchange.WithAttachments(ctx, source, x.config.Files, false),
 			func(item *exchange.Item) (string, error) { return j.refused[item.Record], nil },
 		)
 		if source.directory != nil {
-			known = exchange.KeepingNumbers(known, x.config.Kinds(), space, source.directory)
+			known = exchange.WithFormerNumbers(known, x.config.Kinds(), space, source.directory)
 		}
 		summary, err := exchange.Run(ctx, known, x.config.Store, space, x.config.Actor.Person, x.progress(j))
 		x.update(j, func(view *api.Import) {
@@ -409,7 +409,7 @@ func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
-		Errors: []api.ImportError{}, Failed: s.ProblemCount, Lacking: s.Lacks, LeftOut: s.LeftOut, Kept: s.Kept,
+		Errors: []api.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
 		Differences: x.formatDifferences(s), DifferenceCount: s.DifferenceCount,
 	}
 	for _, warning := range s.Warnings {

@@ -87,7 +87,7 @@ func (x *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Invento
 	for _, report := range all {
 		names = append(names, report.Identifiers()...)
 	}
-	return exchange.NewDirectory(ctx, x.config.AroundDevices(exchange.AnyOf(names)))
+	return exchange.NewDirectory(ctx, x.config.DeviceWalker(exchange.NameMatcher(names)))
 }
 
 // openDevice imports an inventory through the table import, so that local edits are kept and reported.

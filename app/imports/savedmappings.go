@@ -60,7 +60,7 @@ func loadMappings(path string) (*savedMappings, error) {
 func headingsKey(headings []string) string {
 	plain := make([]string, 0, len(headings))
 	for _, heading := range headings {
-		plain = append(plain, vocabulary.Plain(heading))
+		plain = append(plain, vocabulary.Normalise(heading))
 	}
 	slices.Sort(plain)
 	return strings.Join(slices.Compact(plain), "|")

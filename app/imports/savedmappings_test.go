@@ -37,7 +37,7 @@ func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
 	}
 }
 
-func TestWithoutAFileMappingsAreKnownUntilTheEnd(t *testing.T) {
+func TestMappingsStayInMemoryWithoutAFile(t *testing.T) {
 	kept, err := loadMappings("")
 	if err != nil {
 		t.Fatal(err)

@@ -85,7 +85,7 @@ func (x *Imports) openSource(ctx context.Context, j *job, mapping string, correc
 		})
 		return nil, err
 	}
-	s.Source = exchange.Lacking(s.Source, x.config.Kinds(), x.config.Asked)
+	s.Source = exchange.WithMissingFields(s.Source, x.config.Kinds(), x.config.RequiredFields)
 	return s, nil
 }
 
@@ -100,7 +100,7 @@ func (x *Imports) detectFormat(s *source) (string, error) {
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
 		return "", err
 	}
-	if strings.HasPrefix(strings.TrimSpace(string(start[:n])), "{") && exchange.OfExport(file) == nil {
+	if strings.HasPrefix(strings.TrimSpace(string(start[:n])), "{") && exchange.RequireExport(file) == nil {
 		return "jsonl", nil
 	}
 	if found, err := isInventory(file); found || err != nil {
@@ -123,7 +123,7 @@ func (x *Imports) detectFormat(s *source) (string, error) {
 func (x *Imports) space() record.Space { return record.SiteSpace(x.config.Actor.Site) }
 
 func (x *Imports) openExport(ctx context.Context, s *source) error {
-	if err := exchange.OfExport(s.file); err != nil {
+	if err := exchange.RequireExport(s.file); err != nil {
 		return cmp.Or(refuseInventory(s.file), err)
 	}
 	here, err := exchange.NewDirectory(ctx, x.config.Store)
@@ -132,7 +132,7 @@ func (x *Imports) openExport(ctx context.Context, s *source) error {
 	}
 	lines := exchange.ReadLines(s.file, x.config.Kinds(), x.config.Store)
 	s.Source, s.directory = lines, here
-	return lines.KnowingWhoIsHere(s.file, here)
+	return lines.MapExistingRecords(s.file, here)
 }
 
 func (x *Imports) openLog(s *source) error {
@@ -151,7 +151,7 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 		return err
 	}
 	mapping, outdated := found.Mapping, kept && !found.KindChecked
-	if kept && kind != "" && kind != mapping.Kind && !(ticket.Is(kind) && ticket.Is(mapping.Kind)) {
+	if kept && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
 		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
 	}
 	kept = kept && kind == "" && corrections.Kind == ""
@@ -168,16 +168,16 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 			return err
 		}
 	}
-	options := exchange.Surroundings{
+	options := exchange.TableOptions{
 		Corrected: corrections.Columns,
-		Space:     x.space(), Views: x.config.Store, Here: s.directory, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
+		Space:     x.space(), Views: x.config.Store, Directory: s.directory, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
 		Zone:    x.config.Zone(),
-		Columns: s.columns, Kept: kept, Surveyed: s.survey, Looked: s.onScanned, Now: x.config.Wall(), Agent: s.agent,
+		Columns: s.columns, SavedMapping: kept, Survey: s.survey, OnScanned: s.onScanned, Now: x.config.Wall(), FromAgent: s.agent,
 		Outdated: outdated,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), options)
 	if table != nil {
-		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.Open()
+		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.HasOpenQuestions()
 		s.view, s.survey = x.tableView(&table.Layout), nil
 		if err == nil && !s.hasOpenQuestions {
 			s.survey = &table.Survey

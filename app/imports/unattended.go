@@ -19,7 +19,7 @@ import (
 // ImportInventories imports inventories without user review and returns an error or nil for each. fault.Invalid means that the
 // inventory itself is bad; any other error may be temporary. If an inventory differs from manually entered values, a note on the device
 // says so.
-func (x *Imports) TakeInventories(ctx context.Context, all ...*inventory.Inventory) []error {
+func (x *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inventory) []error {
 	x.inventoryMu.Lock()
 	defer x.inventoryMu.Unlock()
 	failures := make([]error, len(all))
@@ -67,7 +67,7 @@ type conflictNoteSource struct {
 // Next implements exchange.Source.
 func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	item, err := n.Source.Next()
-	if err != nil || item.Along || len(n.rows) == 0 {
+	if err != nil || item.Referenced || len(n.rows) == 0 {
 		return item, err
 	}
 	row := n.rows[0]

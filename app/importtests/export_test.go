@@ -17,7 +17,7 @@ import (
 )
 
 // A full export carries every kind into another site, including links, custom fields and saved views.
-func TestAnExportBringsEveryKindWhole(t *testing.T) {
+func TestFullExportKeepsLinksCustomFieldsAndViews(t *testing.T) {
 	from := apptest.New(t, apptest.WithSample())
 	if _, err := from.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, ""); err != nil {
 		t.Fatal(err)
@@ -64,14 +64,14 @@ func TestAnExportBringsEveryKindWhole(t *testing.T) {
 // Importing any list that Holdfast exported detects its kind and finds nothing to change.
 //
 //holdfast:slow
-func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
+func TestEveryListThatHoldfastWroteReimportsUnchanged(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	apptest.Post[api.RecordView](t, p, "/records/location", apptest.CreateBody("title", "Building 4"))
 	apptest.Post[api.RecordView](t, p, "/records/category", apptest.CreateBody("title", "Coffee"))
 	p.WaitCommitted(t)
 	listed := 0
 	for _, kind := range p.Desk().Kinds() {
-		if !exchange.IsImported(&kind) {
+		if !exchange.IsImportable(&kind) {
 			continue
 		}
 		forms := []string{"", "&format=xlsx"}
@@ -96,7 +96,7 @@ func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
 }
 
 // Importing a full export into a new site that the same person founded brings the attachments along and does not duplicate that person.
-func TestAnExportComesWhole(t *testing.T) {
+func TestFullExportKeepsAttachmentsAndMatchesPeople(t *testing.T) {
 	from := apptest.New(t)
 	content := strings.Repeat("It prints blank pages. ", 30_000) // three chunks
 	blob, size, err := from.Store().Blobs().Put(t.Context(), strings.NewReader(content))
@@ -111,7 +111,7 @@ func TestAnExportComesWhole(t *testing.T) {
 		{Record: gone, Mutations: []record.Mutation{{Op: record.OpArchive}}},
 		{Record: person, Mutations: []record.Mutation{{Op: record.OpSet, Field: identity.FieldEmail, Value: record.Text("ana@example.org")}}},
 	} {
-		if _, err := from.Desk().Change(t.Context(), from.Actor(), intent); err != nil {
+		if _, err := from.Desk().Edit(t.Context(), from.Actor(), intent); err != nil {
 			t.Fatal(err)
 		}
 	}

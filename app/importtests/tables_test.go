@@ -25,7 +25,7 @@ fields:
 
 // A table is imported as problems, custom fields included, using only the kind's metadata. Importing it again changes nothing, whether
 // as the original or as exported.
-func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
+func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	p := apptest.New(t)
 	edited, err := p.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, "")
 	if err != nil || len(edited.Problems)+len(edited.Notices) > 0 {
@@ -41,7 +41,7 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 	if imported.Result == nil || imported.Result.Create["problem"] != 2 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	if unknown := slices.IndexFunc(imported.Table.Words, func(w api.ImportWord) bool { return w.Word == "attic" && !w.Known }); unknown < 0 {
+	if unknown := slices.IndexFunc(imported.Table.Words, func(w api.ImportValueMapping) bool { return w.Word == "attic" && !w.Known }); unknown < 0 {
 		t.Errorf("nobody says that there is no attic: %+v", imported.Table.Words)
 	}
 	var list api.RecordList
@@ -119,7 +119,7 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 }
 
 // Records imported from another site can be found by their former numbers, and references between the rows are resolved.
-func TestATableOfProblemsMovesToAnotherSite(t *testing.T) {
+func TestImportResolvesFormerNumbersOfAnotherSite(t *testing.T) {
 	p := apptest.New(t)
 	imported := p.ImportDetected(t, "Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n")
 	if imported.Result.Create["problem"] != 2 || imported.Result.Failed != 1 || !strings.Contains(imported.Result.Errors[0].Reason, "PRB-BER-00077") {

@@ -14,7 +14,7 @@ import (
 
 // A ticket imported from another site gets a local number, but people still search for the old one.
 func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
-	p := apptest.New(t, apptest.WithSite(api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ben", BerlinCalendar: true}))
+	p := apptest.New(t, apptest.WithSite(api.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ben", BerlinCalendar: true}))
 	line := `{"format":1,"kind":"incident","id":"c5e40cb8-21d5-4f7d-9e1a-000000000042","space":"site:LYO","created":{"at":"2026-03-01T08:00:00.000Z"},
 		"values":[{"field":"title","value":"Printer","rule":"register"},{"field":"number","value":"INC-LYO-00042","rule":"number"}]}`
 	p.Import(t, strings.ReplaceAll(line, "\n", ""))
@@ -35,7 +35,7 @@ func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 }
 
 // The creator of an imported ticket is its requester, not the person who ran the import.
-func TestAnImportedTicketWasOpenedByItsCaller(t *testing.T) {
+func TestImportedTicketIsCreatedByItsRequester(t *testing.T) {
 	p := apptest.New(t)
 	importID := p.Import(t, "Number,Subject,Caller\nINC7,Printer,Ben Low\nINC8,Scanner,\n").ID
 	other := p.ReportIncident(t)

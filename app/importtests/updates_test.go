@@ -32,9 +32,9 @@ func TestDuplicateNamesAreImportedOnceWithAWarning(t *testing.T) {
 	}
 }
 
-func TestDifferencesOfDatesBeginWithTheDayAtTheSite(t *testing.T) {
+func TestImportShowsDateDifferencesInTheSiteZone(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(apptest.OfficeStart),
-		apptest.WithSite(api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Zone: "Europe/Berlin"}))
+		apptest.WithSite(api.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Zone: "Europe/Berlin"}))
 	p.ImportDetected(t, "Name,Asset Tag\nnb-1,A-1\n")
 	got := p.ImportDetected(t, "Asset Tag,Warranty until\nA-1,2028-01-31\n").Plan.Differences
 	if len(got) != 1 || !got[0].Day || got[0].There != "2028-01-31T00:00:00+01:00" {

@@ -12,9 +12,9 @@ import (
 )
 
 // Upload chunks bypass the validation that other request bodies get, so their own checks are tested here.
-func TestPiecesOfAFileAreBounded(t *testing.T) {
+func TestUploadChunksAreValidated(t *testing.T) {
 	p := apptest.New(t)
-	x, err := p.Services().Exchange.Begin(t.Context(), api.ImportWish{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
+	x, err := p.Services().Exchange.Begin(t.Context(), api.ImportRequest{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,15 +7,15 @@ import (
 )
 
 // CrashFileName is the file in a data folder that holds the Go runtime's output from the last crash.
-const EndedName = "ended.txt"
+const CrashFileName = "ended.txt"
 
 // sourceLine matches a location in a stack trace, without the folders of the computer that built the program.
 var sourceLine = regexp.MustCompile(`(?m)^\t.*/([^/]+/\w+\.go:\d+)(?: .*)?$`)
 
 // LastCrashLocations returns the first source locations in the stack trace of the last crash. It leaves out the panic message, which
 // may quote data.
-func LastEnding(data string, count int) (places []string) {
-	raw, _ := os.ReadFile(filepath.Join(data, EndedName)) // most folders have none
+func LastCrashLocations(data string, count int) (places []string) {
+	raw, _ := os.ReadFile(filepath.Join(data, CrashFileName)) // most folders have none
 	for _, found := range sourceLine.FindAllStringSubmatch(string(raw), count) {
 		places = append(places, found[1])
 	}

@@ -27,13 +27,13 @@ const (
 )
 
 // Tee returns a logger that passes everything to log, and also writes information, warnings and errors to the data folder.
-func Beside(log *slog.Logger, data string) *slog.Logger {
+func Tee(log *slog.Logger, data string) *slog.Logger {
 	kept := slog.NewTextHandler(rotatingWriter(filepath.Join(data, Folder)), &slog.HandlerOptions{ReplaceAttr: redactAttr})
 	return slog.New(slog.NewMultiHandler(log.Handler(), kept))
 }
 
 // Tail returns the last lines of a data folder's log, oldest first. It returns none if the log cannot be read.
-func Last(data string, count int) []string {
+func Tail(data string, count int) []string {
 	var lines []string
 	for _, name := range []string{olderName, newerName} {
 		raw, _ := os.ReadFile(filepath.Join(data, Folder, name)) // a file that is not there has no lines

@@ -17,11 +17,11 @@ import (
 func TestNoTextReachesTheFile(t *testing.T) {
 	data := t.TempDir()
 	var terminal strings.Builder
-	log := Beside(slog.New(slog.NewTextHandler(&terminal, nil)), data)
+	log := Tee(slog.New(slog.NewTextHandler(&terminal, nil)), data)
 	cause := fault.Wrap(&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", "A secret is too long.")
 	log.With("who", "secret").WithGroup("of").Warn("not saved", "error", cause, "count", 3, "fields", map[string]string{"title": "secret"}, "plain", errors.New("secret"))
 	log.Error("database: secret")
-	kept := strings.Join(Last(data, 10), "")
+	kept := strings.Join(Tail(data, 10), "")
 	if strings.Contains(kept, "secret") || !strings.Contains(kept, `of.error="invalid in desk.Create: `+syscall.ENOSPC.Error()+`" of.count=3`) {
 		t.Errorf("the file says %s", kept)
 	}
@@ -30,25 +30,25 @@ func TestNoTextReachesTheFile(t *testing.T) {
 	}
 }
 
-func TestTheOldestEntriesGo(t *testing.T) {
+func TestLogIsRotated(t *testing.T) {
 	data := t.TempDir()
-	log := Beside(slog.New(slog.DiscardHandler), data)
+	log := Tee(slog.New(slog.DiscardHandler), data)
 	for n := range 300 {
 		log.Info(strings.Repeat("x", 8000), "n", n)
 	}
-	kept := strings.Join(Last(data, 300), "")
+	kept := strings.Join(Tail(data, 300), "")
 	if len(kept) < fileBytesMax || len(kept) > 2*fileBytesMax || !strings.HasSuffix(kept, "n=299\n") {
 		t.Errorf("%d bytes are kept, which end in %q", len(kept), kept[len(kept)-10:])
 	}
 }
 
-func TestOfAnEndingOnlyThePlacesAreTold(t *testing.T) {
+func TestCrashReportHasOnlySourceLocations(t *testing.T) {
 	data := t.TempDir()
 	trace := "panic: secret\n\ngoroutine 1 [running]:\nholdfast/backend/desk.Create(0x1)\n\t/secret/backend/desk/create.go:12 +0x1d\n"
-	if err := os.WriteFile(filepath.Join(data, EndedName), []byte(trace), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(data, CrashFileName), []byte(trace), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got := LastEnding(data, 5); !slices.Equal(got, []string{"desk/create.go:12"}) {
+	if got := LastCrashLocations(data, 5); !slices.Equal(got, []string{"desk/create.go:12"}) {
 		t.Errorf("it tells %q", got)
 	}
 }

@@ -31,7 +31,7 @@ type Config struct {
 }
 
 // Cache holds the facts of all records and updates them incrementally. It is safe for concurrent use.
-type Tally struct {
+type Cache struct {
 	Config
 	mu sync.RWMutex
 	snapshot
@@ -51,7 +51,7 @@ type snapshot struct {
 const saveAfter = 2000
 
 // WithFacts brings the facts up to date and calls use with them. use must not modify or retain them, and must not call WithFacts.
-func (t *Tally) With(ctx context.Context, use func(*metrics.Facts)) error {
+func (t *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
 	rules := t.Rules()
 	t.mu.RLock()
 	if t.indexes == nil || t.revision != t.Store.Revision() || t.RulesVersion != rules {
@@ -67,7 +67,7 @@ func (t *Tally) With(ctx context.Context, use func(*metrics.Facts)) error {
 	return nil
 }
 
-func (t *Tally) catchUp(ctx context.Context, rules string) error {
+func (t *Cache) catchUp(ctx context.Context, rules string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	position, revision := t.Store.Position()
@@ -83,7 +83,7 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 	}
 	for i := 0; i < len(changed) && err == nil; i++ {
 		var fact metrics.Fact
-		fact, err = Read(ctx, t.Store, t.Desk, changed[i], t.Now())
+		fact, err = ReadFact(ctx, t.Store, t.Desk, changed[i], t.Now())
 		t.put(fact)
 	}
 	if err != nil {
@@ -104,7 +104,7 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 }
 
 // changedRecords returns the records that changed since the snapshot. It returns false if all records have to be read.
-func (t *Tally) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
+func (t *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
 	if rules != t.RulesVersion {
 		return nil, false, nil
 	}
@@ -112,11 +112,11 @@ func (t *Tally) changedRecords(ctx context.Context, rules string) ([]record.ID, 
 }
 
 // reset restarts from a snapshot that has no facts yet.
-func (t *Tally) reset(from snapshot) {
+func (t *Cache) reset(from snapshot) {
 	t.snapshot, t.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
-func (t *Tally) put(f metrics.Fact) {
+func (t *Cache) put(f metrics.Fact) {
 	at, known := t.indexes[f.ID]
 	if !known && len(f.Points) == 0 {
 		return
@@ -129,12 +129,12 @@ func (t *Tally) put(f metrics.Fact) {
 	}
 }
 
-func (t *Tally) add(f metrics.Packed) {
+func (t *Cache) add(f metrics.Packed) {
 	t.indexes[f.ID], t.Facts.Packed = int32(len(t.Facts.Packed)), append(t.Facts.Packed, f)
 }
 
 // readAll computes the facts of all records in parallel.
-func (t *Tally) readAll(ctx context.Context) error {
+func (t *Cache) readAll(ctx context.Context) error {
 	var readers sync.WaitGroup
 	var putting sync.Mutex
 	var failed error
@@ -161,7 +161,7 @@ func (t *Tally) readAll(ctx context.Context) error {
 }
 
 // ReadFact computes the fact of one record. A record that does not exist has a fact without points.
-func Read(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
+func ReadFact(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
 	state, err := from.View(id)
 	if err != nil || state == nil {
 		return metrics.Fact{ID: id}, err

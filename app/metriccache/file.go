@@ -20,7 +20,7 @@ import (
 
 // cipher returns the cipher for the cache file. In an unencrypted data folder its key is publicly known, and it only serves as a
 // checksum.
-func (t *Tally) cipher() cipher.AEAD {
+func (t *Cache) cipher() cipher.AEAD {
 	key := sha256.Sum256(append([]byte("holdfast figures 2 "), t.Key...))
 	sealing, _ := chacha20poly1305.NewX(key[:]) // the key always has the right length
 	return sealing
@@ -39,9 +39,9 @@ type fileHeader struct {
 	Words    []string
 }
 
-func (t *Tally) save() error { return diskfile.Write(t.File, 0o600, t.write) }
+func (t *Cache) save() error { return diskfile.Write(t.File, 0o600, t.write) }
 
-func (t *Tally) write(file io.Writer) error {
+func (t *Cache) write(file io.Writer) error {
 	chunks := gob.NewEncoder(file)
 	var previousNonce []byte
 	add := func(chunk any) error {
@@ -56,7 +56,7 @@ func (t *Tally) write(file io.Writer) error {
 		previousNonce = nonce
 		return chunks.Encode(sealed)
 	}
-	if err := add(fileHeader{t.RulesVersion, t.Position, len(t.Facts.Packed), t.Facts.Words}); err != nil {
+	if err := add(fileHeader{t.RulesVersion, t.Position, len(t.Facts.Packed), t.Facts.Strings}); err != nil {
 		return err
 	}
 	for facts := range slices.Chunk(t.Facts.Packed, factsPerChunk) {
@@ -68,7 +68,7 @@ func (t *Tally) write(file io.Writer) error {
 }
 
 // load reads the cache file. The cache starts empty if the file is missing, damaged or encrypted with another key.
-func (t *Tally) load() {
+func (t *Cache) load() {
 	t.reset(snapshot{})
 	file, err := os.Open(t.File)
 	if err != nil {
@@ -95,7 +95,7 @@ func (t *Tally) load() {
 		return
 	}
 	room := make([]metrics.Packed, 0, head.Count+saveAfter)
-	t.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Words: head.Words}})
+	t.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Strings: head.Words}})
 	for len(t.Facts.Packed) < head.Count {
 		var facts []metrics.Packed
 		if !next(&facts) {
@@ -109,7 +109,7 @@ func (t *Tally) load() {
 }
 
 // RemoveFile deletes the cache file. It is called after data has been erased.
-func (t *Tally) Forget() error {
+func (t *Cache) RemoveFile() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return os.RemoveAll(t.File)

@@ -13,7 +13,7 @@ import (
 // publishedArticle returns the committed state of an article that is published in the portal. It returns nil otherwise, and for
 // visitors who are not members.
 func (v *visit) publishedArticle(id record.ID) *record.State {
-	state := v.services.Desk.AgreedShelf().One(id)
+	state := v.services.Desk.CommittedRecords().Get(id)
 	if state == nil || state.Archived || !v.IsMember() || state.Text(knowledge.FieldStatus) != knowledge.Published || !state.Shown(knowledge.FieldInPortal).AsFlag() {
 		return nil
 	}
@@ -22,7 +22,7 @@ func (v *visit) publishedArticle(id record.ID) *record.State {
 
 func (v *visit) articleListPage() error {
 	table := v.services.Tables.For(knowledge.Article)
-	ids := table.Having(map[string][]string{knowledge.FieldInPortal: {query.Yes}})
+	ids := table.Matching(map[string][]string{knowledge.FieldInPortal: {query.Yes}})
 	if words := v.FormValue("q"); words != "" {
 		hits, err := v.services.Search.Search(v.r.Context(), search.Request{Text: words, Kinds: []string{knowledge.Article}, Limit: table.Len()})
 		if err != nil {

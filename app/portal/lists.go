@@ -32,7 +32,7 @@ type listRow struct {
 func (v *visit) newListRow(state *record.State) listRow {
 	one := listRow{
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
-		Status: v.Translate(v.services.StatusOf(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
+		Status: v.Translate(v.services.StatusLabel(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		one.Caller = v.services.Desk.NameOf(requester)
@@ -42,14 +42,14 @@ func (v *visit) newListRow(state *record.State) listRow {
 
 // colleagues returns the ids of the visitor and of everyone in the same teams, according to committed data.
 func (v *visit) colleagues() []record.ID {
-	shelf, ids := v.services.Desk.AgreedShelf(), []record.ID{v.person.ID}
-	for _, team := range shelf.All(identity.Team, nil) {
+	shelf, ids := v.services.Desk.CommittedRecords(), []record.ID{v.person.ID}
+	for _, team := range shelf.Find(identity.Team, nil) {
 		members := team.Refs(identity.FieldMembers)
 		if v.person.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.person.ID) {
 			continue
 		}
 		ids = append(ids, members...)
-		for _, person := range shelf.Naming(identity.Person, identity.FieldTeam, team.ID) {
+		for _, person := range shelf.Referring(identity.Person, identity.FieldTeam, team.ID) {
 			if person.Ref(identity.FieldTeam) == team.ID {
 				ids = append(ids, person.ID)
 			}
@@ -64,8 +64,8 @@ const pageSize = 25
 func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workflow.Phase) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
 	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageSize}
-	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
-	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
+	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
+	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
 	if !slices.Contains(phases, desk.PhaseMerged) {
 		survivors, err := v.mergeTargets(table, wanted.Only)
 		if err != nil {
@@ -81,7 +81,7 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 		return nil, false, err
 	}
 	for _, row := range page.Rows {
-		if state := v.records.One(row.ID); state != nil {
+		if state := v.records.Get(row.ID); state != nil {
 			lines = append(lines, v.newListRow(state))
 		}
 	}
@@ -91,7 +91,7 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 func (v *visit) homePage() (err error) {
 	var page struct {
 		Outages []string
-		Asked   api.AskedOfYou
+		Asked   api.PendingApprovals
 		Lines   []listRow
 	}
 	if v.IsMember() {
@@ -99,7 +99,7 @@ func (v *visit) homePage() (err error) {
 			return err
 		}
 	}
-	if page.Asked, err = v.services.Approvals(); err != nil {
+	if page.Asked, err = v.services.PendingApprovals(); err != nil {
 		return err
 	}
 	if page.Lines, _, err = v.listTickets([]record.ID{v.person.ID}, 0, workflow.Open, workflow.Paused, workflow.Resolved); err != nil {

@@ -25,7 +25,7 @@ type thread struct {
 // tickets. Of a ticket into which one of theirs was merged they read only what follows the merge, because the rest is somebody else's
 // case.
 func (v *visit) visibleThreads(page *record.State) (threads []thread) {
-	if !ticket.Is(page.Kind) {
+	if !ticket.IsTicket(page.Kind) {
 		return nil
 	}
 	family, since := ticketservice.WithMerged(v.records, page), map[record.ID]clock.Stamp{}
@@ -56,16 +56,16 @@ func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
 	}
 	if audience := ticket.AudienceOf(t.state.ID, reply); len(audience) > 0 {
 		return !slices.ContainsFunc(audience, func(id record.ID) bool {
-			one := v.records.One(id)
+			one := v.records.Get(id)
 			return one != nil && v.followsDirectly(one)
 		})
 	}
-	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
+	return reply.Value.AsNamed()[trait.ItemExternal].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
 }
 
 // followsDirectly reports whether the visitor takes part in a ticket, or a colleague requested it.
 func (v *visit) followsDirectly(state *record.State) bool {
-	return ticketservice.TakesPart(state, v.person.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
+	return ticketservice.IsParticipant(state, v.person.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
 }
 
 // follows reports whether the visitor follows a ticket, directly or through a merge.
@@ -81,7 +81,7 @@ func (v *visit) mergeTargets(table *query.Table, tickets []record.ID) (survivors
 		return nil, err
 	}
 	for _, row := range merged.Rows {
-		if current := ticketservice.CurrentTicket(v.records, v.records.One(row.ID)); current != nil {
+		if current := ticketservice.CurrentTicket(v.records, v.records.Get(row.ID)); current != nil {
 			survivors = append(survivors, current.ID)
 		}
 	}

@@ -26,7 +26,7 @@ const clockSkewMax = 2 * time.Minute
 // discoverProvider fetches the OIDC provider's configuration. It runs at each sign-in and at no other time, so that the node starts and
 // sessions continue while the provider is down.
 func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Config, error) {
-	trust, err := remote.Trusting(v.settings.Text(connection.FieldCertificate))
+	trust, err := remote.NewTrust(v.settings.Text(connection.FieldCertificate))
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -112,9 +112,9 @@ func (v *visit) providerCallback() error {
 	if err != nil {
 		return v.showProviderError(err)
 	}
-	book, err := v.node.Book()
+	book, err := v.node.AddressBook()
 	address := cmp.Or(mail.Addresses(cmp.Or(user.Email, user.Login))...).Email
-	stranger := book.At(address) == nil && !v.isOwnDomain(address) // a provider may have accounts for anybody in the world
+	stranger := book.ByAddress(address) == nil && !v.isOwnDomain(address) // a provider may have accounts for anybody in the world
 	switch {
 	case err != nil:
 		return err

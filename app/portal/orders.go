@@ -19,7 +19,7 @@ type offer struct {
 
 func (v *visit) cataloguePage() error {
 	var offers []offer
-	for _, service := range v.records.All(catalog.Service, nil) {
+	for _, service := range v.records.Find(catalog.Service, nil) {
 		if forms := catalogapi.FormsOf(v.services, service); len(forms) > 0 {
 			offers = append(offers, offer{service.ID, service.Text(catalog.FieldTitle), forms})
 		}
@@ -56,7 +56,7 @@ func (v *visit) orderPage() error {
 	for _, q := range chosen.Questions {
 		answers[q.Key] = v.FormValue("answer-" + q.Key)
 	}
-	answers[form.Caller] = cmp.Or(answers[form.Caller], v.Name())
+	answers[form.RequesterKey] = cmp.Or(answers[form.RequesterKey], v.Name())
 	checked, err := catalogapi.CheckForm(v.services, chosen.Key, answers)
 	switch {
 	case err != nil:
@@ -68,7 +68,7 @@ func (v *visit) orderPage() error {
 	case checked.Price != v.FormValue("price"):
 		v.ErrorMessage = "Nothing was sent yet. Look at the price, then send it."
 	default:
-		request, err := catalogapi.Order(v.services, service, chosen.Key, v.person.ID, answers)
+		request, err := catalogapi.BuildRequest(v.services, service, chosen.Key, v.person.ID, answers)
 		if err != nil {
 			return err
 		}

@@ -44,7 +44,7 @@ type recordView struct {
 	Outcome        string
 	AcceptsReplies bool
 	Survey         bool // the satisfaction survey is still open
-	Asked          *api.AskedOf
+	Asked          *api.PendingApproval
 	state          *record.State
 }
 
@@ -53,13 +53,13 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	if state == nil {
 		return nil, errPageNotFound
 	}
-	all, err := v.services.Approvals()
+	all, err := v.services.PendingApprovals()
 	if err != nil {
 		return nil, err
 	}
 	current := ticketservice.CurrentTicket(v.records, state)
 	s := &recordView{listRow: v.newListRow(state), Provisional: state.Text(trait.FieldNumber) == "", state: state}
-	if at := slices.IndexFunc(all.Records, func(one api.AskedOf) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
+	if at := slices.IndexFunc(all.Records, func(one api.PendingApproval) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
 		s.Asked = &all.Records[at]
 	}
 	threads := v.visibleThreads(state)
@@ -109,15 +109,15 @@ func (v *visit) visibleMessages(t thread) (all []message) {
 		all = append(all, v.description(t.state))
 	}
 	replies, files := t.state.Fields[trait.FieldReplies].Items, entryfile.Of(t.state)
-	retracted := trait.TakenBack(replies)
+	retracted := trait.Retracted(replies)
 	for _, item := range replies {
 		if _, doesNotCount := retracted[item.ID]; doesNotCount || item.When() < t.since || v.isForOtherRequester(t, item) {
 			continue
 		}
-		text, quoted := trait.Said(item.Value)
+		text, quoted := trait.SplitComment(item.Value)
 		one := v.messageOn(t.state, item.Origin, text, files.Files(item.ID))
 		// The history below the mail of an agent or a supplier may quote internal mail.
-		if item.Author == v.person.ID || item.Value.AsNamed()[trait.ItemOutside].AsFlag() && ticketservice.TakesPart(t.state, item.Author) {
+		if item.Author == v.person.ID || item.Value.AsNamed()[trait.ItemExternal].AsFlag() && ticketservice.IsParticipant(t.state, item.Author) {
 			one.Quoted = quoted
 		}
 		all = append(all, one)
@@ -168,7 +168,7 @@ func (v *visit) downloadFile() error {
 		return internalError(err)
 	}
 	defer content.Close()
-	v.w.Header().Set("Content-Type", attachment.Served(files[at].Media))
+	v.w.Header().Set("Content-Type", attachment.ServedType(files[at].Media))
 	v.w.Header().Set("Content-Security-Policy", "sandbox")
 	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": files[at].Name}))
 	http.ServeContent(v.w, v.r, "", time.Time{}, content)

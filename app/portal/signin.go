@@ -20,7 +20,7 @@ const unknownVisitor = "The service desk does not know you, or no longer. Ask th
 
 // mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
-	return cmp.Or(slices.DeleteFunc(connector.Senders(v.services.Desk.AgreedShelf()), func(one *record.State) bool { return !connection.Runs(one) })...)
+	return cmp.Or(slices.DeleteFunc(connector.OutgoingMailboxes(v.services.Desk.CommittedRecords()), func(one *record.State) bool { return !connection.IsActive(one) })...)
 }
 
 func (v *visit) canMailLinks() bool {
@@ -28,11 +28,11 @@ func (v *visit) canMailLinks() bool {
 }
 
 func (v *visit) directory() *record.State {
-	return v.services.Desk.AgreedShelf().One(v.settings.Ref(connection.FieldDirectory))
+	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(connection.FieldDirectory))
 }
 
 func (v *visit) signInPage() error {
-	methods := struct{ Mail, Directory, Provider bool }{v.canMailLinks(), connection.Runs(v.directory()), v.settings.Text(connection.FieldIssuer) != ""}
+	methods := struct{ Mail, Directory, Provider bool }{v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != ""}
 	return v.render("sign-in", v.Translate("Sign in"), methods)
 }
 
@@ -45,15 +45,15 @@ func (v *visit) rejectSignIn(why string) error {
 // requestSignInLink mails a sign-in link. It responds in the same way whether or not the address is known.
 func (v *visit) requestSignInLink() error {
 	address := cmp.Or(mail.Addresses(v.FormValue("email"))...).Email
-	book, err := v.node.Book()
-	switch person := book.At(address); {
+	book, err := v.node.AddressBook()
+	switch person := book.ByAddress(address); {
 	case err != nil || !v.canMailLinks():
 		return cmp.Or[error](err, errPageNotFound)
 	case address == "":
 		return v.rejectSignIn("Type your whole e-mail address.")
 	case !v.allowSignInAttempt(address):
 		return v.signInPage()
-	case person == nil && v.isOwnDomain(address), person != nil && identity.Works(person):
+	case person == nil && v.isOwnDomain(address), person != nil && identity.IsActive(person):
 		return v.sendLink(address)
 	}
 	if err := v.node.SendNow(v.r.Context(), v.mailbox(), "", "", ""); err != nil {
@@ -98,7 +98,7 @@ func (v *visit) signInByLink() error {
 }
 
 func (v *visit) signInByDirectory() error {
-	if !connection.Runs(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
+	if !connection.IsActive(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
 		return v.signInPage()
 	}
 	directory, err := v.node.OpenDirectory(v.r.Context(), v.directory())
@@ -120,7 +120,7 @@ func (v *visit) signInByDirectory() error {
 // startSession signs in the person whose record has the account in field, or else the person with the verified address, who is created
 // if necessary.
 func (v *visit) startSession(who mail.Address, field, account string) error {
-	book, err := v.node.Book()
+	book, err := v.node.AddressBook()
 	if err != nil {
 		return err
 	}
@@ -130,14 +130,14 @@ func (v *visit) startSession(who mail.Address, field, account string) error {
 		if err := v.save(drafts, err); err != nil {
 			return err
 		}
-		person = v.services.Desk.Shelf().One(id)
+		person = v.services.Desk.Records().Get(id)
 	}
 	// the address may have belonged to somebody else before
-	if person == nil || !identity.Works(person) || cmp.Or(person.Text(field), account) != account {
+	if person == nil || !identity.IsActive(person) || cmp.Or(person.Text(field), account) != account {
 		return v.rejectSignIn(unknownVisitor)
 	}
 	if field != "" {
-		if err := v.save(v.services.Desk.Keeping(desk.Creation{ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)}})); err != nil {
+		if err := v.save(v.services.Desk.UpsertDrafts(desk.Creation{ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)}})); err != nil {
 			return err
 		}
 	}

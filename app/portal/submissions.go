@@ -86,8 +86,8 @@ func (v *visit) createTicket(c desk.Creation) error {
 	if err != nil {
 		return err
 	}
-	if c.Site = v.site(); v.records.One(m.ID) == nil {
-		draft, err := ticketservice.OpeningEdit(v.services.Desk, c, m)
+	if c.Site = v.site(); v.records.Get(m.ID) == nil {
+		draft, err := ticketservice.CreationFromMessage(v.services.Desk, c, m)
 		if err := v.save([]record.Draft{draft}, err); err != nil {
 			return err
 		}

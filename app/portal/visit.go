@@ -35,7 +35,7 @@ type visit struct {
 	r        *http.Request
 	node     *connector.Connector
 	services *api.Services
-	records  *desk.Shelf
+	records  *desk.RecordCache
 	settings *record.State // the portal's connection record
 	person   *record.State // nil unless somebody is signed in
 
@@ -56,13 +56,13 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	if err != nil {
 		return nil, err
 	}
-	committed := node.Services.Desk.AgreedShelf()
-	v := &visit{portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Shelf(), settings: connector.Portal(committed)}
+	committed := node.Services.Desk.CommittedRecords()
+	v := &visit{portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Records(), settings: connector.ActivePortal(committed)}
 	if v.settings == nil {
 		return nil, fault.New(fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.")
 	}
 	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
-	if person := cmp.Or(committed.One(id), v.records.One(id)); person != nil && identity.Works(person) {
+	if person := cmp.Or(committed.Get(id), v.records.Get(id)); person != nil && identity.IsActive(person) {
 		v.person, v.services = person, v.services.As(id)
 	}
 	v.chooseLanguage()
@@ -146,7 +146,7 @@ func (v *visit) baseURL() string {
 // requestedRecord returns the record whose id is in the URL, or nil if it does not exist or is archived.
 func (v *visit) requestedRecord() *record.State {
 	id, _ := uuid.Parse(v.r.PathValue("id")) // an invalid id matches no record
-	if state := v.records.One(id); state != nil && !state.Archived {
+	if state := v.records.Get(id); state != nil && !state.Archived {
 		return state
 	}
 	return nil
@@ -210,5 +210,5 @@ func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), ran
 // FormatTime formats an instant in the time zone of the visitor's site.
 func (v *visit) FormatTime(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
-	return pdf.Moment(local, v.Language == identity.German) + " " + local.Location().String()
+	return pdf.FormatTime(local, v.Language == identity.German) + " " + local.Location().String()
 }

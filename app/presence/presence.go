@@ -10,15 +10,15 @@ import (
 )
 
 // Signal is what devices tell each other about a record. The values are sent over the network, so new ones are only ever appended.
-type Word uint64
+type Signal uint64
 
 // The signals.
 const (
-	Silence Word = 0
-	Opened  Word = 1 // also asks the others that have the record open to reply
-	Here    Word = 2
-	Writes  Word = 3
-	Left    Word = 4
+	NoSignal Signal = 0
+	Opened   Signal = 1 // also asks the others that have the record open to reply
+	Here     Signal = 2
+	Typing   Signal = 3
+	Left     Signal = 4
 )
 
 const (
@@ -36,8 +36,8 @@ const (
 
 // Viewer is another device that has a record open.
 type Viewer struct {
-	Device record.DeviceID
-	Writes bool
+	Device   record.DeviceID
+	IsTyping bool
 }
 
 type viewerState struct{ seen, typed time.Time }
@@ -49,17 +49,17 @@ type openRecord struct {
 }
 
 // Tracker holds the presence state of all records that are open on this device. It is safe for concurrent use.
-type Room struct {
+type Tracker struct {
 	mu   sync.Mutex
 	open map[record.ID]*openRecord
 }
 
 // New returns an empty Tracker.
-func New() *Room { return &Room{open: map[record.ID]*openRecord{}} }
+func New() *Tracker { return &Tracker{open: map[record.ID]*openRecord{}} }
 
 // HandleLocal processes a signal from a record's page and returns the signal to send to other devices. While nobody else is present,
 // only the initial Opened is sent.
-func (r *Room) Say(id record.ID, signal Word, now time.Time) Word {
+func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.expire(now)
@@ -67,7 +67,7 @@ func (r *Room) Say(id record.ID, signal Word, now time.Time) Word {
 	if signal == Left {
 		delete(r.open, id)
 		if own == nil || len(own.viewers) == 0 {
-			return Silence
+			return NoSignal
 		}
 		return Left
 	}
@@ -81,37 +81,37 @@ func (r *Room) Say(id record.ID, signal Word, now time.Time) Word {
 		own.sent = now
 		return Opened
 	case len(own.viewers) == 0:
-		return Silence
-	case signal == Writes && now.Sub(own.typed) >= typingInterval:
+		return NoSignal
+	case signal == Typing && now.Sub(own.typed) >= typingInterval:
 		own.sent, own.typed = now, now
-		return Writes
+		return Typing
 	case now.Sub(own.sent) >= heartbeatInterval:
 		own.sent = now
 		return Here
 	}
-	return Silence
+	return NoSignal
 }
 
 // HandleRemote processes another device's signal about a record. It returns the reply for that device, and whether the viewers or their
 // typing status changed.
-func (r *Room) Hear(id record.ID, device record.DeviceID, signal Word, now time.Time) (answer Word, changed bool) {
+func (r *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Signal, now time.Time) (answer Signal, changed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.expire(now)
 	own := r.open[id]
 	if own == nil {
-		return Silence, false
+		return NoSignal, false
 	}
 	before := own.viewers[device]
 	if signal == Left {
 		delete(own.viewers, device)
-		return Silence, before != nil
+		return NoSignal, before != nil
 	}
 	if before == nil && len(own.viewers) >= viewersMax {
-		return Silence, false
+		return NoSignal, false
 	}
 	after := &viewerState{seen: now}
-	if signal == Writes {
+	if signal == Typing {
 		after.typed = now
 	}
 	own.viewers[device] = after
@@ -123,7 +123,7 @@ func (r *Room) Hear(id record.ID, device record.DeviceID, signal Word, now time.
 }
 
 // Others returns the other devices that have a record open.
-func (r *Room) Others(id record.ID, now time.Time) []Viewer {
+func (r *Tracker) Others(id record.ID, now time.Time) []Viewer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.expire(now)
@@ -137,7 +137,7 @@ func (r *Room) Others(id record.ID, now time.Time) []Viewer {
 }
 
 // PeerConnected makes the next signal of each open page ask again who else has its record open.
-func (r *Room) Met() {
+func (r *Tracker) PeerConnected() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, own := range r.open {
@@ -150,7 +150,7 @@ func isTyping(g *viewerState, now time.Time) bool {
 }
 
 // expire drops the pages and viewers that have been silent for too long.
-func (r *Room) expire(now time.Time) {
+func (r *Tracker) expire(now time.Time) {
 	for id, own := range r.open {
 		if now.Sub(own.seen) >= pageTimeout {
 			delete(r.open, id)

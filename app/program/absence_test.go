@@ -45,16 +45,16 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if err := p.Prefs().Update(func(s *prefs.Settings) { s.KeepLogDays = 30 }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
 	other := open(away)
 	defer func() { closeProgram(t, other) }()
-	if _, err := other.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	lyon := record.SiteSpace("LYO")

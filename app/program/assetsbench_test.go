@@ -20,7 +20,7 @@ func draftsOfKind(p *Program, creation func(n int) desk.Creation) func(testing.T
 		drafts := make([]record.Draft, count)
 		for i := range drafts {
 			var err error
-			if drafts[i], _, err = p.site.desk.DraftOf(p.site.actor(), creation(from+i)); err != nil {
+			if drafts[i], _, err = p.site.desk.CreationDraft(p.site.actor(), creation(from+i)); err != nil {
 				b.Fatal(err)
 			}
 		}
@@ -49,7 +49,7 @@ func BenchmarkAssets(b *testing.B) {
 			"asset_tag": record.Text(fmt.Sprint("A-", n)), "location": record.Text(fmt.Sprintf("Building %02d, room %d", n%50, n%7)),
 		}}
 	})
-	round := callAPIAndDecode[api.RecordView](b, p, "POST", "/records/stocktake", creationBody(stocktake.FieldPlace, "Building 07"))
+	round := callAPIAndDecode[api.RecordView](b, p, "POST", "/records/stocktake", creationBody(stocktake.FieldLocation, "Building 07"))
 	made := 0
 	for _, count := range []int{10_000, 100_000} {
 		fillWith(b, p, made, count-made, laptops)

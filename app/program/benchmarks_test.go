@@ -59,7 +59,7 @@ func closeProgram(b testing.TB, p *Program) {
 func foundSite(b testing.TB, folder string) *Program {
 	b.Helper()
 	p := openAt(b, folder)
-	if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
 		b.Fatal(err)
 	}
 	return p
@@ -73,12 +73,12 @@ func joinDesktop(b testing.TB, p *Program, folder string) *Program {
 
 func joinDesktopAs(b testing.TB, p *Program, folder, person string) *Program {
 	b.Helper()
-	invite, err := p.Services().Sync.Invite(b.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(b.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		b.Fatal(err)
 	}
 	other := openAt(b, folder)
-	if _, err := other.Join(b.Context(), api.Joining{Invite: invite.Text, Person: person}); err != nil {
+	if _, err := other.Join(b.Context(), api.JoinOptions{Invite: invite.Text, Person: person}); err != nil {
 		b.Fatal(err)
 	}
 	return other

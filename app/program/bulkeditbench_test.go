@@ -9,10 +9,10 @@ import (
 	"holdfast/app/api"
 )
 
-func editInBulk(t testing.TB, p *Program, path string, in any) api.ManyChanged {
+func editInBulk(t testing.TB, p *Program, path string, in any) api.BulkEditResult {
 	t.Helper()
 	answer := callAPI(t, p, "POST", path, in)
-	var out api.ManyChanged
+	var out api.BulkEditResult
 	if err := json.Unmarshal(answer.Body.Bytes(), &out); err != nil || answer.Code != 200 {
 		t.Fatalf("%s answered %d: %s", path, answer.Code, answer.Body)
 	}
@@ -26,7 +26,7 @@ func BenchmarkChangeTogether(b *testing.B) {
 	defer closeProgram(b, p)
 	fillWith(b, p, 0, tickets, realisticTickets)
 	p.site.feed.FlushIndex(b.Context())
-	chosen := p.site.tables.For("incident").Having(nil)[:count]
+	chosen := p.site.tables.For("incident").Matching(nil)[:count]
 	words := []string{"one", "two", "three", "four", "five", "six", "seven", "eight"}
 	for i := 0; b.Loop(); i++ {
 		start := time.Now()

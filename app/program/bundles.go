@@ -22,7 +22,7 @@ func (s *site) startBundles(context.Context) error {
 			Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(), Claims: s.cluster.Syncer().Claims(),
 			Wall: c.Wall, Random: c.Random, Log: c.Log,
 		},
-		Before: s.cluster.Syncer().NoteStandings,
+		BeforeExport: s.cluster.Syncer().SaveAllPeerProgress,
 		Device: func(id record.DeviceID) string {
 			row, _ := s.tables.Row(identity.DeviceRecord(id))
 			return row.Title

@@ -30,7 +30,7 @@ func BenchmarkChanges(b *testing.B) {
 		made = count
 		p.site.feed.CatchUp(b.Context())
 		b.Run(fmt.Sprint(count, "/quarter"), benchmarkPath(p, "/changes/schedule?by=assets&"+quarter))
-		b.Run(fmt.Sprint(count, "/clashes"), benchmarkPath(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
+		b.Run(fmt.Sprint(count, "/clashes"), benchmarkPath(p, "/changes/"+p.site.tables.For("change").Matching(nil)[0].String()+"/clashes"))
 		b.Run(fmt.Sprint(count, "/calendar"), benchmarkPath(p, changeapi.ChangeCalendarPath))
 	}
 }

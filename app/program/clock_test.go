@@ -49,11 +49,11 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := q.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := q.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	waitForSyncStatus(t, q, "the device to be up to date", func(s api.SyncStatus) bool { return s.State == "up_to_date" })

@@ -13,7 +13,7 @@ import (
 
 // TestAClockThatRunsBehindIsCorrected checks that a desktop whose clock is an hour behind uses the node's time, that the node records
 // the skew, and that both end once the clock is set right.
-func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
+func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	clock := &manualClock{}
@@ -23,11 +23,11 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := q.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := q.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	off := func() time.Duration {
@@ -35,7 +35,7 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 		if err != nil || state == nil {
 			t.Fatal(err)
 		}
-		return time.Duration(state.Shown(identity.FieldClockOff).AsInteger()) * time.Second
+		return time.Duration(state.Shown(identity.FieldClockSkew).AsInteger()) * time.Second
 	}
 	waittest.For(t, "a clock offset of about an hour", func() (any, bool) {
 		offset := off()

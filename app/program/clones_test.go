@@ -73,13 +73,13 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence, "Two copies of the device") || said.About == "" {
 		t.Errorf("the administrator is told %+v", said)
 	}
-	settled := map[string]any{"action": "settle_copy", "changes": []api.ChangeWish{{Op: "set", Field: "copied", Value: false}}}
+	settled := map[string]any{"action": "settle_copy", "changes": []api.MutationRequest{{Op: "set", Field: "copied", Value: false}}}
 	if answer := callAPI(t, b, http.MethodPost, "/records/"+id+"/changes", settled); answer.Code != http.StatusForbidden {
 		t.Errorf("who may shut nobody out settles it: %d %s", answer.Code, answer.Body)
 	}
 	for _, device := range callAPIAndDecode[api.Devices](t, p, http.MethodGet, "/sync/devices", nil).Devices {
-		if device.Copied != (device.ID == id) {
-			t.Errorf("the device %s is copied: %v", device.Name, device.Copied)
+		if device.Cloned != (device.ID == id) {
+			t.Errorf("the device %s is copied: %v", device.Name, device.Cloned)
 		}
 	}
 	callAPIAndDecode[api.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
@@ -110,7 +110,7 @@ func swapFolders(t *testing.T, a, b string) {
 // checkNamed returns the health check with the given name from the Sync screen, or the zero Check.
 func checkNamed(t *testing.T, p *Program, name string) (check api.Check) {
 	t.Helper()
-	checks := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
+	checks := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
 	if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == name }); i >= 0 {
 		check = checks[i]
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // configurationFolders are the parts of a data folder that hold the configuration: the repository, and copies of its branches.
-var configurationFolders = []string{"configuration.git", "configuration" + config.KeptEnding}
+var configurationFolders = []string{"configuration.git", "configuration" + config.BackupSuffix}
 
 // asPowerCuts are the kinds of damage that a power cut does to a file that was not synced.
 var asPowerCuts = map[string]func(file string) error{
@@ -116,7 +116,7 @@ func configurationState(t *testing.T, c *configsync.Service) (published config.H
 }
 
 //holdfast:slow
-func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
+func TestAnyDamagedFileOfTheConfigurationIsRepaired(t *testing.T) {
 	p, folder := foundWithDraft(t)
 	published, draft := configurationState(t, p.site.config)
 	same := func(t *testing.T, cut, how string) {
@@ -129,7 +129,7 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 		if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
 			t.Errorf("%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published, len(configsync.EditsBetween(draft, now)))
 		}
-		damaged, err := c.Repository().Damaged(t.Context(), published)
+		damaged, err := c.Repository().CountDamaged(t.Context(), published)
 		if err != nil || damaged > 0 {
 			t.Errorf("%s: %d objects stay damaged: %v", how, damaged, err)
 		}

@@ -33,10 +33,10 @@ func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
 	third := openAt(t, t.TempDir())
 	defer closeProgram(t, third)
 	third.config.Role = Node
-	if _, err := third.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "node")}); err != nil {
+	if _, err := third.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, first, "node")}); err != nil {
 		t.Fatal(err)
 	}
-	mailbox := first.site.desk.Shelf().One(uuid.MustParse(id))
+	mailbox := first.site.desk.Records().Get(uuid.MustParse(id))
 	for _, node := range []*Program{second, third} {
 		waittest.Equal(t, "the secret that the node decrypts", remotetest.Password, func() string {
 			secret, _ := node.site.connector.Secret(mailbox)

@@ -15,9 +15,9 @@ func (s *site) startConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
-		Leads: func() bool { return s.cluster.Node().Deciding() }, PollInterval: s.program.config.PollInterval,
+		IsLeader: func() bool { return s.cluster.Node().IsDeciding() }, PollInterval: s.program.config.PollInterval,
 	})
-	s.services.Seal = s.connector.Seal
+	s.services.Seal = s.connector.EncryptSecret
 	return err
 }
 
@@ -42,7 +42,7 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 	if err != nil {
 		return gateway.Script{}, err
 	}
-	return gateway.Script{Operations: p.HandlerAs(person), Writes: writes}, nil
+	return gateway.Script{Operations: p.HandlerAs(person), CanWrite: writes}, nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.

@@ -15,7 +15,7 @@ import (
 const (
 	// The Go runtime writes its crash output to crashOutputName. The last crash's output is kept in lastCrashName.
 	crashOutputName = "ending"
-	lastCrashName   = logfile.EndedName
+	lastCrashName   = logfile.CrashFileName
 	// crashOutputBytes is allocated in advance, because a full disk is the likeliest cause of a crash.
 	crashOutputBytes = 64 << 10
 )

@@ -22,14 +22,14 @@ var spared = []string{
 // their own test. The program must start with its ticket and keep working.
 //
 //holdfast:slow
-func TestAnyDamagedFileOfADataFolderIsMended(t *testing.T) {
+func TestAnyDamagedFileOfADataFolderIsRepaired(t *testing.T) {
 	plain := t.TempDir()
 	p := foundSite(t, plain)
 	made := createTicket(t, p)
 	if err := p.prefs.Update(func(s *prefs.Settings) { s.KeepLogDays = 12 }); err != nil {
 		t.Fatal(err)
 	}
-	if err := p.Drafts().Keep(drafts.Draft{Key: "a", Value: []byte(`"x"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
+	if err := p.Drafts().Save(drafts.Draft{Key: "a", Value: []byte(`"x"`)}, drafts.Sequence{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, p)

@@ -23,23 +23,23 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer func() { closeProgram(t, other) }()
 	device := other.folder.Device.ID().String()
-	if err := other.Services().Sync.SetSites(t.Context(), device, api.SitesWish{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
+	if err := other.Services().Sync.SetSites(t.Context(), device, api.DeviceSitesRequest{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
 		t.Fatalf("a technician may choose sites: %v", err)
 	}
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	waiting := createTentativeTicket(t, other)
-	set := func(wish api.SitesWish) {
+	set := func(wish api.DeviceSitesRequest) {
 		t.Helper()
 		if err := p.Services().Sync.SetSites(t.Context(), device, wish); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := p.Services().Sync.SetSites(t.Context(), device, api.SitesWish{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
+	if err := p.Services().Sync.SetSites(t.Context(), device, api.DeviceSitesRequest{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
 		t.Fatalf("a code with spaces is taken: %v", err)
 	}
-	set(api.SitesWish{Site: "BER"})
+	set(api.DeviceSitesRequest{Site: "BER"})
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		return state, err == nil && state != nil && state.Space == berlin
 	})
 
-	set(api.SitesWish{Site: "BER", Sites: []string{"HAM"}})
+	set(api.DeviceSitesRequest{Site: "BER", Sites: []string{"HAM"}})
 	waittest.For(t, "the sites BER and HAM", func() (any, bool) {
 		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, slices.Equal(sites, []string{"BER", "HAM"})
@@ -72,7 +72,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		t.Errorf("the devices are %+v", devices)
 	}
 
-	set(api.SitesWish{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
+	set(api.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
 	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
 		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) && other.currentSite().store.PendingCount() == 0
@@ -106,15 +106,15 @@ func openNode(t *testing.T) *Program {
 
 // TestChangingANodesAddress gives a node another address. The Raft cluster commits with it there, and other devices read the address in
 // its record.
-func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
+func TestChangingANodesAddress(t *testing.T) {
 	t.Parallel()
 	p, other := openNode(t), openNode(t)
 	defer closeProgram(t, p)
 	defer closeProgram(t, other)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := other.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
+	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
 	member := func() (found api.Member) {

@@ -16,7 +16,7 @@ func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	}
 	second := openAt(t, t.TempDir())
 	defer closeProgram(t, second)
-	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "desktop"), Person: "Ben"}); err != nil {
+	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, first, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	if second.site.cluster.IsOnlyDevice() {

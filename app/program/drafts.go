@@ -22,7 +22,7 @@ func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 
 // dropErasedDrafts deletes the drafts of fields that were erased since, because a draft starts from the field's text.
 func (s *site) dropErasedDrafts() error {
-	return s.program.drafts.Forget(func(draft *drafts.Draft) (bool, error) {
+	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
 		of, field, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(of)
 		if err != nil {

@@ -15,10 +15,10 @@ func saveDraftText(t *testing.T, p *Program, of record.ID, field, text string) {
 	t.Helper()
 	value, err := json.Marshal(map[string]string{"value": text, "before": text})
 	if err == nil {
-		err = p.Drafts().Keep(drafts.Draft{Key: of.String() + "/" + field, Value: value}, drafts.Turn{Page: "page", Number: 1})
+		err = p.Drafts().Save(drafts.Draft{Key: of.String() + "/" + field, Value: value}, drafts.Sequence{Page: "page", Number: 1})
 	}
 	if err == nil {
-		err = p.Drafts().NoteOpened(of.String(), p.config.Wall())
+		err = p.Drafts().AddRecentRecord(of.String(), p.config.Wall())
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -26,14 +26,14 @@ func saveDraftText(t *testing.T, p *Program, of record.ID, field, text string) {
 }
 
 // TestErasingAFieldDeletesItsDraft checks that the draft of an erased text goes with it, while the drafts of other fields stay.
-func TestADraftOfWhatWasRemovedForGoodGoesToo(t *testing.T) {
+func TestErasingAFieldDeletesItsDraft(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)
 	defer closeProgram(t, p)
 	made := createTicket(t, p)
 	saveDraftText(t, p, made, "title", "Fussmatte")
 	saveDraftText(t, p, made, "description", "It rains.")
-	if _, err := p.site.desk.Redact(t.Context(), p.site.actor(), made, desk.Removal{Field: "title", Why: "It was a secret"}); err != nil {
+	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), made, desk.ErasureRequest{Field: "title", Why: "It was a secret"}); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "only the draft of the description to be left", func() (any, bool) {

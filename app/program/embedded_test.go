@@ -9,7 +9,7 @@ import (
 
 // TestASiteFoundedOnADesktopAcceptsNodes starts the founding desktop as a node. It accepts other nodes, keeps its data, and can run as
 // a desktop again afterwards.
-func TestASiteOfADesktopTakesInNodes(t *testing.T) {
+func TestASiteFoundedOnADesktopAcceptsNodes(t *testing.T) {
 	t.Parallel()
 	first := silentConfig(t.TempDir())
 	p := foundSite(t, first.Data)
@@ -32,7 +32,7 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, node)
-	if _, err := node.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
+	if _, err := node.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
 	voters := func(p *Program) int {

@@ -9,10 +9,10 @@ import (
 )
 
 // newPackKeeper returns the keeper of this device's emergency pack.
-func (s *site) newPackKeeper() *emergencypack.Keeper {
-	return &emergencypack.Keeper{
+func (s *site) newPackKeeper() *emergencypack.Writer {
+	return &emergencypack.Writer{
 		File: filepath.Join(s.program.config.Data, "emergency-pack.json"), Now: s.program.config.Wall,
-		Make: func(ctx context.Context, saved emergencypack.Kept) (emergencypack.Files, error) {
+		Render: func(ctx context.Context, saved emergencypack.State) (emergencypack.Files, error) {
 			s.feed.CatchUp(ctx)
 			if ctx.Err() != nil {
 				return emergencypack.Files{}, ctx.Err()

@@ -66,10 +66,10 @@ func foundEncrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string
 	}
 	defer closeProgram(t, p)
 	// What is typed into the first run lies in the clear until the folder has its key.
-	if err := p.Drafts().Keep(drafts.Draft{Key: "setup-start", Value: []byte(`"` + secret + `"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
+	if err := p.Drafts().Save(drafts.Draft{Key: "setup-start", Value: []byte(`"` + secret + `"`)}, drafts.Sequence{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
 	}
-	recovery, err = p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true})
+	recovery, err = p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true})
 	if err != nil || recovery == "" {
 		t.Fatalf("founding gives the recovery code %q: %v", recovery, err)
 	}
@@ -209,12 +209,12 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 		hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
 		return hits, err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
 	})
-	if err := p.site.index.Settle(t.Context()); err != nil {
+	if err := p.site.index.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	saveDraftText(t, p, made, "title", secret)
 	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
-	x, err := imports.Begin(t.Context(), api.ImportWish{As: "csv", Name: "keys.csv", Size: int64(len(table))})
+	x, err := imports.Begin(t.Context(), api.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -294,7 +294,7 @@ func TestPassphraseWrong(t *testing.T) {
 
 // TestAStolenDiskCannotImpersonateTheDevice checks that the disk alone opens neither the device's key nor the authority that is sealed
 // to it.
-func TestAStolenDiskIsNoDevice(t *testing.T) {
+func TestAStolenDiskCannotImpersonateTheDevice(t *testing.T) {
 	keys := datafolder.Keys{Passphrase: passphrase}
 	folder, _, made := foundEncrypted(t, keys)
 	if _, err := enrol.LoadOrCreateDevice(filepath.Join(folder, "device", "key"), nil, rand.Reader); !fault.Is(err, enrol.DeviceKeySealed) {
@@ -331,12 +331,12 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	first := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
-	if _, err := p.Found(t.Context(), first); !fault.Is(err, vault.KeyringMissing) || p.Services() != nil {
+	first := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
+	if _, err := p.CreateSite(t.Context(), first); !fault.Is(err, vault.KeyringMissing) || p.Services() != nil {
 		t.Errorf("founding without a keyring says %v", err)
 	}
 	first.Encrypt = false
-	if recovery, err := p.Found(t.Context(), first); err != nil || recovery != "" {
+	if recovery, err := p.CreateSite(t.Context(), first); err != nil || recovery != "" {
 		t.Errorf("founding a plain site gives %q: %v", recovery, err)
 	}
 }
@@ -344,11 +344,11 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 func TestJoiningWithEncryption(t *testing.T) {
 	host := foundSite(t, t.TempDir())
 	defer closeProgram(t, host)
-	invite, err := host.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := host.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	joining := api.Joining{Invite: invite.Text, Person: "Ben", Encrypt: true}
+	joining := api.JoinOptions{Invite: invite.Text, Person: "Ben", Encrypt: true}
 	folder := t.TempDir()
 	without, err := tryOpen(t, folder, datafolder.Keys{})
 	if err != nil {

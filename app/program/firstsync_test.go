@@ -42,7 +42,7 @@ func BenchmarkFirstSync(b *testing.B) {
 }
 
 // TestOpenTicketsSyncFirst checks which tickets a new device of a site would receive first.
-func TestOpenTicketsAreForemost(t *testing.T) {
+func TestOpenTicketsSyncFirst(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	const count = 300

@@ -72,7 +72,7 @@ func (c *manualClock) advance(d time.Duration) { c.now.Add(d.Milliseconds()) }
 // editAndCommit edits a ticket and waits until the edit is committed.
 func editAndCommit(t *testing.T, p *Program, id record.ID, mutations ...record.Mutation) {
 	t.Helper()
-	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
+	if _, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
 		t.Fatal(err)
 	}
 	waitCommitted(t, p)

@@ -25,7 +25,7 @@ func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Invento
 		notYet := fault.New(fault.Unavailable, "program.TakeInventories", "This device has no site open yet. Send the inventory again later.")
 		return slices.Repeat([]error{notYet}, len(all))
 	}
-	return s.imports.TakeInventories(ctx, all...)
+	return s.imports.ImportInventories(ctx, all...)
 }
 
 // GatewaySecret returns the secret from which the gateway's addresses are derived. It is created on first use, and again if its file is
@@ -43,7 +43,7 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 
 // AlertsOf returns the function that takes the alerts of a source. Faults: fault.Forbidden (no such source, or not its token),
 // fault.Unavailable.
-func (p *Program) AlertsOf(source, token string) (gateway.TakeAlerts, error) {
+func (p *Program) AlertsOf(source, token string) (gateway.RecordAlerts, error) {
 	s := p.currentSite()
 	if s == nil || s.cluster.Node() == nil {
 		return nil, fault.New(fault.Unavailable, "program.AlertsOf", "This device is no sync node, or is still starting. Send alerts to a node.")

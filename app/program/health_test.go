@@ -14,7 +14,7 @@ import (
 
 // TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded loses a record's creation with a disk. A later edit of the record says why it
 // waits, and discarding it releases the edits behind it.
-func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
+func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	waitCommitted(t, p)
@@ -36,22 +36,22 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	waiting := callAPIAndDecode[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[api.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 2 {
 		t.Fatalf("waiting are %+v", waiting)
 	}
 	first, second := waiting.Edits[0], waiting.Edits[1]
-	if len(first.Lacks) != 1 || first.Lacks[0] != gone.String() || first.Behind != "" || len(first.Texts) != 1 || first.Texts[0].Text != "Typed for nothing?" {
+	if len(first.MissingRecords) != 1 || first.MissingRecords[0] != gone.String() || first.BlockedBy != "" || len(first.Texts) != 1 || first.Texts[0].Text != "Typed for nothing?" {
 		t.Errorf("the first says %+v", first)
 	}
-	if second.Behind != first.Edit || len(second.Lacks) != 0 {
+	if second.BlockedBy != first.Edit || len(second.MissingRecords) != 0 {
 		t.Errorf("the second says %+v", second)
 	}
 	giveUp := func(edit string) map[string]any { return map[string]any{"edits": []string{edit}} }
 	if answer := callAPI(t, p, http.MethodPost, "/sync/give-up", giveUp(second.Edit)); answer.Code != http.StatusConflict {
 		t.Errorf("what waits for nothing that is gone is given up: %s", answer.Body)
 	}
-	callAPIAndDecode[api.Waiting](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
+	callAPIAndDecode[api.PendingEdits](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
 	waitCommitted(t, p)
 	if state, err := p.site.store.Committed(kept); err != nil || state == nil {
 		t.Errorf("what waited behind it is %v, %v", state, err)
@@ -59,15 +59,15 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 	if o, found := p.site.store.Outcome(ids[0]); !found || o.Result != record.Parked {
 		t.Errorf("the outcome is %+v", o)
 	}
-	if review := callAPIAndDecode[api.Review](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
+	if review := callAPIAndDecode[api.ConflictReview](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
 		t.Errorf("it is still to be looked at: %+v", review)
 	}
 }
 
-func TestACareTellsWhatMakesAClusterRecoverable(t *testing.T) {
+func TestClusterHealthShowsRecoverability(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	care := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil)
+	care := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 || care.BackupFile == "" {
 		t.Errorf("a new site's care is %+v", care)
 	}
@@ -76,7 +76,7 @@ func TestACareTellsWhatMakesAClusterRecoverable(t *testing.T) {
 	}
 	file := filepath.Join(t.TempDir(), "first.age")
 	callAPIAndDecode[api.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
-	care = callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil)
+	care = callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey == nil || care.Backup == nil || care.Backup.File != file || filepath.Dir(care.BackupFile) != filepath.Dir(file) {
 		t.Errorf("a site's care with a key and a backup is %+v", care)
 	}
@@ -87,16 +87,16 @@ func TestACareTellsWhatMakesAClusterRecoverable(t *testing.T) {
 	}
 }
 
-func TestADesktopTellsOfTheNodesThatItSees(t *testing.T) {
+func TestADesktopListsTheNodesThatItSees(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	other := joinDesktop(t, p, t.TempDir())
 	defer closeProgram(t, other)
 	waittest.For(t, "one healthy node with a name", func() (any, bool) {
 		members := callAPIAndDecode[api.Members](t, other, http.MethodGet, "/sync/members", nil)
-		return members, members.Seen && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
+		return members, members.ObservedOnly && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
 	})
-	if members := callAPIAndDecode[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.Seen {
+	if members := callAPIAndDecode[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.ObservedOnly {
 		t.Errorf("who agrees tells %+v", members)
 	}
 }

@@ -25,7 +25,7 @@ func BenchmarkIdle(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer closeProgram(b, node)
-	if _, err := node.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := node.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
 		b.Fatal(err)
 	}
 	desktop := joinDesktop(b, node, b.TempDir())

@@ -72,7 +72,7 @@ func runImport(b testing.TB, p *Program, file []byte, count int) {
 // prepareImport uploads a JSON Lines file and has it checked.
 func prepareImport(b testing.TB, imports api.Exchange, file []byte) (id string) {
 	b.Helper()
-	x, err := imports.Begin(b.Context(), api.ImportWish{As: api.ImportAuto, Name: "tickets", Size: int64(len(file))})
+	x, err := imports.Begin(b.Context(), api.ImportRequest{As: api.ImportAuto, Name: "tickets", Size: int64(len(file))})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -30,10 +30,10 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 		return p
 	}
 	first, second = open(home), open(other)
-	if _, err := first.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
+	if _, err := first.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO"}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "node")}); err != nil {
+	if _, err := second.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, first, "node")}); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "both nodes to be voters", func() (any, bool) {
@@ -84,7 +84,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 			}
 			desktop := openAt(t, t.TempDir())
 			defer closeProgram(t, desktop)
-			joining.Go(func() { _, failed[at] = desktop.Join(t.Context(), api.Joining{Invite: here, Person: "Ben"}) })
+			joining.Go(func() { _, failed[at] = desktop.Join(t.Context(), api.JoinOptions{Invite: here, Person: "Ben"}) })
 		}
 		joining.Wait()
 		if (failed[0] == nil) == (failed[1] == nil) {

@@ -17,7 +17,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer closeProgram(t, p)
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		waittest.For(t, "the service "+want.service, func() (any, bool) {
@@ -25,7 +25,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 			called := func(row query.Row) bool { return row.Title == want.service }
 			return services.Rows, p.site.store.PendingCount() == 0 && err == nil && slices.ContainsFunc(services.Rows, called)
 		})
-		if machine, _ := p.Services().Desk.Machine("incident"); machine.Label("on_hold") != want.state {
+		if machine, _ := p.Services().Desk.Workflow("incident"); machine.Label("on_hold") != want.state {
 			t.Errorf("%q: a ticket on hold is %q, want %q", language, machine.Label("on_hold"), want.state)
 		}
 		status, err := p.Services().Config.Status(t.Context())

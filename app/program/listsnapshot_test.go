@@ -190,7 +190,7 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 
 // TestRestoredListsFollowServiceAndConfiguration changes a ticket's service and the configuration, which both affect its due time,
 // after the snapshot was written, and then kills the program.
-func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
+func TestRestoredListsFollowServiceAndConfiguration(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)
 	service, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{Kind: catalog.Service, Fields: map[string]record.Value{
@@ -291,7 +291,7 @@ func editSomething(t *testing.T, p *Program, draw *rand.Rand, tickets []record.I
 	default:
 		mutation = record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: record.Text(fmt.Sprint("Title ", draw.IntN(100)))}
 	}
-	_, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: []record.Mutation{mutation}})
+	_, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: []record.Mutation{mutation}})
 	if err != nil && !fault.Is(err, fault.NotFound) && !fault.Is(err, fault.Forbidden) { // a ticket that has not come yet; a technician changes no services
 		t.Fatal(err)
 	}

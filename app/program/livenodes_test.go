@@ -71,7 +71,7 @@ func TestADeviceIsNamed(t *testing.T) {
 	})
 }
 
-func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
+func TestRejoinRefusesAHealthyNode(t *testing.T) {
 	first := silentConfig(t.TempDir())
 	first.Role = Node
 	p, err := openWith(t, first)
@@ -79,7 +79,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	config := silentConfig(t.TempDir())
@@ -88,7 +88,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := node.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
+	if _, err := node.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, node)

@@ -9,9 +9,9 @@ import (
 
 const metricCacheFile = "figures"
 
-func (s *site) newMetricCache() *metriccache.Tally {
+func (s *site) newMetricCache() *metriccache.Cache {
 	p := s.program
-	return &metriccache.Tally{Config: metriccache.Config{
+	return &metriccache.Cache{Config: metriccache.Config{
 		Store: s.store, Desk: s.desk, Rules: s.metricCacheKey, File: p.folder.Path(metricCacheFile), Key: p.folder.Key, Now: p.config.Wall, Log: p.config.Log,
 	}}
 }
@@ -19,7 +19,7 @@ func (s *site) newMetricCache() *metriccache.Tally {
 // metricCacheKey returns a text that changes whenever cached report data becomes invalid: with the program's version, the configured
 // workflows and SLAs, and the areas' metric inputs.
 func (s *site) metricCacheKey() string {
-	rules := append([]string{s.program.config.Version, s.config.Words().Clockwork()}, s.lists.MetricInputs(s.tables)...)
+	rules := append([]string{s.program.config.Version, s.config.Published().SLAFingerprint()}, s.lists.MetricInputs(s.tables)...)
 	slices.Sort(rules)
 	return strings.Join(rules, " ")
 }

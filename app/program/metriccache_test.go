@@ -63,12 +63,12 @@ func BenchmarkDashboards(b *testing.B) {
 	for _, name := range []string{"first", "after a start"} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				p.site.services.Tally = p.site.newMetricCache()
+				p.site.services.MetricCache = p.site.newMetricCache()
 				callAPIAndDecode[reportingapi.Report](b, p, "GET", "/reports/created", nil)
 			}
 		})
 	}
-	for _, board := range metrics.UsualDashboards() {
+	for _, board := range metrics.DefaultDashboards() {
 		for _, period := range []string{board.Period, "all", board.Period + "&where=team=Team+3"} {
 			b.Run(board.Key+"/"+period, func(b *testing.B) {
 				for b.Loop() {
@@ -76,7 +76,7 @@ func BenchmarkDashboards(b *testing.B) {
 					for _, tile := range board.Tiles {
 						tiles.Go(func() {
 							question := url.Values{"by": {tile.By}, "where": tile.Where}
-							if f, _ := metrics.Standard().Called(tile.Figure); !f.Ahead() {
+							if f, _ := metrics.Standard().Lookup(tile.Figure); !f.IsForecast() {
 								question.Set("period", period)
 							}
 							callAPI(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)

@@ -35,7 +35,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		return callAPIAndDecode[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
 	waits := func() (found api.Check) {
-		checks := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
+		checks := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
 		if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == "needs_newer" }); i >= 0 {
 			found = checks[i]
 		}
@@ -50,7 +50,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}
 	write("edit", record.Mutation{Op: record.OpCreate, Record: uuid.Must(uuid.NewV7()), Kind: "hovercraft"})
-	waiting := callAPIAndDecode[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[api.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 1 || !waiting.Edits[0].Newer {
 		t.Errorf("a kind of a newer version waits as %+v", waiting)
 	}

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-func TestTheFolderOfSomebodyElseIsCalledThat(t *testing.T) {
+func TestAnotherUsersFolderIsRefusedWithAdvice(t *testing.T) {
 	folder := t.TempDir()
 	if err := checkReadable(folder); err != nil {
 		t.Fatalf("one's own is refused: %v", err)

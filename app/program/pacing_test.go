@@ -8,7 +8,7 @@ import (
 )
 
 // TestPacedStoreWaitsForCommits ensures that an import of a million tickets does not pile up in memory while they are committed.
-func TestWhoeverWritesMuchWaitsForTheGroup(t *testing.T) {
+func TestPacedStoreWaitsForCommits(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	writer := &scheduler.PacedStore{Store: p.site.store, Patience: time.Minute}
@@ -20,7 +20,7 @@ func TestWhoeverWritesMuchWaitsForTheGroup(t *testing.T) {
 	}
 }
 
-func TestWhoeverWritesMuchGoesOnWhereNobodyAgrees(t *testing.T) {
+func TestPacedStoreCarriesOnWithoutALeader(t *testing.T) {
 	founder := foundSite(t, t.TempDir())
 	p := joinDesktop(t, founder, t.TempDir())
 	defer closeProgram(t, p)

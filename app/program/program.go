@@ -136,7 +136,7 @@ func start(ctx context.Context, c Config) (*Program, error) {
 			"The data folder "+c.Data+" cannot be made. Choose another with --data, or change the permissions of the folder around it.",
 		)
 	}
-	c.Log = logfile.Beside(c.Log, c.Data)
+	c.Log = logfile.Tee(c.Log, c.Data)
 	p := &Program{config: c, folder: c.folder(), changes: broadcast.New()}
 	p.life, p.end = context.WithCancel(context.Background())
 	if err := p.openFolder(ctx); err != nil {

@@ -44,7 +44,7 @@ func makeAdministrator(t *testing.T, p, other *Program) {
 	t.Helper()
 	person := other.site.actor().Person
 	waittest.True(t, "the person to reach the first device", func() bool { return known(p, person) })
-	_, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
+	_, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(desk.RoleAdministrator)},
 	}})
 	if err != nil {
@@ -224,7 +224,7 @@ func TestPublishedCategoriesAreOffered(t *testing.T) {
 		t.Fatalf("the publication is %s", got)
 	}
 	offered := false
-	for _, choice := range p.Services().Config.Words().Choices("incident", "category") {
+	for _, choice := range p.Services().Config.Published().Choices("incident", "category") {
 		offered = offered || choice.Key == "drones"
 	}
 	if !offered {
@@ -337,7 +337,7 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 
 // TestCreatingADraftFileDoesNotOverwriteOne checks that an author who saw no such file cannot overwrite one that somebody created
 // meanwhile, or that could not be read.
-func TestAFileOfTheDraftIsNotWrittenOverUnseen(t *testing.T) {
+func TestCreatingADraftFileDoesNotOverwriteOne(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	config := p.Services().Config

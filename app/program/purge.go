@@ -11,7 +11,7 @@ import (
 
 // purgeDerived removes erased content from the list snapshot, the report cache, the drafts, the pre-upgrade copy and the search index.
 func (s *site) purgeDerived(ctx context.Context) error {
-	if err := errors.Join(s.feed.DropSnapshot(), s.metricCache.Forget()); err != nil {
+	if err := errors.Join(s.feed.DropSnapshot(), s.metricCache.RemoveFile()); err != nil {
 		return fault.Wrap(
 			err,
 			fault.ReadOnly,
@@ -21,7 +21,7 @@ func (s *site) purgeDerived(ctx context.Context) error {
 			)+" yourself; it is made anew.",
 		)
 	}
-	if err := errors.Join(s.dropErasedDrafts(), upgrade.Drop(s.program.config.Data)); err != nil {
+	if err := errors.Join(s.dropErasedDrafts(), upgrade.RemoveCopy(s.program.config.Data)); err != nil {
 		return err
 	}
 	// The index deletes obsolete files in its own time; the next start makes sure that they are gone.

@@ -246,7 +246,7 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	}
 }
 
-func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
+func TestAnInterruptedBackupCanBeRepeated(t *testing.T) {
 	p, _, key, id := siteWithBackup(t)
 	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
@@ -343,7 +343,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	}
 	covered := p.site.store.Frontier(space).Commit
 	waittest.For(t, "the backup's coverage to reach the desktop", func() (any, bool) {
-		coverage, err := desktop.site.desk.Cluster().Covered(space)
+		coverage, err := desktop.site.desk.Cluster().BackupCoverage(space)
 		return coverage, err == nil && coverage.Commit == covered && coverage.Generation == desktop.site.store.Frontier(space).Generation
 	})
 	later := createTentativeTicket(t, desktop)
@@ -382,7 +382,7 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 	}
 	announce(p, 3)
 	waittest.For(t, "a backup of commit 3", func() (any, bool) {
-		coverage, err := desktop.site.desk.Cluster().Covered(record.SiteSpace("LYO"))
+		coverage, err := desktop.site.desk.Cluster().BackupCoverage(record.SiteSpace("LYO"))
 		return coverage, err == nil && coverage.Commit == 3
 	})
 	if err := desktop.Services().Sync.Pause(); err != nil {
@@ -394,7 +394,7 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	covered := func(p *Program) uint64 {
-		coverage, err := p.site.desk.Cluster().Covered(record.SiteSpace("LYO"))
+		coverage, err := p.site.desk.Cluster().BackupCoverage(record.SiteSpace("LYO"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -66,7 +66,7 @@ func inviteFor(t *testing.T, p *Program, role string) string {
 	var invite api.Invite
 	waittest.For(t, "an invite", func() (any, bool) {
 		var err error
-		invite, err = p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: role, Hours: 1})
+		invite, err = p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
 	return invite.Text
@@ -173,7 +173,7 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 	}
 	waittest.For(t, "the former device to be revoked", func() (any, bool) {
 		state, err := recovered.site.store.Committed(identity.DeviceRecord(before))
-		return state, err == nil && state.Shown(identity.FieldShutOut).AsText() == identity.Left &&
+		return state, err == nil && state.Shown(identity.FieldRevokedAs).AsText() == identity.Left &&
 			strings.Contains(state.Shown(identity.FieldRevoked).AsText(), node.folder.Device.ID().String())
 	})
 	waittest.For(t, "both nodes to be voters", func() (any, bool) {
@@ -190,7 +190,7 @@ func founderOf(t *testing.T, folder string) record.DeviceID {
 	return p.folder.Device.ID()
 }
 
-func TestWhoWasNotLeftBehindDoesNotJoinAgain(t *testing.T) {
+func TestRejoinRefusesDevicesThatWereNotLeftBehind(t *testing.T) {
 	home, elsewhere := t.TempDir(), t.TempDir()
 	p := foundSite(t, home)
 	desktop := joinDesktop(t, p, elsewhere)
@@ -235,7 +235,7 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	moved := openAt(t, home)
 	defer closeProgram(t, moved)
 	invite := inviteFor(t, moved, "desktop")
-	if _, err := desktop.Join(t.Context(), api.Joining{Invite: invite}); err != nil {
+	if _, err := desktop.Join(t.Context(), api.JoinOptions{Invite: invite}); err != nil {
 		t.Fatal(err)
 	}
 	waitForRecord(t, moved, unshared)
@@ -246,7 +246,7 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	}
 	other := foundSite(t, t.TempDir())
 	defer closeProgram(t, other)
-	if _, err := desktop.Join(t.Context(), api.Joining{Invite: inviteFor(t, other, "desktop")}); !fault.Is(err, fault.Conflict) {
+	if _, err := desktop.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, other, "desktop")}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("an invite of another cluster: %v", err)
 	}
 }

@@ -22,13 +22,13 @@ func nodePair(t *testing.T) (p, other *Program) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
 	if other, err = openWith(t, second); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := other.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
+	if _, err := other.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "two voters on both nodes", func() (any, bool) {
@@ -56,7 +56,7 @@ func voters(t *testing.T, p *Program) (ids []string) {
 
 // TestARevokedNodeLeavesTheRaftCluster checks that a revoked node, even the leader, decides nothing, receives no commits and no longer
 // counts towards the quorum.
-func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
+func TestARevokedNodeLeavesTheRaftCluster(t *testing.T) {
 	t.Parallel()
 	for _, leads := range []bool{false, true} {
 		t.Run(map[bool]string{false: "a follower", true: "the leader"}[leads], func(t *testing.T) {
@@ -67,7 +67,7 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			defer closeProgram(t, stays)
 			defer closeProgram(t, out)
 			id := out.folder.Device.ID()
-			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: identity.Compromised, Why: "Stolen"}); err != nil {
+			if err := stays.Services().Sync.Revoke(t.Context(), id.String(), api.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}); err != nil {
 				t.Fatal(err)
 			}
 			waittest.For(t, "the remaining node to lead alone and disconnect the other", func() (any, bool) {
@@ -91,7 +91,7 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 
 // TestANodeIsNotRevokedWithoutAQuorum checks that a node that cannot be removed for lack of a quorum is not revoked either: it may come
 // back, and is needed.
-func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
+func TestANodeIsNotRevokedWithoutAQuorum(t *testing.T) {
 	t.Parallel()
 	p, other := nodePair(t)
 	defer closeProgram(t, p)

@@ -26,22 +26,22 @@ func TestCertificatesAreRenewed(t *testing.T) {
 	}
 	folders := []string{filepath.Join(t.TempDir(), "founder"), filepath.Join(t.TempDir(), "desktop")}
 	founder, desktop := open(folders[0]), open(folders[1])
-	if _, err := founder.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := founder.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
-	invite, err := founder.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := founder.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := desktop.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := desktop.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, desktop)
 	closeProgram(t, founder)
 
-	ahead.Store(int64(enrol.CertificateTime / 2))
+	ahead.Store(int64(enrol.CertificateValidity / 2))
 	founder, desktop = open(folders[0]), open(folders[1])
-	due := wall().Add(enrol.CertificateTime - time.Hour)
+	due := wall().Add(enrol.CertificateValidity - time.Hour)
 	for _, p := range []*Program{founder, desktop} {
 		waitForRenewal(t, p, due)
 	}
@@ -66,7 +66,7 @@ func waitForRenewal(t *testing.T, p *Program, due time.Time) {
 
 // TestALongAbsentLaptopFindsAMovedNode keeps a laptop away for over a year while its node moves. An invite gives the new address, and
 // the laptop's edits sync.
-func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
+func TestALongAbsentLaptopFindsAMovedNode(t *testing.T) {
 	t.Parallel()
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
@@ -80,10 +80,10 @@ func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	}
 	home, away := filepath.Join(t.TempDir(), "node"), filepath.Join(t.TempDir(), "laptop")
 	node, laptop := open(home, "127.0.0.1:0", Node), open(away, "127.0.0.1:0", Desktop)
-	if _, err := node.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := node.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := laptop.Join(t.Context(), api.Joining{Invite: inviteFor(t, node, "desktop"), Person: "Ben"}); err != nil {
+	if _, err := laptop.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, node, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	waitCaughtUp(t, laptop, node)
@@ -91,9 +91,9 @@ func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	written := createTentativeTicket(t, laptop)
 	closeProgram(t, laptop)
 
-	ahead.Store(int64(enrol.CertificateTime + 40*24*time.Hour))
+	ahead.Store(int64(enrol.CertificateValidity + 40*24*time.Hour))
 	node, laptop = open(home, "127.0.0.2:0", Node), open(away, "127.0.0.1:0", Desktop)
-	if _, err := laptop.Join(t.Context(), api.Joining{Invite: inviteFor(t, node, "desktop")}); err != nil {
+	if _, err := laptop.Join(t.Context(), api.JoinOptions{Invite: inviteFor(t, node, "desktop")}); err != nil {
 		t.Fatal(err)
 	}
 	waitForRecord(t, node, written)

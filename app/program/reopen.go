@@ -82,7 +82,7 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 	if len(leaving) > 0 || wanted[0] != identity.Site() { // the user works at another site from now on
 		return p.reopenSite(ctx)
 	}
-	s.cluster.Syncer().Renew()
+	s.cluster.Syncer().RestartSessions()
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 	return nil
 }

@@ -29,7 +29,7 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	if err != nil || done.Recovery == "" {
 		t.Fatalf("%+v, %v", done, err)
 	}
-	if found := diskfiletest.Holding(t, filepath.Join(config.Data, "store"), secret); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, filepath.Join(config.Data, "store"), secret); len(found) > 0 {
 		t.Errorf("%v hold the ticket in the clear", found)
 	}
 	if p, err := openWith(t, silentConfig(config.Data)); !fault.Is(err, vault.PassphraseMissing) {

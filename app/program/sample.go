@@ -13,7 +13,7 @@ import (
 const maxUncommittedSampleBatches = 2
 
 // addSampleHistory fills a new site with the sample organisation and three years of its history.
-func (s *site) addSampleHistory(ctx context.Context, f api.FirstSite) error {
+func (s *site) addSampleHistory(ctx context.Context, f api.SiteOptions) error {
 	var waiting [][]record.EditID
 	await := func(left int) error {
 		for ; len(waiting) > left; waiting = waiting[1:] {
@@ -43,5 +43,5 @@ func (s *site) addSampleHistory(ctx context.Context, f api.FirstSite) error {
 	if err != nil {
 		return err
 	}
-	return s.store.Prove(ctx) // otherwise the next start would verify it while the user waits
+	return s.store.VerifyNewTables(ctx) // otherwise the next start would verify it while the user waits
 }

@@ -22,7 +22,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		p := openAt(t, t.TempDir())
 		defer closeProgram(t, p)
 		begun := time.Now()
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("%q begins in %v", language, time.Since(begun))
@@ -39,7 +39,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 			return found
 		}
 		known := list("kind=problem&filter=status:fixing&filter=known_error:yes")
-		if known.Total != 1 || known.Records[0].Words[problem.FieldWorkaround] == "" || known.Records[0].Priority == nil {
+		if known.Total != 1 || known.Records[0].Display[problem.FieldWorkaround] == "" || known.Records[0].Priority == nil {
 			t.Fatalf("%q: no known error is being fixed: %+v", language, known)
 		}
 		_, body := getRaw(t, p, "/records/"+known.Records[0].ID+"/links")
@@ -90,7 +90,7 @@ func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordLis
 	if hit.Total != 1 || len(hit.Nodes) != 2 || hit.Nodes[0].Class != "server" || len(hit.Edges) != 1 || hit.Edges[0].As != "hosts" || hit.Nodes[1].WorkCount != 5 {
 		t.Errorf("with the gateway break: %+v", hit)
 	}
-	incident := slices.IndexFunc(hit.Nodes[1].Work, func(work api.LinkedView) bool { return work.Kind == ticket.Incident })
+	incident := slices.IndexFunc(hit.Nodes[1].Work, func(work api.RecordSummary) bool { return work.Kind == ticket.Incident })
 	needed := impactOf(hit.Nodes[1].Work[incident].ID, "direction=needs&depth=1&kind=asset")
 	if len(needed.Nodes) != 2 || len(needed.Edges) != 0 || !needed.Further || needed.Total <= 2 {
 		t.Errorf("what the incident is about needs %+v", needed)
@@ -102,7 +102,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	withPast := func(seed uint32, language string) (*Program, string) {
 		p := openAt(t, t.TempDir())
 		t.Cleanup(func() { closeProgram(t, p) })
-		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		return p, reportText(t, p, "created?period=all&by=caller")

@@ -11,7 +11,7 @@ import (
 
 // TestInterfaceIsNotifiedAfterAnIndexRebuild checks that a search during a rebuild of the index, as after an upgrade, is repeated once
 // the index is complete.
-func TestWindowsSearchAgainOnceTheIndexIsWhole(t *testing.T) {
+func TestInterfaceIsNotifiedAfterAnIndexRebuild(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	told := p.Changes(t.Context())

@@ -20,9 +20,9 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Found sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the recovery
+// CreateSite sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the recovery
 // code if the folder is encrypted. With f.Keep it also creates the recovery key, and keeps both secrets until they are written down.
-func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, err error) {
+func (p *Program) CreateSite(ctx context.Context, f api.SiteOptions) (recovery string, err error) {
 	const op = "program.Found"
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -33,7 +33,7 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 	if err != nil {
 		return "", err
 	}
-	authority, membership, err := enrol.Found(p.folder.Device, enrol.Founding{
+	authority, membership, err := enrol.CreateCluster(p.folder.Device, enrol.ClusterSpec{
 		ClusterName: founding.SiteName,
 		Founder:     enrol.Identity{Role: Node, Name: founding.DeviceName, Person: founding.Person, Sites: []string{founding.SiteCode}},
 		Hosts:       []string{"localhost", "127.0.0.1"},
@@ -91,7 +91,7 @@ func (p *Program) checkNoSite(op string) error {
 }
 
 // newFounding completes and validates what the user entered for the new site.
-func (p *Program) newFounding(f api.FirstSite) (desk.Founding, error) {
+func (p *Program) newFounding(f api.SiteOptions) (desk.Founding, error) {
 	named, err := cluster.ParseDeviceName(f.Device)
 	if err != nil {
 		return desk.Founding{}, err
@@ -126,10 +126,10 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 		err = p.drafts.Reopen(p.folder.Key)
 	}
 	if err == nil {
-		err = p.drafts.Written() // discards the secrets of an unfinished first run
+		err = p.drafts.ConfirmSecrets() // discards the secrets of an unfinished first run
 	}
-	if err == nil && !unwritten.None() {
-		err = p.drafts.KeepUnwritten(unwritten, p.config.Wall())
+	if err == nil && !unwritten.IsEmpty() {
+		err = p.drafts.SaveUnconfirmedSecrets(unwritten, p.config.Wall())
 	}
 	if err == nil {
 		err = enrol.SaveMembership(p.folder.Path("device", "membership.json"), membership)
@@ -146,7 +146,7 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 }
 
 // writeFirstRecords writes a new site's first records, configuration and starter pack, and waits until they are committed.
-func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, f api.FirstSite) error {
+func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, f api.SiteOptions) error {
 	s := p.site
 	founding.Address = s.cluster.Address()
 	first, err := s.desk.Cluster().Found(ctx, founding)
@@ -177,7 +177,7 @@ func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding,
 // Join enrols this device with an invite and opens the site. It returns the recovery code if the folder is encrypted. A device that
 // already belongs to the invite's cluster only reconnects at the invite's addresses and leaves the invite unused; that is how it finds
 // a cluster that has moved or was recovered elsewhere.
-func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err error) {
+func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string, err error) {
 	const op = "program.Join"
 	invite, err := enrol.ParseInvite(j.Invite)
 	if err != nil {
@@ -205,7 +205,7 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 	}
 	defer p.releasePort()
 	joined, err := enrol.Applicant{
-		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person), AskAlike: j.AskAlike, Addresses: addresses,
+		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person), CheckSimilarNames: j.RejectSimilarName, Addresses: addresses,
 		Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall, Random: p.config.Random,
 	}.Join(ctx, invite)
 	if err != nil {

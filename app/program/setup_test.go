@@ -15,7 +15,7 @@ import (
 
 // TestASiteThatCannotBeReopenedIsNotReplaced ensures that founding another site in its folder is refused, because that would overwrite
 // its authority.
-func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
+func TestASiteThatCannotBeReopenedIsNotReplaced(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)
 	made := createTicket(t, p)
@@ -29,10 +29,10 @@ func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 	if err := p.reopenSite(over); err == nil || p.Services() != nil {
 		t.Fatalf("it was entered again: %v", err)
 	}
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Bern office", Code: "BER", Person: "Ben"}); !fault.Is(err, fault.Conflict) {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Bern office", Code: "BER", Person: "Ben"}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("another site is begun: %v", err)
 	}
-	if _, err := p.Join(t.Context(), api.Joining{Invite: invite, Person: "Ben"}); !fault.Is(err, fault.Conflict) {
+	if _, err := p.Join(t.Context(), api.JoinOptions{Invite: invite, Person: "Ben"}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("another site is joined: %v", err)
 	}
 	closeProgram(t, p)
@@ -44,7 +44,7 @@ func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 
 // TestAHalfFoundedSiteIsFoundedAgain checks that, if a new site's last file cannot be written, nobody works in a site that the next
 // start would not know.
-func TestASiteThatIsHalfBegunIsBegunAnew(t *testing.T) {
+func TestAHalfFoundedSiteIsFoundedAgain(t *testing.T) {
 	folder := t.TempDir()
 	p := openAt(t, folder)
 	defer closeProgram(t, p)
@@ -52,14 +52,14 @@ func TestASiteThatIsHalfBegunIsBegunAnew(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(inTheWay, "which cannot be removed"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	wish := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}
-	if _, err := p.Found(t.Context(), wish); err == nil || p.Services() != nil {
+	wish := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}
+	if _, err := p.CreateSite(t.Context(), wish); err == nil || p.Services() != nil {
 		t.Fatalf("it is entered, and says %v", err)
 	}
 	if err := os.RemoveAll(inTheWay); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Found(t.Context(), wish); err != nil {
+	if _, err := p.CreateSite(t.Context(), wish); err != nil {
 		t.Fatal(err)
 	}
 	createTicket(t, p)
@@ -86,14 +86,14 @@ func TestAFounderWhoDoesNotWaitForTheAnswerHasASite(t *testing.T) {
 	defer closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := p.Found(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.CreateSite(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Error(err)
 	}
 	createTicket(t, p)
 }
 
 // TestARetriedJoinUsesTheSameAddress matters because the cluster may have recorded the address before the first attempt failed.
-func TestWhoJoinsOnceMoreIsAtTheSameAddress(t *testing.T) {
+func TestARetriedJoinUsesTheSameAddress(t *testing.T) {
 	p := openAt(t, t.TempDir())
 	defer closeProgram(t, p)
 	first, err := p.reservePort()

@@ -48,7 +48,7 @@ type site struct {
 	tables      *query.Tables
 	index       *search.Index
 	feed        *projection.Feed
-	metricCache *metriccache.Tally
+	metricCache *metriccache.Cache
 	pending     *scheduler.Queue
 	overdue     scheduler.CheckCache
 	jobEnv      *scheduler.Env
@@ -174,13 +174,13 @@ func (s *site) configsyncConfig() configsync.Config {
 // newDesk returns a desk that asks rulebook for the current rules each time.
 func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
 	return desk.New(desk.Config{
-		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, System: s.replica.IsLatestFounder, Log: s.program.config.Log,
-		Pointing: func(id record.ID) []record.ID { return s.tables.Pointing(id) },
+		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, IsSystemDevice: s.replica.IsLatestFounder, Log: s.program.config.Log,
+		Backlinks: func(id record.ID) []record.ID { return s.tables.LinkingTo(id) },
 		Having: func(kind string, wanted map[string][]string) []record.ID {
 			if s.tables == nil || s.tables.For(kind) == nil {
 				return nil // the lists are not built yet
 			}
-			return s.tables.For(kind).Having(wanted)
+			return s.tables.For(kind).Matching(wanted)
 		},
 		Names:  s.names,
 		Tables: func() *query.Tables { return s.tables }, Now: s.program.config.Wall, Modules: itsm.DeskModules(),
@@ -237,13 +237,13 @@ func (s *site) prepareJobs(context.Context) error {
 	return nil
 }
 
-func (s *site) provisional(state *record.State) string { return desk.Provisional(s.kinds, state) }
+func (s *site) provisional(state *record.State) string { return desk.ProvisionalNumber(s.kinds, state) }
 
 // startFiles starts the attachment cache. A node keeps all attachments, so that other devices may drop theirs.
 func (s *site) startFiles(context.Context) error {
 	s.files = filecache.New(filecache.Config{
 		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.replica.Trust.Identity().Role == Node,
-		Out: s.replica.IsExcluded, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		IsExcluded: s.replica.IsExcluded, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	s.onClose(s.files.Close)
 	return nil
@@ -270,7 +270,7 @@ func (s *site) startCluster(ctx context.Context) error {
 		return err
 	}
 	s.onClose(s.cluster.Close)
-	s.files.Share(s.cluster.Syncer())
+	s.files.SetSharing(s.cluster.Syncer())
 	return nil
 }
 
@@ -281,18 +281,18 @@ func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
-		AroundDevices: func(meant func(string) bool) exchange.Walker {
+		DeviceWalker: func(meant func(string) bool) exchange.Walker {
 			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: meant}
 		},
 		May: func(permission string) (bool, error) {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
 			return may[permission], err
 		},
-		Refusal: func(draft record.Draft) (string, error) {
-			return s.desk.Refusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
+		Validate: func(draft record.Draft) (string, error) {
+			return s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
 		},
 		Zone:       s.zone,
-		LogMapping: s.config.LogMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase, MappingsPath: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	if err != nil {
 		return err
@@ -313,12 +313,12 @@ func (s *site) savedMappingsFile() string {
 // choices returns the values that a field can take: the configured choices or, for a status field, the states of the workflow in force.
 func (s *site) choices(kind, field string) []api.Choice {
 	definition, known := s.desk.Kinds().Kind(kind)
-	machine, staged := s.desk.Machine(kind)
+	machine, staged := s.desk.Workflow(kind)
 	if !known || !staged {
-		return s.config.Words().Choices(kind, field)
+		return s.config.Published().Choices(kind, field)
 	}
 	if state, _ := definition.Field(field); state.Rule != record.RuleState {
-		return s.config.Words().Choices(kind, field)
+		return s.config.Published().Choices(kind, field)
 	}
 	var states []api.Choice
 	for _, state := range machine.States() {
@@ -332,7 +332,7 @@ func (s *site) newServices() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
-		Files: s.files, Company: s.cluster.Presence(), Pack: s.newPackKeeper(), Tally: s.metricCache,
+		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackKeeper(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
 		ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}

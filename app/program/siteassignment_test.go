@@ -48,7 +48,7 @@ func assignSites(t *testing.T, p, other *Program, op record.Op, code string) {
 	t.Helper()
 	device := identity.DeviceRecord(other.folder.Device.ID())
 	m := record.Mutation{Op: op, Field: identity.FieldSites, Value: record.Text(code)}
-	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: device, Mutations: []record.Mutation{m}}); err != nil {
+	if _, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: device, Mutations: []record.Mutation{m}}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -84,7 +84,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
 		return len(other.currentSite().replica.Trust.Identity().Sites)
 	})
-	if seen(other, ticket) || len(diskfiletest.Holding(t, folder, marker)) > 0 {
+	if seen(other, ticket) || len(diskfiletest.FilesContaining(t, folder, marker)) > 0 {
 		t.Fatal("a device holds what belongs to a site that is not its own")
 	}
 
@@ -115,7 +115,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	if err := other.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if found := diskfiletest.Holding(t, folder, marker); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, folder, marker); len(found) > 0 {
 		t.Errorf("what was left is still in %v", found)
 	}
 	other = openAt(t, folder)

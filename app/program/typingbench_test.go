@@ -31,7 +31,7 @@ func BenchmarkWhileTyping(b *testing.B) {
 	words := func(round int) string { return strings.Join(queries[round%len(queries)].Words, " ") }
 	var drafts []record.Draft
 	for i := range articles {
-		draft, _, err := p.site.desk.DraftOf(p.site.actor(), desk.Creation{Kind: knowledge.Article, Action: desk.ActionImport, Fields: map[string]record.Value{
+		draft, _, err := p.site.desk.CreationDraft(p.site.actor(), desk.Creation{Kind: knowledge.Article, Action: desk.ActionImport, Fields: map[string]record.Value{
 			knowledge.FieldTitle: record.Text(fmt.Sprintf("%s %d", words(i), i)), knowledge.FieldBody: record.Text(words(i + 1)),
 			knowledge.FieldStatus: record.Text(knowledge.Published),
 		}})
@@ -61,7 +61,7 @@ func BenchmarkWhileTyping(b *testing.B) {
 		})
 	}
 	b.Run("due", func(b *testing.B) {
-		open := p.site.tables.For(ticket.Incident).Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
+		open := p.site.tables.For(ticket.Incident).Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
 		var states []*record.State
 		for _, id := range open {
 			state, err := p.site.store.View(id)

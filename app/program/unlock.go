@@ -35,7 +35,7 @@ func (p *Program) NeedsCode() bool {
 
 // Unlock unlocks an encrypted data folder with what the user entered, and opens its site. The caller has had a new passphrase
 // confirmed. It does nothing if the folder is open.
-func (p *Program) Unlock(ctx context.Context, with api.Unlocking) error {
+func (p *Program) Unlock(ctx context.Context, with api.UnlockOptions) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.lockedBy == "" {

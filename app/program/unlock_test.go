@@ -24,17 +24,17 @@ func openLikeTheWindow(t *testing.T, folder string, keys datafolder.Keys) *Progr
 func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	folder := t.TempDir()
 	p := openLikeTheWindow(t, folder, datafolder.Keys{})
-	first := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
-	if _, err := p.Found(t.Context(), first); !fault.Is(err, vault.KeyringMissing) {
+	first := api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
+	if _, err := p.CreateSite(t.Context(), first); !fault.Is(err, vault.KeyringMissing) {
 		t.Fatalf("without a keyring it says %v", err)
 	}
 	first.Passphrase = passphrase
-	recovery, err := p.Found(t.Context(), first)
+	recovery, err := p.CreateSite(t.Context(), first)
 	if err != nil {
 		t.Fatal(err)
 	}
 	made := createTicket(t, p)
-	if err := p.Drafts().Keep(drafts.Draft{Key: "new", Value: []byte(`"half a ticket"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
+	if err := p.Drafts().Save(drafts.Draft{Key: "new", Value: []byte(`"half a ticket"`)}, drafts.Sequence{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, p)
@@ -44,18 +44,18 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 		t.Fatalf("the next start is shut by %q", p.Locked())
 	}
 	for _, wrong := range []struct {
-		with api.Unlocking
+		with api.UnlockOptions
 		code fault.Code
 	}{
-		{api.Unlocking{}, vault.PassphraseMissing},
-		{api.Unlocking{Passphrase: "another horse altogether"}, vault.PassphraseWrong},
-		{api.Unlocking{RecoveryCode: "0000"}, vault.RecoveryWrong},
+		{api.UnlockOptions{}, vault.PassphraseMissing},
+		{api.UnlockOptions{Passphrase: "another horse altogether"}, vault.PassphraseWrong},
+		{api.UnlockOptions{RecoveryCode: "0000"}, vault.RecoveryWrong},
 	} {
 		if err := p.Unlock(t.Context(), wrong.with); !fault.Is(err, wrong.code) || p.Services() != nil {
 			t.Errorf("%+v gives %v, want %s", wrong.with, err, wrong.code)
 		}
 	}
-	if err := p.Unlock(t.Context(), api.Unlocking{Passphrase: passphrase}); err != nil || p.Locked() != "" {
+	if err := p.Unlock(t.Context(), api.UnlockOptions{Passphrase: passphrase}); err != nil || p.Locked() != "" {
 		t.Fatalf("the passphrase leaves it shut by %q: %v", p.Locked(), err)
 	}
 	if state, err := p.site.store.View(made); err != nil || state == nil {
@@ -69,7 +69,7 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	// Whoever lost the passphrase has the code, and gives a new one.
 	const fresh = "a mule, correctly stapled"
 	p = openLikeTheWindow(t, folder, datafolder.Keys{})
-	if err := p.Unlock(t.Context(), api.Unlocking{RecoveryCode: recovery, Passphrase: fresh}); err != nil {
+	if err := p.Unlock(t.Context(), api.UnlockOptions{RecoveryCode: recovery, Passphrase: fresh}); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, p)

@@ -10,19 +10,19 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Unwritten returns the secrets that were created here and that nobody has confirmed writing down. It leaves out secrets that were
+// UnconfirmedSecrets returns the secrets that were created here and that nobody has confirmed writing down. It leaves out secrets that were
 // replaced since, and a recovery key that is not committed yet.
-func (p *Program) Unwritten() (drafts.Secrets, error) {
+func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 	s := p.currentSite()
 	if s == nil {
 		return drafts.Secrets{}, nil // an unfinished first run creates new ones
 	}
-	saved, err := p.drafts.Unwritten()
-	if err != nil || saved.None() {
+	saved, err := p.drafts.UnconfirmedSecrets()
+	if err != nil || saved.IsEmpty() {
 		return saved, err
 	}
 	if saved.RecoveryCode != "" {
-		if _, err := vault.Open(p.config.Data, vault.Means{Recovery: saved.RecoveryCode}); fault.Is(err, vault.RecoveryWrong) {
+		if _, err := vault.Open(p.config.Data, vault.Credentials{Recovery: saved.RecoveryCode}); fault.Is(err, vault.RecoveryWrong) {
 			saved.RecoveryCode = ""
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 func unwritten(t *testing.T, p *Program) drafts.Secrets {
 	t.Helper()
-	kept, err := p.Unwritten()
+	kept, err := p.UnconfirmedSecrets()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true, Keep: true})
+	code, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true, Keep: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,30 +50,30 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if again := unwritten(t, p); again != made {
 		t.Errorf("after a start %+v is kept, want %+v", again, made)
 	}
-	if _, err := vault.Reissue(folder, keys.Means(), rand.Reader); err != nil {
+	if _, err := vault.ReplaceRecoveryCode(folder, keys.Means(), rand.Reader); err != nil {
 		t.Fatal(err)
 	}
 	if left := unwritten(t, p); left != (drafts.Secrets{RecoveryKey: made.RecoveryKey}) {
 		t.Errorf("%+v is to be written down although the code is void", left)
 	}
-	if err := p.Drafts().Written(); err != nil {
+	if err := p.Drafts().ConfirmSecrets(); err != nil {
 		t.Fatal(err)
 	}
-	if left := unwritten(t, p); !left.None() {
+	if left := unwritten(t, p); !left.IsEmpty() {
 		t.Errorf("%+v is kept although it is written down", left)
 	}
 }
 
-func TestAVoidRecoveryKeyIsNoneToWriteDown(t *testing.T) {
+func TestAReplacedRecoveryKeyIsNotOffered(t *testing.T) {
 	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, p)
-	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
-	if kept := unwritten(t, p); !kept.None() {
+	if kept := unwritten(t, p); !kept.IsEmpty() {
 		t.Errorf("nothing was asked to be kept, and %+v is", kept)
 	}
 	sync := p.Services().Sync
@@ -84,7 +84,7 @@ func TestAVoidRecoveryKeyIsNoneToWriteDown(t *testing.T) {
 	if _, err := sync.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
-	if kept := unwritten(t, p); !kept.None() {
+	if kept := unwritten(t, p); !kept.IsEmpty() {
 		t.Errorf("another key was made since, and %+v is to be written down", kept)
 	}
 }

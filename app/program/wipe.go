@@ -43,7 +43,7 @@ var siteParts = []string{
 	"raft",
 	"store",
 	"configuration.git",
-	"configuration" + config.KeptEnding,
+	"configuration" + config.BackupSuffix,
 	crashOutputName,
 	lastCrashName,
 	recovery.RejoinFile,
@@ -52,7 +52,7 @@ var siteParts = []string{
 }
 
 // asidePrefixes start the names of what a recovery, a rejoin or an upgrade has set aside. Those folders hold records too.
-var asidePrefixes = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.AsideBegins}
+var asidePrefixes = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.SetAsidePrefix}
 
 // wipe closes the site and erases its data. After a crash, the next start finishes the job before it opens anything.
 func (p *Program) wipe() {

@@ -23,11 +23,11 @@ func joinWithManualClock(t *testing.T) (p, q *Program, hands *manualClock, id re
 	if err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
+	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := q.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
+	if _, err := q.Join(t.Context(), api.JoinOptions{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
 	id = createTicket(t, p)
@@ -52,7 +52,7 @@ func rename(t *testing.T, p *Program, id record.ID, title string) *record.Edit {
 		t.Fatal(err)
 	}
 	m := record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text(title), Seen: shown.SeenIn("title")}
-	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: []record.Mutation{m}}); err != nil {
+	if _, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: []record.Mutation{m}}); err != nil {
 		t.Fatal(err)
 	}
 	edits := p.site.store.PendingOf(id)

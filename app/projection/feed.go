@@ -148,7 +148,7 @@ func (f *Feed) follow(ctx context.Context) {
 		case <-f.configuration.Changed():
 			f.logFailure(ctx, f.applyConfiguration(ctx))
 			quiet.Reset(idleTime)
-		case <-f.index.Anew():
+		case <-f.index.Resets():
 			f.RebuildIndex()
 			quiet.Reset(idleTime)
 		case <-quiet.C:
@@ -292,7 +292,7 @@ func (f *Feed) refreshRecords(ids []record.ID, event *api.ChangeEvent) error {
 		}
 	}
 	kinds := map[string]bool{}
-	for _, kind := range f.tables.Forget(gone...) { // their creation was refused or withdrawn
+	for _, kind := range f.tables.Remove(gone...) { // their creation was refused or withdrawn
 		kinds[kind] = true
 	}
 	for _, state := range states {

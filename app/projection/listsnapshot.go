@@ -157,7 +157,7 @@ func maxIncrementalChanges(records int) uint64 { return uint64(records/2 + 1000)
 // unreliableRows returns the records whose rows may be wrong even without a new commit: those with tentative edits, which a power cut
 // can lose, and those with parked edits.
 func (f *Feed) unreliableRows() []record.ID {
-	ids := f.tables.Having(query.FacetMark, query.MarkPending, query.MarkParked)
+	ids := f.tables.Matching(query.FacetMark, query.MarkPending, query.MarkParked)
 	return append(ids, f.parked.recordIDs()...)
 }
 
@@ -174,7 +174,7 @@ func (f *Feed) refreshRestoredRows(ctx context.Context, ids []record.ID) error {
 		if err != nil {
 			return err
 		}
-		f.tables.Forget(gone...)
+		f.tables.Remove(gone...)
 		for _, state := range states {
 			f.pending.Add(state)
 		}
@@ -218,7 +218,7 @@ func (f *Feed) verifyStore(ctx context.Context) {
 		case <-ctx.Done():
 		}
 	}()
-	if err := f.store.Prove(ctx); err != nil && ctx.Err() == nil {
+	if err := f.store.VerifyNewTables(ctx); err != nil && ctx.Err() == nil {
 		f.log.Warn("the next start may take longer: the database's new tables could not be looked at", "error", err)
 	}
 }

@@ -59,7 +59,7 @@ func (f *Feed) loadIndex(ctx context.Context) error {
 // UnindexedRecords returns the records that changed since the index's mark, or false if any record may have.
 func (f *Feed) UnindexedRecords(ctx context.Context) ([]record.ID, bool, error) {
 	var header indexMark
-	if f.index.Fresh() || record.Decode([]byte(f.index.Mark()), &header) != nil || header.Version != f.version {
+	if f.index.WasReset() || record.Decode([]byte(f.index.Checkpoint()), &header) != nil || header.Version != f.version {
 		return nil, false, nil
 	}
 	return f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
@@ -71,10 +71,10 @@ func (f *Feed) RebuildIndex() {
 	f.log.Info("the search index is filled anew")
 	f.rebuilds.Go(func() {
 		position, _ := f.store.Position()
-		err := f.index.Refill(f.encodeMark(position), func(put func(...search.Document)) error {
+		err := f.index.Rebuild(f.encodeMark(position), func(put func(...search.Document)) error {
 			batch := make([]search.Document, 0, indexBatchSize)
 			err := f.store.EachView(f.life, func(state *record.State) error {
-				if batch = append(batch, f.desk.Document(state)); len(batch) == indexBatchSize {
+				if batch = append(batch, f.desk.SearchDocument(state)); len(batch) == indexBatchSize {
 					put(batch...)
 					batch = batch[:0]
 				}
@@ -106,7 +106,7 @@ func (f *Feed) encodeMark(position store.Position) string {
 func (f *Feed) indexRecords(states []*record.State, gone []record.ID) {
 	documents := make([]search.Document, 0, len(states)+len(gone))
 	for _, state := range states {
-		documents = append(documents, f.desk.Document(state))
+		documents = append(documents, f.desk.SearchDocument(state))
 	}
 	for _, id := range gone {
 		documents = append(documents, search.Document{ID: id, Gone: true})
@@ -125,7 +125,7 @@ func (f *Feed) markIndex(ahead int) bool {
 	if !reached {
 		return false
 	}
-	f.index.SetMark(f.encodeMark(position))
+	f.index.SetCheckpoint(f.encodeMark(position))
 	f.indexState.unmarked.Store(0)
 	return true
 }
@@ -133,7 +133,7 @@ func (f *Feed) markIndex(ahead int) bool {
 // FlushIndex waits until all indexed documents and the mark are on disk.
 func (f *Feed) FlushIndex(ctx context.Context) {
 	f.rebuilds.Wait()
-	if err := f.index.Settle(ctx); err != nil {
+	if err := f.index.Flush(ctx); err != nil {
 		f.log.Warn("a part of the search index is made anew at the next start", "error", err)
 	}
 }

@@ -24,7 +24,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-func TestAFileIsAttachedInOneChange(t *testing.T) {
+func TestAttachmentIsSavedInOneEdit(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()
 	content := bytes.Repeat([]byte("holdfast"), 100_000)
@@ -62,7 +62,7 @@ func TestAFileIsAttachedInOneChange(t *testing.T) {
 	}
 }
 
-func TestHalfAFileIsNeverAttached(t *testing.T) {
+func TestIncompleteUploadIsNotAttached(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()
 	path := "/records/" + id + "/attachments/" + uuid.NewString()
@@ -106,7 +106,7 @@ func TestHalfAFileIsNeverAttached(t *testing.T) {
 }
 
 // A peer can attach anything, so no attachment may be served in a form that a browser executes.
-func TestNothingAttachedRunsInTheInterface(t *testing.T) {
+func TestAttachmentsAreServedWithoutActiveContent(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()
 	for _, c := range []struct {
@@ -137,7 +137,7 @@ func TestNothingAttachedRunsInTheInterface(t *testing.T) {
 	}
 }
 
-func TestAnotherDesktopGetsWhatItAsksFor(t *testing.T) {
+func TestDesktopFetchesAttachmentOnDemand(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	other := p.AddDesktop(t, "Ben")
 	if policy := apptest.Get[api.FilePolicy](t, p, "/prefs/files"); !policy.Fixed || policy.Keep != "all" {
@@ -169,7 +169,7 @@ func TestAnotherDesktopGetsWhatItAsksFor(t *testing.T) {
 	}
 	other.Request(t, http.MethodPost, path+"/fetch", nil)
 	waittest.For(t, "the file to be fetched", func() (any, bool) {
-		file := other.Services().Files.Standing(record.Hash(sha256.Sum256(apptest.PNG(t))))
+		file := other.Services().Files.Status(record.Hash(sha256.Sum256(apptest.PNG(t))))
 		return file, file.State == api.FileHere
 	})
 	if got := other.Request(t, http.MethodGet, path+"/content", nil); !bytes.Equal(got.Body.Bytes(), apptest.PNG(t)) {

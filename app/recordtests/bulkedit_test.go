@@ -21,10 +21,10 @@ func TestBulkResolveFillsRequiredFieldsOnlyWhereEmpty(t *testing.T) {
 	for _, request := range []apptest.Fields{{"changes": []apptest.Fields{{"op": "transition", "to": "resolved", "with": with}}}, {"macro": "solved"}} {
 		own, none := p.CreateIncident(t, apptest.Fields{"service": mail}), p.CreateIncident(t, apptest.Fields{})
 		request["records"], request["dry"] = []string{own, none}, true
-		apptest.AssertContains(t, fmt.Sprintf("%+v", apptest.Post[api.ManyChanged](t, p, "/records/changes", request)),
+		apptest.AssertContains(t, fmt.Sprintf("%+v", apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)),
 			"Display:Printing Filled:1 Replaced:0 Kept:1", "Display:Resolved Filled:0 Replaced:2 Kept:0")
 		delete(request, "dry")
-		apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
+		apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
 		p.WaitCommitted(t)
 		for id, want := range map[string]string{own: mail, none: printing} {
 			if state := p.Record(t, id); state.Text("status") != "resolved" || state.Ref("service").String() != want {
@@ -38,14 +38,14 @@ func TestAMacroReassignsTicketsThatAlreadyHaveItsStatus(t *testing.T) {
 	p := apptest.New(t)
 	id := p.CreateIncident(t, apptest.Fields{"assignee": p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}})})
 	p.Transition(t, id, "in_progress")
-	apptest.Post[api.ManyChanged](t, p, "/records/changes", apptest.Fields{"records": []string{id}, "macro": "take-over"})
+	apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{"records": []string{id}, "macro": "take-over"})
 	p.WaitCommitted(t)
 	if got := p.Record(t, id).Ref("assignee"); got != p.Actor().Person {
 		t.Errorf("the ticket is assigned to %s", p.Desk().NameOf(got))
 	}
 }
 
-func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
+func TestBulkEditPreviewsAppliesAndUndoes(t *testing.T) {
 	p := apptest.New(t)
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
 	held, closed := ids[2], ids[3]
@@ -70,21 +70,21 @@ func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
 		return all
 	}
 	before := status()
-	plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
+	plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
 	if plan.Changed != 3 || plan.Refused != 1 || len(plan.Reasons) != 1 || plan.Reasons[0].Records[0].ID != closed.String() || !maps.Equal(status(), before) {
 		t.Errorf("the preview says %+v, and the tickets are %v after it", plan, status())
 	}
 	delete(request, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
+	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
 	if now := status(); done.Changed != 3 || now["in_progress"] != 3 || now["tagged"] != 3 {
 		t.Errorf("%+v made them %v", done, now)
 	}
-	if again := apptest.Post[api.ManyChanged](t, p, "/records/changes", request); again.Changed != 0 || again.Same != 3 {
+	if again := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); again.Changed != 0 || again.Unchanged != 3 {
 		t.Errorf("the same once more says %+v", again)
 	}
 	p.WaitCommitted(t)
 	p.CommitMutations(t, ids[0], apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Lunch")}))
-	back := apptest.Post[api.ManyChanged](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
+	back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
 	p.WaitCommitted(t)
 	if now := status(); back.Changed != 2 || back.Refused != 1 || now["on_hold"] != 2 || now["new"] != 1 || now["tagged"] != 1 {
 		t.Errorf("%+v made them %v, want one that somebody went on with, one that waits again and one that is new", back, now)
@@ -95,7 +95,7 @@ func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
 	}
 }
 
-func TestAPriorityOfManyIsTakenBackToWhatItWas(t *testing.T) {
+func TestBulkUndoRestoresPreviousPriority(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t)
 	priority := func() string {
@@ -106,8 +106,8 @@ func TestAPriorityOfManyIsTakenBackToWhatItWas(t *testing.T) {
 		}
 		return state.Shown("priority").AsText()
 	}
-	override := func(to, why string) api.ManyChanged {
-		return apptest.Post[api.ManyChanged](t, p, "/records/changes", map[string]any{"records": []string{id.String()}, "changes": []map[string]any{
+	override := func(to, why string) api.BulkEditResult {
+		return apptest.Post[api.BulkEditResult](t, p, "/records/changes", map[string]any{"records": []string{id.String()}, "changes": []map[string]any{
 			{"op": "set", "field": "priority", "value": to}, {"op": "set", "field": "priority_reason", "value": why},
 		}})
 	}
@@ -117,7 +117,7 @@ func TestAPriorityOfManyIsTakenBackToWhatItWas(t *testing.T) {
 		if got := priority(); got != "1" {
 			t.Fatalf("%s: the priority is %s after %+v", why, got, done)
 		}
-		apptest.Post[api.ManyChanged](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
+		apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
 		if got := priority(); got != before {
 			t.Errorf("%s: taken back it is %s, want %s", why, got, before)
 		}
@@ -125,9 +125,9 @@ func TestAPriorityOfManyIsTakenBackToWhatItWas(t *testing.T) {
 	}
 }
 
-func TestAStatusOfAnotherKindIsRefusedInWords(t *testing.T) {
+func TestBulkEditExplainsStatusOfAnotherKind(t *testing.T) {
 	p := apptest.New(t)
-	plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", map[string]any{
+	plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", map[string]any{
 		"records": []string{p.ReportIncident(t).String()}, "dry": true, "changes": []map[string]any{{"op": "transition", "to": "in_fulfilment"}},
 	})
 	if len(plan.Reasons) != 1 || plan.Reasons[0].Sentence != "This kind of record has no such status." {

@@ -29,11 +29,11 @@ type genericClient struct {
 
 // constrainedValues holds two valid values for each field that does not accept every value of its type.
 var constrainedValues = map[string][2]string{
-	governance.FieldRate:    {"0.3", "2"},
-	identity.FieldZone:      {"Europe/Paris", "Asia/Tokyo"},
-	finance.FieldRate:       {"0.9", "1,1"},
-	governance.FieldRecords: {"incident", "request"},
-	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
+	governance.FieldRate:         {"0.3", "2"},
+	identity.FieldZone:           {"Europe/Paris", "Asia/Tokyo"},
+	finance.FieldRate:            {"0.9", "1,1"},
+	governance.FieldRetainedKind: {"incident", "request"},
+	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
 }
 
 // sampleValue returns one of two different valid values for a field; which is 0 or 1.
@@ -75,7 +75,7 @@ func (c *genericClient) blindEdit(t *testing.T, p *apptest.App, field api.FieldM
 }
 
 // reasonFields maps each field that can be overridden to the field that must say why.
-var reasonFields = map[string]string{trait.FieldPriority: trait.FieldPriorityReason, ticket.FieldDueSet: ticket.FieldDueReason}
+var reasonFields = map[string]string{trait.FieldPriority: trait.FieldPriorityReason, ticket.FieldDueOverride: ticket.FieldDueReason}
 
 // recordPair returns the ids of two records of a kind, creating them on first use.
 func (c *genericClient) recordPair(t *testing.T, p *apptest.App, kind string) [2]string {
@@ -106,7 +106,7 @@ func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which 
 func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]api.ConflictView {
 	t.Helper()
 	found := map[string]api.ConflictView{}
-	for _, one := range apptest.Get[api.Review](t, p, "/conflicts").Conflicts {
+	for _, one := range apptest.Get[api.ConflictReview](t, p, "/conflicts").Conflicts {
 		if one.Record.ID == id.String() {
 			found[one.Field] = one
 		}
@@ -120,7 +120,7 @@ var conflictingRules = []record.Rule{record.RuleRegister, record.RuleText, recor
 // For every kind and every field that two people can edit concurrently, a conflict is listed for review and can be resolved there.
 //
 //holdfast:slow
-func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
+func TestEveryConflictIsShownAndCanBeResolved(t *testing.T) {
 	p := apptest.New(t)
 	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
 	for _, kind := range c.kinds {
@@ -183,7 +183,7 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 }
 
 // One person archives a ticket offline while another edits it.
-func TestAnArchivedTicketThatOthersChangedIsSettled(t *testing.T) {
+func TestArchiveConflictCanBeResolved(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	q := p.AddDesktop(t, "Ben")
 	p.Promote(t, q)
@@ -218,7 +218,7 @@ func TestAnArchivedTicketThatOthersChangedIsSettled(t *testing.T) {
 }
 
 // Answering the risk questions of a change one after the other must not cause a conflict.
-func TestAnswersAboutARiskAreNoConflict(t *testing.T) {
+func TestRiskAnswersCauseNoConflict(t *testing.T) {
 	p := apptest.New(t)
 	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
 	id := c.create(t, p, "change", 0)

@@ -18,7 +18,7 @@ fields:
 
 // A custom field is listed, filtered, searched and validated like a built-in one, without a restart. Its values survive the removal of
 // its definition.
-func TestAFieldOfOnesOwn(t *testing.T) {
+func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
 	old := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "From before", "caller", me, "channel", "phone"))
@@ -43,7 +43,7 @@ func TestAFieldOfOnesOwn(t *testing.T) {
 	created := apptest.Post[api.RecordView](t, p, "/records/incident",
 		apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware", "floor", "cellar", "rack_note", "Behind the boiler"))
 	waittest.True(t, "the number of incidents in the cellar", func() bool { return list("&filter=floor:Cellar").Total == 1 })
-	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != created.ID || found[0].Words["own_floor"] != "Cellar" {
+	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != created.ID || found[0].Display["own_floor"] != "Cellar" {
 		t.Errorf("found %+v", found)
 	}
 	waittest.Equal(t, "the number of search hits", 1, func() int {

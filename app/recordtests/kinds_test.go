@@ -12,7 +12,7 @@ import (
 )
 
 // A board card shows the user of an asset, and a link from a problem to an incident defaults to "causes".
-func TestCardsAndLinksSayWhatTheirKindMeans(t *testing.T) {
+func TestCardsAndLinkDefaultsDependOnTheKind(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
 	laptop := apptest.Post[api.RecordView](t, p, "/records/asset", apptest.CreateBody("name", "nb-1", "class", "laptop", "user", me))
@@ -40,7 +40,7 @@ func TestCardsAndLinksSayWhatTheirKindMeans(t *testing.T) {
 }
 
 // An invalid choice is a client error whose message lists the valid choices.
-func TestAWrongChoiceIsRefusedWithWhatIsAllowed(t *testing.T) {
+func TestInvalidChoiceErrorListsValidChoices(t *testing.T) {
 	p := apptest.New(t)
 	wrong := apptest.CreateBody("title", "Pump", "impact", "medium")
 	answer := p.Request(t, http.MethodPost, "/records/problem", wrong)

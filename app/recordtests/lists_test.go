@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-func TestRecordsAreCutByDatesGroupedAndPutOnBoardsAndCalendars(t *testing.T) {
+func TestDateFiltersGroupsBoardsAndCalendars(t *testing.T) {
 	p := apptest.New(t)
 	titles := map[string]string{"Old text": "2026-03-10T22:30:00Z", "New text": "2026-04-01T08:00:00Z", "Timeless text": ""}
 	for title, review := range titles {

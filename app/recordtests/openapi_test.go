@@ -135,7 +135,7 @@ func (d *openAPIDocument) validateResponse(method, path string, answer *httptest
 }
 
 // Scripts are written against the OpenAPI description, so both successful responses and errors must match it.
-func TestAnswersAreAsTheyAreDescribed(t *testing.T) {
+func TestResponsesMatchOpenAPIDescription(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()
 	handler := p.Handler()

@@ -10,7 +10,7 @@ import (
 )
 
 func TestDocumentsUseAndNameTheSitesZone(t *testing.T) {
-	p := apptest.New(t, apptest.WithSite(api.FirstSite{Name: "Auckland", Code: "AKL", Person: "Ana", Zone: "Pacific/Auckland"}))
+	p := apptest.New(t, apptest.WithSite(api.SiteOptions{Name: "Auckland", Code: "AKL", Person: "Ana", Zone: "Pacific/Auckland"}))
 	// The purchase date is midnight in Los Angeles, as an earlier release stored it there.
 	laptop := p.Create(t, "asset", apptest.Fields{
 		"name": "nb-1", "class": "laptop", "purchased_at": "2026-03-10T07:00:00Z", "reported_at": "2026-03-31T20:00:00Z",

@@ -115,7 +115,7 @@ func (r *recovery) listCandidates(ctx context.Context, former map[record.DeviceI
 func (r *recovery) runningNodes(ctx context.Context, others []candidate, known int, former map[record.DeviceID]bool) []string {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	dialer := &transport.Dialer{Credentials: r.trust, Wall: r.folder.Wall, Entries: cluster.EntryFormat()}
+	dialer := &transport.Dialer{Credentials: r.trust, Wall: r.folder.Wall, EntryFormat: cluster.EntryFormat()}
 	var mu sync.Mutex
 	names := map[string]bool{}
 	ask := func(address, name string, node bool) {
@@ -190,7 +190,7 @@ func (r *recovery) discoverAddresses(ctx context.Context) []string {
 	if err != nil {
 		return nil
 	}
-	around.Look(true)
+	around.SetSearching(true)
 	ctx, cancel := context.WithTimeout(ctx, discoveryTime)
 	defer cancel()
 	<-ctx.Done()

@@ -87,7 +87,7 @@ func (r *recovery) recover(ctx context.Context, options RecoverOptions) (Recover
 		err = r.refound(ctx, options.Key)
 	}
 	if err == nil {
-		err = r.store.Completed(ctx) // the cluster continues from this data, so it is complete by definition
+		err = r.store.MarkComplete(ctx) // the cluster continues from this data, so it is complete by definition
 	}
 	return r.result, errors.Join(err, r.store.Close())
 }
@@ -243,8 +243,8 @@ func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 	return signed.Number, book.Learn(ctx, [][]byte{signed.Statement})
 }
 
-func (r *recovery) openBook() (*generation.Book, error) {
-	return generation.OpenBook(r.store, r.membership.Cluster.String(), r.trust.VerifyStatement, nil)
+func (r *recovery) openBook() (*generation.History, error) {
+	return generation.OpenHistory(r.store, r.membership.Cluster.String(), r.trust.VerifyStatement, nil)
 }
 
 // learnRecoveries saves the statements of earlier recoveries that a backup contains.

@@ -33,7 +33,7 @@ type Program interface {
 	// Cluster returns nil while the device belongs to no site.
 	Cluster() *cluster.Service
 	Changes(ctx context.Context) <-chan api.ChangeEvent
-	Join(ctx context.Context, j api.Joining) (recoveryCode string, err error)
+	Join(ctx context.Context, j api.JoinOptions) (recoveryCode string, err error)
 	Close() error
 }
 

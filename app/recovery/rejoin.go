@@ -110,7 +110,7 @@ func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 	if row, known := replica.Tables.Row(record.ID(replica.Trust.Device().ID())); known {
 		r.progress.Named = row.Title
 	}
-	if err := errors.Join(p.Close(), upgrade.Drop(r.folder.Dir)); err != nil { // the pre-upgrade copy belongs to the old device
+	if err := errors.Join(p.Close(), upgrade.RemoveCopy(r.folder.Dir)); err != nil { // the pre-upgrade copy belongs to the old device
 		return err
 	}
 	r.progress.Aside = FolderAsidePrefix + r.folder.Wall().UTC().Format("20060102T150405.000")
@@ -138,7 +138,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			return fault.New(fault.Conflict, op, "This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.")
 		case s.IsComplete():
 			return nil
-		case s.Status().ShutOut: // no peer accepts its data any more
+		case s.Status().Revoked: // no peer accepts its data any more
 			r.report("This node was taken out of the group. What it holds stays in its folder.")
 			return nil
 		}
@@ -156,7 +156,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			belonged = belongs
 		}
 		if call && !s.ReachesRecoveredCluster() {
-			if err := s.Syncer().Call(ctx, invite.Addresses...); err != nil && ctx.Err() == nil {
+			if err := s.Syncer().Connect(ctx, invite.Addresses...); err != nil && ctx.Err() == nil {
 				r.folder.Log.Info("nobody answered at the addresses of the invite", "error", err)
 			}
 		}
@@ -267,7 +267,7 @@ func (r *rejoiner) join(ctx context.Context) error {
 	if p.Cluster() == nil {
 		locked, err := vault.Exists(r.result.Aside)
 		if err == nil {
-			r.result.Recovery, err = p.Join(ctx, api.Joining{Invite: r.invite, Device: r.progress.Named, Encrypt: locked})
+			r.result.Recovery, err = p.Join(ctx, api.JoinOptions{Invite: r.invite, Device: r.progress.Named, Encrypt: locked})
 		}
 		if err != nil {
 			return closeWithError(p, err)

@@ -163,7 +163,7 @@ func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key e
 }
 
 // enrolNewDevice issues the new device a certificate of the backup's cluster.
-func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Head, key enrol.RecoveryKey, name string) error {
+func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Header, key enrol.RecoveryKey, name string) error {
 	p := r.folder
 	sealed, err := desk.SealedAuthority(r.store)
 	if err != nil {

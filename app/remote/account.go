@@ -32,11 +32,11 @@ type Account struct {
 
 // NewAccount builds the account for a mailbox record. The secret is a password, a Microsoft client secret, or the JSON key of a Google
 // service account.
-func AccountOf(mailbox *record.State, secret string) (*Account, error) {
-	trust, err := Trusting(mailbox.Text(connection.FieldCertificate))
+func NewAccount(mailbox *record.State, secret string) (*Account, error) {
+	trust, err := NewTrust(mailbox.Text(connection.FieldCertificate))
 	a := &Account{Trust: trust, User: mailbox.Text(identity.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
 	a.Domain = mail.Domain(a.User)
-	a.IMAP, a.SMTP = connection.Servers(mailbox)
+	a.IMAP, a.SMTP = connection.MailServers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {
 	case connection.Microsoft:
 		a.Token = microsoftTokenSource("https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret)

@@ -41,7 +41,7 @@ var attributes = map[string][]string{
 
 // OpenDirectory connects and binds. The connection ends when ctx does or Close is called.
 func OpenDirectory(ctx context.Context, directory *record.State, password string) (*Directory, error) {
-	trust, err := Trusting(directory.Text(connection.FieldCertificate))
+	trust, err := NewTrust(directory.Text(connection.FieldCertificate))
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry
 		}
 	}
 	err = d.conn.Bind(found[0].DN, password)
-	if entry.Off || ldap.IsErrorWithCode(err, ldap.LDAPResultInvalidCredentials) {
+	if entry.Disabled || ldap.IsErrorWithCode(err, ldap.LDAPResultInvalidCredentials) {
 		return nil, nil
 	}
 	if err != nil {
@@ -135,7 +135,7 @@ func entryID(e *ldap.Entry) string {
 }
 
 func toPersonEntry(e *ldap.Entry, now time.Time) people.Entry {
-	entry := people.Entry{ID: entryID(e), Texts: map[string]string{}, Off: isInactive(e, now)}
+	entry := people.Entry{ID: entryID(e), Texts: map[string]string{}, Disabled: isInactive(e, now)}
 	for field, names := range attributes {
 		for _, name := range names {
 			entry.Texts[field] = cmp.Or(entry.Texts[field], strings.TrimSpace(strings.ToValidUTF8(e.GetEqualFoldAttributeValue(name), "")))

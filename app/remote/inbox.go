@@ -108,7 +108,7 @@ func (in *Inbox) Resume(bookmark Bookmark) Bookmark {
 
 // NewMessages returns, oldest first, all unread messages and those after a bookmark, even if somebody has opened them meanwhile. It
 // also returns the bookmark after them. Messages to retry are only in that bookmark, which drops those that have left the folder.
-func (in *Inbox) New(bookmark Bookmark) (mails []imap.UID, next Bookmark, err error) {
+func (in *Inbox) NewMessages(bookmark Bookmark) (mails []imap.UID, next Bookmark, err error) {
 	next = in.Resume(bookmark)
 	var recent []imap.UID
 	err = in.conn.withTimeout(stepTimeout, func() (err error) {

@@ -30,7 +30,7 @@ func TestSearchStaysWithinExchangesNumbers(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer inbox.Close()
-	if mails, _, err := inbox.New(Bookmark{}); len(mails) != 1 || err != nil {
+	if mails, _, err := inbox.NewMessages(Bookmark{}); len(mails) != 1 || err != nil {
 		t.Errorf("found %v: %v", mails, err)
 	}
 }
@@ -40,7 +40,7 @@ func TestSMTPResponsesBlameTheRightParty(t *testing.T) {
 	t.Parallel()
 	server := remotetest.StartSMTP(t)
 	certificate, _ := remotetest.Certificate()
-	trust, _ := Trusting(certificate)
+	trust, _ := NewTrust(certificate)
 	account := Account{SMTP: server.Address, User: "help", Password: remotetest.Password, Domain: "n.example", Trust: trust}
 	send := func(command, response string, size int) error {
 		server.Respond(t, command, response)
@@ -50,7 +50,7 @@ func TestSMTPResponsesBlameTheRightParty(t *testing.T) {
 			return err
 		}
 		defer sender.Close()
-		return sender.Send(&mail.Letter{
+		return sender.Send(&mail.Outgoing{
 			From: mail.Address{Email: "help@n.example"}, To: mail.Address{Email: "eva@k.example"},
 			Files: []mail.File{{Name: "dump.bin", Media: "application/octet-stream", Content: make([]byte, size)}},
 		})
@@ -58,15 +58,15 @@ func TestSMTPResponsesBlameTheRightParty(t *testing.T) {
 	for _, command := range []string{"MAIL", "RCPT", "DATA"} {
 		for _, response := range []string{"550 5.4.5", "554 5.2.0", "550 5.1.8", "550 5.2.121", "550 5.2.122", "554 5.4.6"} {
 			err := send(command, response+" Limit exceeded", 1)
-			if refusal, is := errors.AsType[*Refusal](err); !is || refusal.Final || !strings.HasPrefix(refusal.Answer, response) {
+			if refusal, is := errors.AsType[*Rejection](err); !is || refusal.Permanent || !strings.HasPrefix(refusal.Response, response) {
 				t.Errorf("%s to %s must let the mail wait: %#v", response, command, err)
 			}
 		}
 	}
-	if refusal, is := errors.AsType[*Refusal](send("RCPT", "550 5.1.1 No such user", 1)); !is || !refusal.Final {
+	if refusal, is := errors.AsType[*Rejection](send("RCPT", "550 5.1.1 No such user", 1)); !is || !refusal.Permanent {
 		t.Errorf("an unknown recipient: %+v", refusal)
 	}
-	if refusal, is := errors.AsType[*Refusal](send("DATA", "", 25<<20)); !is || !strings.Contains(refusal.Answer, "at most 32.0 MiB") {
+	if refusal, is := errors.AsType[*Rejection](send("DATA", "", 25<<20)); !is || !strings.Contains(refusal.Response, "at most 32.0 MiB") {
 		t.Errorf("a mail above the server's limit: %+v", refusal)
 	}
 	for response, want := range map[string]string{

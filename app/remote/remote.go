@@ -28,7 +28,7 @@ const stepTimeout = 30 * time.Second
 type Trust struct{ roots *x509.CertPool }
 
 // NewTrust returns the system's certificate authorities plus those in a PEM text.
-func Trusting(certificates string) (Trust, error) {
+func NewTrust(certificates string) (Trust, error) {
 	if certificates == "" {
 		return Trust{}, nil
 	}

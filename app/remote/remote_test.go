@@ -40,7 +40,7 @@ func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	key, _ := rsa.GenerateKey(rand.Reader, 2048)
 	keyFile, _ := json.Marshal(map[string]string{"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}))})
 	certificate, _ := remotetest.Certificate()
-	trust, _ := Trusting(certificate)
+	trust, _ := NewTrust(certificate)
 	inbox, outbox := remotetest.StartIMAP(t), remotetest.StartSMTP(t)
 	for question, a := range map[string]Account{
 		`^/north/oauth2/v2.0/token.*client_credentials.*https://outlook.office365.com/.default`: {Token: microsoftTokenSource(provider.URL, "north", "app", "secret")},
@@ -63,7 +63,7 @@ func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	}
 }
 
-func TestAServerWithoutIdleIsPolledAndMailThatSomebodyOpenedCounts(t *testing.T) {
+func TestServerWithoutIdleIsPolledAndOpenedMailIsFetched(t *testing.T) {
 	t.Parallel()
 	server := remotetest.StartIMAP(t, "imap_capability = IMAP4rev1")
 	server.Deliver(t, "Subject: of last year\r\n\r\n", imap.FlagSeen)
@@ -72,11 +72,11 @@ func TestAServerWithoutIdleIsPolledAndMailThatSomebodyOpenedCounts(t *testing.T)
 	if err != nil {
 		t.Fatal(err)
 	}
-	before, mark, _ := inbox.New(Bookmark{})
+	before, mark, _ := inbox.NewMessages(Bookmark{})
 	server.Deliver(t, "Subject: opened in Outlook\r\n\r\n", imap.FlagSeen)
 	waited := inbox.Wait(time.Millisecond)
-	mails, mark, _ := inbox.New(mark)
-	if after, _, err := inbox.New(mark); len(before)+len(after) > 0 || len(mails) != 1 || cmp.Or(waited, err) != nil {
+	mails, mark, _ := inbox.NewMessages(mark)
+	if after, _, err := inbox.NewMessages(mark); len(before)+len(after) > 0 || len(mails) != 1 || cmp.Or(waited, err) != nil {
 		t.Errorf("%v, %v, %v: %v %v", before, mails, after, waited, err)
 	}
 	a.Trust = Trust{x509.NewCertPool()}
@@ -86,19 +86,19 @@ func TestAServerWithoutIdleIsPolledAndMailThatSomebodyOpenedCounts(t *testing.T)
 }
 
 // The example of the Standard Webhooks libraries.
-func TestTheSignature(t *testing.T) {
+func TestWebhookSignature(t *testing.T) {
 	got := signature(secretPrefix+"MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`))
 	if got != "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=" {
 		t.Error(got)
 	}
 }
 
-func TestAnEntryOfActiveDirectory(t *testing.T) {
+func TestActiveDirectoryEntryIsMapped(t *testing.T) {
 	got := toPersonEntry(ldap.NewEntry("CN=Ana", map[string][]string{
 		"objectGUID": {"\x01\xff"}, "displayName": {"Ana Lima"}, "cn": {"Ana"}, "sAMAccountName": {"alima"}, "mail": {"Ana@n.example"}, "userAccountControl": {"514"},
 		"proxyAddresses": {"SMTP:ana@n.example", "smtp:lima@n.example", "X500:/o=Exchange"},
 	}), time.Time{})
-	if text := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Off); text != "01ff Ana Lima alima [lima@n.example] true\n" {
+	if text := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Disabled); text != "01ff Ana Lima alima [lima@n.example] true\n" {
 		t.Error(text)
 	}
 }

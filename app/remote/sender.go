@@ -16,15 +16,15 @@ import (
 )
 
 // Rejection is a server's refusal of one delivery. Other deliveries may still succeed.
-type Refusal struct {
-	Answer string
-	Status string // for mail, the RFC 3463 status code
-	Final  bool
-	After  time.Duration // how long the server asks the client to wait
+type Rejection struct {
+	Response   string
+	Status     string // for mail, the RFC 3463 status code
+	Permanent  bool
+	RetryAfter time.Duration // how long the server asks the client to wait
 }
 
 // Error implements error.
-func (r *Refusal) Error() string { return r.Answer }
+func (r *Rejection) Error() string { return r.Response }
 
 // Sender is a connection to an SMTP server. It is not safe for concurrent use.
 type Sender struct {
@@ -87,14 +87,14 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 }
 
 // Send sends a mail. The error is a *Rejection if it concerns only this mail.
-func (s *Sender) Send(letter *mail.Letter) error {
+func (s *Sender) Send(letter *mail.Outgoing) error {
 	raw, err := letter.Bytes()
 	if to := mail.Addresses(letter.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, letter.To.Email) {
-		return &Refusal{Answer: "bad address", Status: "5.1.3", Final: true}
+		return &Rejection{Response: "bad address", Status: "5.1.3", Permanent: true}
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
 		const tooLarge = "With its files the mail takes %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
-		return &Refusal{Answer: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Final: true}
+		return &Rejection{Response: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Permanent: true}
 	}
 	return s.conn.withTimeout(transferTimeout, func() error {
 		switch err := s.client.Mail(letter.From.Email, nil); {
@@ -119,7 +119,7 @@ func (s *Sender) rejection(err error) error {
 	// An administrator can change a policy, such as one against relaying, and a quota resets by itself. The mail waits for both.
 	waits := response.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
 	answer := fmt.Sprintf("%d %s %s", response.Code, status, response.Message)
-	return &Refusal{Answer: answer, Status: status, Final: !waits, After: parseBackoff(response.Message)}
+	return &Rejection{Response: answer, Status: status, Permanent: !waits, RetryAfter: parseBackoff(response.Message)}
 }
 
 func (s *Sender) transmit(to string, raw []byte) error {

@@ -67,5 +67,5 @@ func (w Webhook) Call(ctx context.Context, id string, body []byte, now time.Time
 	if at, err := http.ParseTime(response.Header.Get("Retry-After")); err == nil {
 		after = at.Sub(now)
 	}
-	return "", &Refusal{Answer: answer, Final: response.StatusCode == http.StatusGone, After: min(after, retryAfterMax)}
+	return "", &Rejection{Response: answer, Permanent: response.StatusCode == http.StatusGone, RetryAfter: min(after, retryAfterMax)}
 }

@@ -35,7 +35,7 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 		t.Fatalf("A ended with %d", code)
 	}
 	bundleFile := filepath.Join(t.TempDir(), "work.bundle")
-	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, bundleFile)
+	out := mustRunJSON[api.BundleWriteResult](t, "bundle", "export", "--data", c.a.folder, bundleFile)
 	if len(out.Parts) != 1 || out.Readers != 2 || countPending(out.Spaces) != 2 {
 		t.Fatalf("A wrote %+v", out)
 	}
@@ -43,7 +43,7 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 	if end := runHoldfast(t, "bundle", "export", "--data", c.a.folder, bundleFile); end.code != 1 || !strings.Contains(end.stderr, "already") {
 		t.Errorf("an existing file is not kept: %+v", end)
 	}
-	read := mustRunJSON[api.BundleRead](t, "bundle", "import", "--data", c.b.folder, bundleFile)
+	read := mustRunJSON[api.BundleReadResult](t, "bundle", "import", "--data", c.b.folder, bundleFile)
 	if len(read.Bundles) != 1 || !read.Bundles[0].Changed || read.Bundles[0].Person == nil || read.Bundles[0].Person.Title != "Ada Lovelace" ||
 		read.Bundles[0].Device.Name != "Desktop A" {
 		t.Fatalf("B read %+v", read)
@@ -63,11 +63,11 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 func (c *cluster) carryCommitsBack(t *testing.T, id string) {
 	t.Helper()
 	bundleFile := filepath.Join(t.TempDir(), "agreed [1].bundle")
-	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", bundleFile)
+	out := mustRunJSON[api.BundleWriteResult](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", bundleFile)
 	if countCommitted(out.Spaces) == 0 || countCommitted(out.Spaces) > 12 || countPending(out.Spaces) != 0 {
 		t.Errorf("the node wrote %+v: it should begin where A was", out.Spaces)
 	}
-	look := mustRunJSON[api.BundleRead](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
+	look := mustRunJSON[api.BundleReadResult](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
 	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) || countCommitted(look.Bundles[0].Spaces) != countCommitted(out.Spaces) {
 		t.Errorf("inspect says %+v", look)
 	}
@@ -106,7 +106,7 @@ func (c *cluster) checkCommitted(t *testing.T, d *device, id string) {
 		t.Errorf("%s shows the notes %q", d.name, notes)
 	}
 	var history struct {
-		Changes []api.ChangeView `json:"changes"`
+		Changes []api.HistoryEntry `json:"changes"`
 	}
 	d.call(t, "GET", "/records/"+id+"/history", nil, &history)
 	for _, change := range history.Changes {
@@ -162,7 +162,7 @@ func TestABundleInParts(t *testing.T) {
 		c.a.create(t, map[string]any{"title": fmt.Sprintf("Long report %d", i), "description": incompressibleText(i)})
 	}
 	folder := t.TempDir()
-	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"))
+	out := mustRunJSON[api.BundleWriteResult](t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"))
 	if len(out.Parts) < 2 {
 		t.Fatalf("there are %d parts of %v", len(out.Parts), out.Parts)
 	}
@@ -202,14 +202,14 @@ func incompressibleText(seed int) string {
 
 func countPending(spaces []api.BundleSpace) (n int) {
 	for _, s := range spaces {
-		n += s.Waiting
+		n += s.Tentative
 	}
 	return n
 }
 
 func countCommitted(spaces []api.BundleSpace) (n int) {
 	for _, s := range spaces {
-		n += s.Agreed
+		n += s.Committed
 	}
 	return n
 }

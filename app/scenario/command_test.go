@@ -39,7 +39,7 @@ var commands = []string{
 	"openapi",
 }
 
-func TestEveryCommandExplainsItself(t *testing.T) {
+func TestEveryCommandHasHelp(t *testing.T) {
 	t.Parallel()
 	overview := mustRun(t, "--help")
 	for _, command := range commands {
@@ -92,7 +92,7 @@ func TestVersionAndDescription(t *testing.T) {
 	}
 }
 
-func TestSampleTicketsBringWhatTheyAreAbout(t *testing.T) {
+func TestSampleTicketsComeWithTheirRelatedRecords(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	if said := mustRun(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample"); !strings.Contains(
@@ -176,7 +176,7 @@ func runEachCommand(t *testing.T, folder string) map[string]int {
 	if invite.Text == "" || len(invite.Addresses) == 0 || invite.Role != "desktop" {
 		t.Errorf("the invite is %+v", invite)
 	}
-	for _, check := range mustRunJSON[api.Checkup](t, "doctor", "--data", folder).Checks {
+	for _, check := range mustRunJSON[api.DoctorReport](t, "doctor", "--data", folder).Checks {
 		if !check.OK {
 			t.Errorf("the doctor finds %s: %s", check.Name, check.Sentence)
 		}
@@ -212,7 +212,7 @@ func TestSecondProgramOnOneFolder(t *testing.T) {
 }
 
 // This checks the list that the People screen shows.
-func TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork(t *testing.T) {
+func TestPeopleAreListedWithTheirRolesAndSites(t *testing.T) {
 	t.Parallel()
 	d := newDesktop("desktop", initSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)

@@ -141,7 +141,7 @@ func (a *acknowledged) checkNotes(t *testing.T, d *device) {
 
 func runCheckup(t *testing.T, d *device) []api.Check {
 	t.Helper()
-	var found api.Checkup
+	var found api.DoctorReport
 	d.call(t, http.MethodPost, "/doctor", nil, &found)
 	return found.Checks
 }

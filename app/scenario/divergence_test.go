@@ -15,7 +15,7 @@ const divergenceTimeout = time.Minute + syncTimeout
 // A node is restored from an old copy while the up-to-date node is down. Together with a node that was down earlier, it commits
 // different edits in place of those that it has forgotten. Nodes and desktops must warn of this, and the runbook must merge both
 // histories.
-func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
+func TestDivergedNodesAreReportedAndMerged(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	key := c.createRecoveryKey(t)

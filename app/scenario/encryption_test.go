@@ -112,7 +112,7 @@ func TestAKilledProgramLeavesNothingInTheClear(t *testing.T) {
 		t.Fatal(err)
 	}
 	var begun api.Import
-	d.call(t, http.MethodPost, "/imports", api.ImportWish{As: "csv", Name: "more.csv", Size: 1 << 20}, &begun)
+	d.call(t, http.MethodPost, "/imports", api.ImportRequest{As: "csv", Name: "more.csv", Size: 1 << 20}, &begun)
 	d.call(t, http.MethodPut, "/imports/"+begun.ID+"/chunks/0", map[string]any{"data": []byte("title\n" + title + "\n")}, nil)
 	await(t, "the ticket is in the search index", syncTimeout, func() bool {
 		parts, err := filepath.Glob(filepath.Join(folder, "search", "*.shelf"))

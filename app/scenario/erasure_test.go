@@ -20,7 +20,7 @@ const pastedPassword = "Xk7qPastedPasswordVw"
 func filesWithPassword(t *testing.T, devices ...*device) (found []string) {
 	t.Helper()
 	for _, d := range devices {
-		found = append(found, diskfiletest.Holding(t, d.folder, pastedPassword)...)
+		found = append(found, diskfiletest.FilesContaining(t, d.folder, pastedPassword)...)
 	}
 	return observe(t, "files with the password", found)
 }
@@ -45,7 +45,7 @@ func (c *cluster) leakPassword(t *testing.T) (id, note, file string) {
 }
 
 // The password is erased while a node and a desktop are off. Once they have synced, no disk may contain it.
-func TestAPastedPasswordIsRemovedEverywhere(t *testing.T) {
+func TestAPastedPasswordIsErasedEverywhere(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	id, note, file := c.leakPassword(t)

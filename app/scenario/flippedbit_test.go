@@ -151,7 +151,7 @@ func TestANodeWithAFlippedBitHealsItself(t *testing.T) {
 
 // Bits are flipped in a node whose Raft log is too short to rebuild from. It gives up its vote, copies everything from the others, and
 // becomes a voter again.
-func TestANodeThatCannotFollowTakesEverythingOverAnew(t *testing.T) {
+func TestADamagedNodeWithATrimmedLogResyncsInFull(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	people := &ticketWriter{at: c.b}

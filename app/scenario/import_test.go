@@ -305,7 +305,7 @@ func TestImportSkipsUnreadableRows(t *testing.T) {
 }
 
 // The table has requesters that the site knows, one that it does not know, and a row without a requester.
-func TestImportTableNamesWhoIsHere(t *testing.T) {
+func TestTableImportMatchesKnownRequesters(t *testing.T) {
 	t.Parallel()
 	folder := initSite(t, "LYO", "Ada Lovelace")
 	file := filepath.Join(t.TempDir(), "tickets.csv")

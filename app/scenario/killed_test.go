@@ -209,24 +209,24 @@ func TestADesktopIsKilledWhileItChangesSites(t *testing.T) {
 		theirs = append(theirs, berlin.create(t, map[string]any{"title": fmt.Sprintf("%s %d", otherSiteMarker, i)}).ID)
 	}
 	await(t, "Berlin's work is agreed", syncTimeout, func() bool { return c.isSynced(berlin) && founder.hasRecord(theirs[29]) })
-	if len(diskfiletest.Holding(t, moves.folder, otherSiteMarker)) > 0 {
+	if len(diskfiletest.FilesContaining(t, moves.folder, otherSiteMarker)) > 0 {
 		t.Fatal("a device holds what belongs to a site that is not its own")
 	}
 
 	id := get[api.SyncStatus](t, moves, "/sync").Device.ID
-	founder.edit(t, id, api.ChangeWish{Op: "add", Field: "sites", Value: "BER"})
+	founder.edit(t, id, api.MutationRequest{Op: "add", Field: "sites", Value: "BER"})
 	moves.running.kill(t)
 	moves.restartAndKillUntil(t, "it shows the other site", func() bool { return !slices.ContainsFunc(theirs, func(id string) bool { return !moves.hasRecord(id) }) })
 	own := moves.create(t, map[string]any{"title": "Its own work"}).ID
 
-	founder.edit(t, id, api.ChangeWish{Op: "remove", Field: "sites", Value: "BER", Seen: sitesSeen(t, founder, id)})
+	founder.edit(t, id, api.MutationRequest{Op: "remove", Field: "sites", Value: "BER", Seen: sitesSeen(t, founder, id)})
 	moves.running.kill(t)
 	moves.restartAndKillUntil(t, "it has left the other site", func() bool { return !slices.ContainsFunc(theirs, moves.hasRecord) })
 	await(t, "its own work is agreed", syncTimeout, func() bool { return c.isSynced(moves) && founder.hasRecord(own) })
 	if code := moves.running.stop(t); code != 0 {
 		t.Errorf("it ended with %d", code)
 	}
-	if found := diskfiletest.Holding(t, moves.folder, otherSiteMarker); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, moves.folder, otherSiteMarker); len(found) > 0 {
 		t.Errorf("what was left is still in %v", found)
 	}
 	moves.start(t)

@@ -90,7 +90,7 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 			t.Errorf("%q has no number", view.Title)
 		}
 	}
-	if review := get[api.Review](t, c.a, "/conflicts"); review.Total > 0 {
+	if review := get[api.ConflictReview](t, c.a, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for a decision: %+v", review)
 	}
 	if warned() {

@@ -41,7 +41,7 @@ func (c *cluster) testOffline(t *testing.T, first, second *device) {
 	awaitIncidentCount(t, c.a, before+offlineTickets+2*offlineNew)
 	checkDenseNumbers(t, c.a, siteCode)
 	for _, d := range []*device{c.nodes[0], c.a, c.b} {
-		review := get[api.Review](t, d, "/conflicts")
+		review := get[api.ConflictReview](t, d, "/conflicts")
 		for i, id := range tickets {
 			c.checkMerged(t, d, i, id)
 			c.checkReview(t, d, &review, i, id)
@@ -195,7 +195,7 @@ func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *ticketa
 }
 
 // checkReview checks that every losing value is in the list of sync conflicts.
-func (c *cluster) checkReview(t *testing.T, d *device, review *api.Review, i int, id string) {
+func (c *cluster) checkReview(t *testing.T, d *device, review *api.ConflictReview, i int, id string) {
 	t.Helper()
 	var fields []string
 	for _, conflict := range review.Conflicts {
@@ -218,7 +218,7 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *api.Review, i int
 }
 
 // checkParked checks that the transition of the desktop that reconnected second is parked.
-func (c *cluster) checkParked(t *testing.T, d *device, review *api.Review, id string, second *device) {
+func (c *cluster) checkParked(t *testing.T, d *device, review *api.ConflictReview, id string, second *device) {
 	t.Helper()
 	status, typed := "resolved", "The caller gave up, says B"
 	if second == c.a {
@@ -231,7 +231,7 @@ func (c *cluster) checkParked(t *testing.T, d *device, review *api.Review, id st
 	if notes := commentsOn(&view, "note"); !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, typed) }) {
 		t.Errorf("%s: what was typed with the parked step is no note: %q", d.name, notes)
 	}
-	i := slices.IndexFunc(review.Parked, func(p api.Parked) bool { return p.Record.ID == id })
+	i := slices.IndexFunc(review.Parked, func(p api.ParkedEdit) bool { return p.Record.ID == id })
 	if i < 0 {
 		t.Errorf("%s: the step that no longer fits is not listed as parked", d.name)
 		return

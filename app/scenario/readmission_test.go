@@ -38,7 +38,7 @@ func TestAMislaidLaptopIsFoundAgain(t *testing.T) {
 		t.Errorf("its work is set aside: %v", aside)
 	}
 	expectFailure(t, "conflict", page.words(t, readmit)...)
-	if status := get[api.SyncStatus](t, mislaid, "/sync"); status.ShutOut {
+	if status := get[api.SyncStatus](t, mislaid, "/sync"); status.Revoked {
 		t.Errorf("it still says %q", status.Sentence)
 	}
 }

@@ -18,7 +18,7 @@ func publishFiles(t *testing.T, d *device, files map[string]func(before string) 
 		path := "/config/file?path=" + name
 		var file api.ConfigFile
 		_ = d.try(http.MethodGet, path, nil, &file) // A file that does not exist yet has no text.
-		var edited api.ConfigEdited
+		var edited api.ConfigEditResult
 		if err := d.try(http.MethodPut, path, map[string]any{"text": write(file.Text), "base": file.Commit}, &edited); err != nil || len(edited.Problems) > 0 {
 			t.Fatalf("%s: %v %+v", name, err, edited.Problems)
 		}
@@ -115,7 +115,7 @@ func checkFollowsNewErasures(t *testing.T, current, old *device) {
 	var person api.RecordView
 	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pastedPassword}}, &person)
 	awaitConverged(t, current, old)
-	places := []governanceapi.RemovedPlace{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
+	places := []governanceapi.ErasureTarget{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
 	current.call(t, http.MethodPost, "/removals", map[string]any{"places": places, "why": "Asked for"}, nil)
 	await(t, "it has left the old desktop's disk", syncTimeout, func() bool { return len(filesWithPassword(t, old)) == 0 })
 	if title := old.ticket(t, ticket).Title; title != "Called by somebody" {

@@ -8,7 +8,7 @@ import (
 )
 
 // A removed node says what to do, and the runbook for returning nodes brings it back into the Raft cluster.
-func TestANodeThatWasTakenOutJoinsAgain(t *testing.T) {
+func TestARemovedNodeRejoins(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	leads, others := c.leader(t)
@@ -26,7 +26,7 @@ func TestANodeThatWasTakenOutJoinsAgain(t *testing.T) {
 }
 
 // A node at a new address reports the address at which the others expect it. They are healthy, so it must not advise a recovery.
-func TestANodeAtAnotherAddressSaysWhereItIsLookedFor(t *testing.T) {
+func TestAMovedNodeReportsItsExpectedAddress(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	leads, others := c.leader(t)

@@ -26,7 +26,7 @@ func (d *device) notice(name string) string {
 }
 
 // A desktop's folder is replaced by an old copy. Its user must be notified, the later work must come back, and nothing may count twice.
-func TestYesterdaysCopyOfADeviceIsToldToItsPerson(t *testing.T) {
+func TestARestoredDesktopNotifiesItsUser(t *testing.T) {
 	t.Parallel()
 	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace"))
 	founder.start(t)

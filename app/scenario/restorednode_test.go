@@ -96,7 +96,7 @@ func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 	}
 	awaitConverged(t, founder, laptop, late)
 	founder.checkNumbersKept(t, numbers)
-	if recoveries := get[api.Care](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
+	if recoveries := get[api.ClusterHealth](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
 		t.Errorf("a new generation was begun: %v", recoveries)
 	}
 	if said := founder.notice("records_renumbered"); said != "" {

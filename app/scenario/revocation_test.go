@@ -12,7 +12,7 @@ import (
 )
 
 // This is scenario 25: the edits that two devices made before they were revoked reach the node through a colleague.
-func TestDevicesAreShutOut(t *testing.T) {
+func TestDevicesAreRevoked(t *testing.T) {
 	t.Parallel()
 	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
@@ -68,7 +68,7 @@ func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...st
 	args := append([]string{"devices", "--data", d.folder, "--shut-out", devices[i].ID, "--as", as, "--why", why}, more...)
 	after := mustRunJSON[api.Devices](t, args...).Devices
 	if !slices.ContainsFunc(after, func(other api.Device) bool {
-		return other.ID == devices[i].ID && other.ShutOut == as && other.Revoked == why
+		return other.ID == devices[i].ID && other.RevokedAs == as && other.Revoked == why
 	}) {
 		t.Errorf("%s is not listed as shut out: %+v", person, after)
 	}
@@ -79,7 +79,7 @@ func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...st
 func (d *device) parkedCodes(t *testing.T) map[string]string {
 	t.Helper()
 	codes := map[string]string{}
-	for _, p := range get[api.Review](t, d, "/conflicts").Parked {
+	for _, p := range get[api.ConflictReview](t, d, "/conflicts").Parked {
 		codes[p.Record.ID] = p.Reason.Code
 	}
 	return codes

@@ -10,7 +10,7 @@ import (
 
 // Joining with a near miss of a known person's name must not create a second person, who would not own their tickets, unless the user
 // asks for that.
-func TestANameTypedWithoutItsAccentMakesNoStranger(t *testing.T) {
+func TestANameTypedWithoutItsAccentCreatesNoDuplicatePerson(t *testing.T) {
 	t.Parallel()
 	founder := newDesktop("Founder", initSite(t, "LYO", "Jürgen Weiß"))
 	founder.start(t)

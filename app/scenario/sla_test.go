@@ -72,7 +72,7 @@ func TestEveryWorkedDueTime(t *testing.T) {
 	}
 }
 
-func TestADueTimeExplainsItselfToPrograms(t *testing.T) {
+func TestADueTimeIsExplainedAsJSON(t *testing.T) {
 	t.Parallel()
 	pause := []string{"--pause", "2026-04-02T17:00/2026-04-07T09:00"}
 	got := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "A", "2026-04-02T16:00", "4h", pause...)...)
@@ -106,7 +106,7 @@ func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
 	}
 }
 
-func TestWrongQuestionsAboutDueTimes(t *testing.T) {
+func TestInvalidDueTimeArguments(t *testing.T) {
 	t.Parallel()
 	broken := t.TempDir()
 	if err := os.Mkdir(filepath.Join(broken, "calendars"), 0o755); err != nil {

@@ -58,7 +58,7 @@ func (s *storm) preparePublishing(t *testing.T) {
 	first := s.desktops[0]
 	for _, d := range s.desktops[1:] {
 		await(t, "the first administrator knows "+d.name, syncTimeout, func() bool { return first.hasRecord(d.personID) })
-		first.edit(t, d.personID, api.ChangeWish{Op: "add", Field: "roles", Value: "administrator"})
+		first.edit(t, d.personID, api.MutationRequest{Op: "add", Field: "roles", Value: "administrator"})
 	}
 	if err := first.tryBetweenRestarts(http.MethodPut, configFilePath(contestedFile), map[string]any{"text": contestedText, "base": ""}, nil); err != nil {
 		t.Fatal(err)

@@ -33,7 +33,7 @@ func (d *device) hasRecord(id string) bool {
 }
 
 // edit saves the steps as one edit.
-func (d *device) edit(t *testing.T, id string, steps ...api.ChangeWish) {
+func (d *device) edit(t *testing.T, id string, steps ...api.MutationRequest) {
 	t.Helper()
 	d.call(t, http.MethodPost, "/records/"+id+"/changes", map[string]any{"changes": steps}, nil)
 }
@@ -52,7 +52,7 @@ func fieldOf(t *testing.T, view *api.RecordView, name string) *api.FieldView {
 func (d *device) set(t *testing.T, id, field string, value any) {
 	t.Helper()
 	view := d.ticket(t, id)
-	d.edit(t, id, api.ChangeWish{Op: "set", Field: field, Value: value, Seen: fieldOf(t, &view.RecordView, field).Seen})
+	d.edit(t, id, api.MutationRequest{Op: "set", Field: field, Value: value, Seen: fieldOf(t, &view.RecordView, field).Seen})
 }
 
 // rewrite edits a text, starting from the version that the device shows.
@@ -61,13 +61,13 @@ func (d *device) rewrite(t *testing.T, id, field string, edit func(string) strin
 	view := d.ticket(t, id)
 	shown := fieldOf(t, &view.RecordView, field)
 	base, _ := shown.Value.(string)
-	d.edit(t, id, api.ChangeWish{Op: "text", Field: field, Value: edit(base), Base: base, Seen: shown.Seen})
+	d.edit(t, id, api.MutationRequest{Op: "text", Field: field, Value: edit(base), Base: base, Seen: shown.Seen})
 }
 
 func (d *device) tag(t *testing.T, id, op, tag string) {
 	t.Helper()
 	view := d.ticket(t, id)
-	d.edit(t, id, api.ChangeWish{Op: op, Field: "tags", Value: tag, Seen: fieldOf(t, &view.RecordView, "tags").Seen})
+	d.edit(t, id, api.MutationRequest{Op: op, Field: "tags", Value: tag, Seen: fieldOf(t, &view.RecordView, "tags").Seen})
 }
 
 // addComment adds a reply or a note.
@@ -80,7 +80,7 @@ func (d *device) addComment(t *testing.T, id, how, text string) {
 func (d *device) transition(t *testing.T, id, to string, with map[string]any) {
 	t.Helper()
 	view := d.ticket(t, id)
-	i := slices.IndexFunc(view.Next, func(step api.Step) bool { return step.To == to && step.Allowed })
+	i := slices.IndexFunc(view.Next, func(step api.Transition) bool { return step.To == to && step.Allowed })
 	if i < 0 {
 		t.Fatalf("%s does not offer %q from %q but %+v", view.Title, to, view.Status.Key, view.Next)
 	}
@@ -91,7 +91,7 @@ func (d *device) transition(t *testing.T, id, to string, with map[string]any) {
 	for name, value := range with {
 		filled[name] = value
 	}
-	d.edit(t, id, api.ChangeWish{Op: "transition", Field: "status", To: to, From: view.Status.Key, With: filled})
+	d.edit(t, id, api.MutationRequest{Op: "transition", Field: "status", To: to, From: view.Status.Key, With: filled})
 }
 
 // anyValidValue returns a value that the field accepts.

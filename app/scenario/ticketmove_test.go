@@ -25,9 +25,9 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	mustRun(t, "join", "--data", berlin.folder, c.nodes[0].invite(t, "desktop", "--site", "BER"), "--person", "Cem Yildiz", "--device", "Desktop C")
 	c.a.call(t, http.MethodPost, "/records/site", map[string]any{"fields": map[string]any{"title": "Berlin", "code": "BER"}}, nil)
 	a := uuid.MustParse(get[api.SyncStatus](t, c.a, "/sync").Device.ID).String()
-	c.a.call(t, http.MethodPost, "/records/"+a+"/changes", map[string]any{"changes": []api.ChangeWish{{Op: "add", Field: "sites", Value: "BER"}}}, nil)
+	c.a.call(t, http.MethodPost, "/records/"+a+"/changes", map[string]any{"changes": []api.MutationRequest{{Op: "add", Field: "sites", Value: "BER"}}}, nil)
 	await(t, "A may move tickets to Berlin", syncTimeout, func() bool {
-		return slices.ContainsFunc(get[ticketapi.Places](t, c.a, "/places").Places, func(p ticketapi.Place) bool { return p.Code == "BER" && p.Name == "Berlin" })
+		return slices.ContainsFunc(get[ticketapi.MoveTargets](t, c.a, "/places").Places, func(p ticketapi.MoveTarget) bool { return p.Code == "BER" && p.Name == "Berlin" })
 	})
 	id := c.a.create(t, map[string]any{"title": "Heating drops out", "description": fiveLines, "tags": []string{"heat"}}).ID
 	c.a.addComment(t, id, "reply", "Somebody comes today")
@@ -72,7 +72,7 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 		t.Error("B sees what belongs to Berlin")
 	}
 	c.b.running.kill(t)
-	if found := diskfiletest.Holding(t, c.b.folder, berlinOnlyWord); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, c.b.folder, berlinOnlyWord); len(found) > 0 {
 		t.Errorf("B's disk holds what belongs to Berlin: %v", found)
 	}
 }
@@ -132,7 +132,7 @@ func (c *cluster) checkLeftBehind(t *testing.T, id, newTicketID string) {
 	if open := get[api.Page](t, c.b, "/tickets?view=open&limit=1").Total; open != 0 {
 		t.Errorf("%d tickets are open in Lyon", open)
 	}
-	c.b.expectRefusal(t, "moved", http.MethodPost, "/records/"+id+"/changes", map[string]any{"changes": []api.ChangeWish{{Op: "set", Field: "location", Value: "x"}}})
+	c.b.expectRefusal(t, "moved", http.MethodPost, "/records/"+id+"/changes", map[string]any{"changes": []api.MutationRequest{{Op: "set", Field: "location", Value: "x"}}})
 	if title := c.a.ticket(t, newTicketID).Title; title != "Heating drops out" {
 		t.Errorf("in Berlin it is called %q", title)
 	}

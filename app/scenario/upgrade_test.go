@@ -31,7 +31,7 @@ func (d *device) restartWith(t *testing.T, program string) {
 }
 
 // This follows the manual's page on upgrades, starting from the first release.
-func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
+func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	t.Parallel()
 	old := releasedProgram(t, firstRelease)
 	if old == "" {

@@ -11,7 +11,7 @@ func createRecurringRecords(ctx context.Context, env *Env) error {
 	if len(env.Rulebook().Recurring) == 0 {
 		return nil
 	}
-	drafts, errs := env.Desk.Automation().ComingBack(env.Store, env.Now())
+	drafts, errs := env.Desk.Automation().RecurrenceEdits(env.Store, env.Now())
 	for label, err := range errs {
 		env.Log.Warn("what comes back cannot be made", "what", label, "error", err)
 	}

@@ -23,8 +23,8 @@ type Config struct {
 
 // Raft is this device's member of the Raft cluster.
 type Raft interface {
-	// Deciding reports whether this member leads and is ready to decide edits.
-	Deciding() bool
+	// IsDeciding reports whether this member leads and is ready to decide edits.
+	IsDeciding() bool
 	LeadershipChanges() (changes <-chan struct{}, done func())
 }
 
@@ -93,7 +93,7 @@ func (s *Scheduler) RunJob(ctx context.Context, name string) error {
 	return fmt.Errorf("scheduler: there is no job %q", name)
 }
 
-func (s *Scheduler) isDeciding() bool { return s.raft != nil && s.raft.Deciding() }
+func (s *Scheduler) isDeciding() bool { return s.raft != nil && s.raft.IsDeciding() }
 
 // runsHere reports whether the job's placement matches this device at the moment.
 func (s *Scheduler) runsHere(job *Job) bool {

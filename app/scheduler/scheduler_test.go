@@ -16,7 +16,7 @@ type fakeRaft struct {
 	changes  chan struct{}
 }
 
-func (r *fakeRaft) Deciding() bool                               { return r.deciding }
+func (r *fakeRaft) IsDeciding() bool                             { return r.deciding }
 func (r *fakeRaft) LeadershipChanges() (<-chan struct{}, func()) { return r.changes, func() {} }
 
 // runLog records the order in which jobs run.

@@ -62,13 +62,13 @@ func (r *transitionCache) proposeDue(ctx context.Context, env *Env) error {
 // scanTable proposes the due transitions of one table's records, and notes in seen when those of the others are due.
 func (r *transitionCache) scanTable(ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals) error {
 	phases := []string{string(workflow.Resolved), string(workflow.Paused)}
-	if r.rules.WaitsForQuiet() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().GoesByDays) {
+	if r.rules.HasInactivityRules() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().HasDateRules) {
 		phases = append(phases, string(workflow.Open))
 	}
-	ids := table.Having(map[string][]string{query.FacetPhase: phases})
+	ids := table.Matching(map[string][]string{query.FacetPhase: phases})
 	for _, kind := range table.Kinds() {
 		if timer := env.Desk.RulesOf(kind).Timer; timer != nil && !slices.Contains(phases, string(workflow.Open)) {
-			ids = append(ids, table.Having(map[string][]string{trait.FieldStatus: timer.States})...)
+			ids = append(ids, table.Matching(map[string][]string{trait.FieldStatus: timer.States})...)
 		}
 	}
 	for _, id := range ids {
@@ -88,7 +88,7 @@ func (r *transitionCache) scanTable(ctx context.Context, env *Env, table *query.
 		if state == nil {
 			continue
 		}
-		draft, isDue, next := env.Desk.Timers().Timed(env.Store, state, now)
+		draft, isDue, next := env.Desk.Timers().TimedEdit(env.Store, state, now)
 		if isDue {
 			if err := due.Add(ctx, draft); err != nil {
 				return err

@@ -15,7 +15,7 @@ import (
 )
 
 // SetAsidePrefix starts the name of a folder that holds the data that a rollback replaced.
-const AsideBegins = "rolled-back-"
+const SetAsidePrefix = "rolled-back-"
 
 // asideFile is a file in a copy that is being restored. It holds the name of the folder for the replaced data.
 const asideFile = "aside"
@@ -24,15 +24,15 @@ const asideFile = "aside"
 // folder of its own. It fails with fault.NotFound without a copy, and with fault.InUse while Holdfast is running. Prepare completes a
 // rollback that a power cut interrupted.
 func RollBack(ctx context.Context, data string, now time.Time) (aside string, err error) {
-	if _, is := Kept(data); !is {
+	if _, is := FindCopy(data); !is {
 		return "", fault.New(fault.NotFound, "upgrade.RollBack", "No copy from before an upgrade is in "+data+". "+
 			"One stays for 30 days, or until something is removed for good or the cluster is recovered. Restore a backup instead.")
 	}
-	lock, err := store.Hold(filepath.Join(data, "store"))
+	lock, err := store.Lock(filepath.Join(data, "store"))
 	if err != nil {
 		return "", err
 	}
-	name := AsideBegins + now.UTC().Format("20060102T150405.000")
+	name := SetAsidePrefix + now.UTC().Format("20060102T150405.000")
 	err = beginRollback(ctx, data, name)
 	if err := errors.Join(err, lock.Close()); err != nil { // Windows cannot move a folder that has an open file
 		return "", err
@@ -81,5 +81,5 @@ func finishRollback(data string) error {
 	if err := os.Remove(filepath.Join(returning, asideFile)); err != nil {
 		return err
 	}
-	return Drop(data)
+	return RemoveCopy(data)
 }

@@ -45,7 +45,7 @@ type Copy struct {
 }
 
 // FindCopy describes the copy in a data folder, or returns false if there is none.
-func Kept(data string) (Copy, bool) {
+func FindCopy(data string) (Copy, bool) {
 	folder := filepath.Join(data, Folder, copyName)
 	info, err := os.Stat(filepath.Join(folder, releaseFile))
 	if err != nil {
@@ -55,7 +55,7 @@ func Kept(data string) (Copy, bool) {
 }
 
 // RemoveCopy deletes the copy.
-func Drop(data string) error {
+func RemoveCopy(data string) error {
 	err := os.Remove(filepath.Join(data, Folder, copyName, releaseFile)) // first, so that a partly deleted copy is not taken for one
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -65,13 +65,13 @@ func Drop(data string) error {
 
 // Prepare must be called before a data folder is opened. It completes an interrupted rollback, deletes an expired copy, and makes a
 // copy if version, such as "0.2.0+1a2b3c4", is newer than the release that last opened the data. A version without a release number
-// makes no copy. It fails as store.Hold does, or if the copy cannot be made, and then leaves the data unchanged.
+// makes no copy. It fails as store.Lock does, or if the copy cannot be made, and then leaves the data unchanged.
 func Prepare(ctx context.Context, data, version string, now time.Time) error {
 	if err := finishRollback(data); err != nil {
 		return err
 	}
-	if kept, is := Kept(data); is && now.Sub(kept.Made) > Retention {
-		if err := Drop(data); err != nil {
+	if kept, is := FindCopy(data); is && now.Sub(kept.Made) > Retention {
+		if err := RemoveCopy(data); err != nil {
 			return err
 		}
 	}
@@ -81,7 +81,7 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 		return nil
 	}
 	if exists(filepath.Join(data, "store")) {
-		lock, err := store.Hold(filepath.Join(data, "store"))
+		lock, err := store.Lock(filepath.Join(data, "store"))
 		if err != nil {
 			return err
 		}
@@ -99,13 +99,13 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 const skipVariable = "HOLDFAST_UPGRADE_WITHOUT_COPY"
 
 func makeCopy(ctx context.Context, data, release string) error {
-	if err := Drop(data); err != nil {
+	if err := RemoveCopy(data); err != nil {
 		return err
 	}
 	making := filepath.Join(data, Folder, partialCopyName)
 	for _, part := range copiedParts {
 		if err := copyTree(ctx, filepath.Join(data, part), filepath.Join(making, part)); err != nil {
-			return errors.Join(err, Drop(data))
+			return errors.Join(err, RemoveCopy(data))
 		}
 	}
 	if err := writeRelease(making, release); err != nil {

@@ -49,7 +49,7 @@ func TestOnlyANewerReleaseMakesACopy(t *testing.T) {
 	}
 }
 
-func TestACopyGoesAfterItsTime(t *testing.T) {
+func TestExpiredCopyIsRemoved(t *testing.T) {
 	data := upgradedFolder(t)
 	must(t, Prepare(t.Context(), data, "0.9.0", time.Now().Add(Retention+time.Hour)))
 	if _, err := RollBack(t.Context(), data, time.Now()); !fault.Is(err, fault.NotFound) || exists(filepath.Join(data, Folder)) {
@@ -57,9 +57,9 @@ func TestACopyGoesAfterItsTime(t *testing.T) {
 	}
 }
 
-func TestNothingIsCopiedOrPutBackUnderARunningProgram(t *testing.T) {
+func TestNoCopyOrRollbackWhileRunning(t *testing.T) {
 	data := upgradedFolder(t)
-	held, err := store.Hold(filepath.Join(data, "store"))
+	held, err := store.Lock(filepath.Join(data, "store"))
 	must(t, err)
 	defer held.Close()
 	_, err = RollBack(t.Context(), data, time.Now())
@@ -69,7 +69,7 @@ func TestNothingIsCopiedOrPutBackUnderARunningProgram(t *testing.T) {
 	expectParts(t, data, "after")
 }
 
-func TestARollbackThatIsCutOffIsFinished(t *testing.T) {
+func TestInterruptedRollbackIsCompleted(t *testing.T) {
 	for done := range 2*len(copiedParts) + 1 {
 		data := upgradedFolder(t)
 		must(t, beginRollback(t.Context(), data, "aside"))

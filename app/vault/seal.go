@@ -50,7 +50,7 @@ type sealer struct {
 }
 
 // sealPrimary seals key with a passphrase or with a new secret in the keyring, replacing the previous method.
-func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Wish) error {
+func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Options) error {
 	if options.Passphrase != "" {
 		return s.sealWithPassphrase(f, key, options.Passphrase)
 	}
@@ -174,7 +174,7 @@ func newAEAD(key []byte) (cipher.AEAD, error) {
 const recoveryHint = "open it once with the recovery code that was shown when it was made (--recovery-code, or HOLDFAST_RECOVERY_CODE)"
 
 // unsealPrimary unseals the key with the passphrase or the keyring, whichever the folder uses.
-func (f *vaultFile) unsealPrimary(credentials Means) ([]byte, error) {
+func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 	const op = "vault.Open"
 	if p := f.Passphrase; p != nil {
 		if credentials.Passphrase == "" {

@@ -7,12 +7,12 @@ import (
 )
 
 // SystemKeyring is the keyring of the logged-in user: Credential Manager on Windows, Keychain on macOS, the Secret Service on Linux.
-type System struct{}
+type SystemKeyring struct{}
 
 const service = "Holdfast"
 
 // Get implements Keyring.
-func (System) Get(name string) (string, error) {
+func (SystemKeyring) Get(name string) (string, error) {
 	secret, err := keyring.Get(service, name)
 	if errors.Is(err, keyring.ErrNotFound) {
 		return "", ErrNoSecret
@@ -21,4 +21,4 @@ func (System) Get(name string) (string, error) {
 }
 
 // Set implements Keyring.
-func (System) Set(name, secret string) error { return keyring.Set(service, name, secret) }
+func (SystemKeyring) Set(name, secret string) error { return keyring.Set(service, name, secret) }

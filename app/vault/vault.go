@@ -41,24 +41,24 @@ type Keyring interface {
 }
 
 // Options say how a folder is normally unlocked.
-type Wish struct {
+type Options struct {
 	Passphrase string // at least PassphraseRunesMin characters; if empty, the keyring is used
 }
 
 // Credentials hold whatever may open a folder. Recovery is used if it is set, and otherwise the method that the folder was created
 // with.
-type Means struct {
-	Keyring    Keyring // nil if this computer has none
-	Passphrase string
-	Again      string // repeats Passphrase, to set it as the new one when Recovery is used
-	Recovery   string
+type Credentials struct {
+	Keyring         Keyring // nil if this computer has none
+	Passphrase      string
+	PassphraseAgain string // repeats Passphrase, to set it as the new one when Recovery is used
+	Recovery        string
 }
 
 // Exists reports whether the data folder has a vault, and so is encrypted.
 func Exists(folder string) (bool, error) {
 	_, err := os.Stat(vaultPath(folder))
 	if errors.Is(err, fs.ErrNotExist) {
-		_, err = os.Stat(vaultPath(folder) + diskfile.SpareEnding)
+		_, err = os.Stat(vaultPath(folder) + diskfile.BackupSuffix)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
@@ -68,7 +68,7 @@ func Exists(folder string) (bool, error) {
 
 // Create generates a data folder's key, and a recovery code that is not stored anywhere. It fails with fault.Conflict if there is a
 // vault already, with KeyringMissing, with fault.Invalid if the passphrase is too short, and with the errors of diskfile.
-func Create(folder string, options Wish, keyring Keyring, random io.Reader) (key []byte, recovery string, err error) {
+func Create(folder string, options Options, keyring Keyring, random io.Reader) (key []byte, recovery string, err error) {
 	const op = "vault.Create"
 	exists, err := Exists(folder)
 	if err == nil && exists {
@@ -101,7 +101,7 @@ func Create(folder string, options Wish, keyring Keyring, random io.Reader) (key
 	if errors.Is(err, fs.ErrExist) {
 		return nil, "", alreadyEncryptedFault(op)
 	}
-	diskfile.KeepSpare(vaultPath(folder), fileMode)
+	diskfile.UpdateBackup(vaultPath(folder), fileMode)
 	return key, recovery, err
 }
 
@@ -111,7 +111,7 @@ func alreadyEncryptedFault(op string) error {
 
 // Open returns a data folder's key and changes nothing. It fails with the codes of this package, fault.NotFound if there is no vault,
 // fault.Corrupt, fault.NewerFormat or fault.ReadOnly.
-func Open(folder string, credentials Means) ([]byte, error) {
+func Open(folder string, credentials Credentials) ([]byte, error) {
 	content, err := read(folder)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func Open(folder string, credentials Means) ([]byte, error) {
 // Reseal lets a folder that needed its recovery code open without it again: with the given passphrase if there is one, and otherwise
 // with a new secret in the keyring. It does nothing if the folder already opens without the code. The key and the recovery code stay
 // the same. A passphrase that is not given twice fails with PassphraseUnconfirmed.
-func Renew(folder string, credentials Means, random io.Reader) error {
+func Reseal(folder string, credentials Credentials, random io.Reader) error {
 	content, err := read(folder)
 	if err != nil {
 		return err
@@ -137,11 +137,11 @@ func Renew(folder string, credentials Means, random io.Reader) error {
 	if err != nil {
 		return err
 	}
-	if credentials.Passphrase != credentials.Again {
+	if credentials.Passphrase != credentials.PassphraseAgain {
 		return unconfirmedPassphraseFault(content.Passphrase != nil)
 	}
 	s := &sealer{random: random, keyring: credentials.Keyring}
-	if err := s.sealPrimary(content, key, Wish{Passphrase: credentials.Passphrase}); err != nil {
+	if err := s.sealPrimary(content, key, Options{Passphrase: credentials.Passphrase}); err != nil {
 		return err
 	}
 	return write(folder, content)
@@ -161,7 +161,7 @@ func unconfirmedPassphraseFault(hasPassphrase bool) error {
 }
 
 // ReplaceRecoveryCode gives a folder a new recovery code, after which the old one no longer opens it.
-func Reissue(folder string, credentials Means, random io.Reader) (recovery string, err error) {
+func ReplaceRecoveryCode(folder string, credentials Credentials, random io.Reader) (recovery string, err error) {
 	key, err := Open(folder, credentials)
 	if err != nil {
 		return "", err
@@ -179,7 +179,7 @@ func Reissue(folder string, credentials Means, random io.Reader) (recovery strin
 
 // Discard removes the vault of a folder in which nothing has been encrypted with its key.
 func Discard(folder string) error {
-	err := os.Remove(vaultPath(folder) + diskfile.SpareEnding)
+	err := os.Remove(vaultPath(folder) + diskfile.BackupSuffix)
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = os.Remove(vaultPath(folder))
 	}
@@ -191,7 +191,7 @@ func write(folder string, content *vaultFile) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.ReplaceBoth(vaultPath(folder), raw, fileMode)
+	return diskfile.ReplaceWithBackup(vaultPath(folder), raw, fileMode)
 }
 
 func read(folder string) (*vaultFile, error) {

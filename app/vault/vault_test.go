@@ -43,7 +43,7 @@ func (k *fakeKeyring) Set(name, secret string) error {
 	return k.down
 }
 
-func create(t *testing.T, wish Wish, keyring Keyring) (folder string, key []byte, recovery string) {
+func create(t *testing.T, wish Options, keyring Keyring) (folder string, key []byte, recovery string) {
 	t.Helper()
 	folder = t.TempDir()
 	key, recovery, err := Create(folder, wish, keyring, rand.Reader)
@@ -53,7 +53,7 @@ func create(t *testing.T, wish Wish, keyring Keyring) (folder string, key []byte
 	return folder, key, recovery
 }
 
-func expectOpens(t *testing.T, folder string, key []byte, credentials Means) {
+func expectOpens(t *testing.T, folder string, key []byte, credentials Credentials) {
 	t.Helper()
 	found, err := Open(folder, credentials)
 	if err != nil || !bytes.Equal(found, key) {
@@ -62,7 +62,7 @@ func expectOpens(t *testing.T, folder string, key []byte, credentials Means) {
 }
 
 // expectRefused checks that the credentials do not open the folder, that the error says what to do, and that the file is unchanged.
-func expectRefused(t *testing.T, folder string, credentials Means, code fault.Code, hint string) {
+func expectRefused(t *testing.T, folder string, credentials Credentials, code fault.Code, hint string) {
 	t.Helper()
 	before := readVault(t, folder)
 	_, err := Open(folder, credentials)
@@ -85,44 +85,44 @@ func readVault(t *testing.T, folder string) []byte {
 
 func TestKeyring(t *testing.T) {
 	keyring := newKeyring()
-	folder, key, recovery := create(t, Wish{}, keyring)
-	expectOpens(t, folder, key, Means{Keyring: keyring})
-	expectOpens(t, folder, key, Means{Recovery: recovery})
+	folder, key, recovery := create(t, Options{}, keyring)
+	expectOpens(t, folder, key, Credentials{Keyring: keyring})
+	expectOpens(t, folder, key, Credentials{Recovery: recovery})
 
 	secrets := maps.Clone(keyring.secrets)
-	expectRefused(t, folder, Means{}, KeyringMissing, "recovery code")
-	expectRefused(t, folder, Means{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "unlock the keyring")
-	expectRefused(t, folder, Means{Keyring: newKeyring()}, KeyringChanged, "recovery code")
+	expectRefused(t, folder, Credentials{}, KeyringMissing, "recovery code")
+	expectRefused(t, folder, Credentials{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "unlock the keyring")
+	expectRefused(t, folder, Credentials{Keyring: newKeyring()}, KeyringChanged, "recovery code")
 	for name := range keyring.secrets {
 		keyring.secrets[name] = strings.Repeat("A", 43)
 	}
-	expectRefused(t, folder, Means{Keyring: keyring}, KeyringChanged, "recovery code")
+	expectRefused(t, folder, Credentials{Keyring: keyring}, KeyringChanged, "recovery code")
 	keyring.secrets = secrets
-	expectOpens(t, folder, key, Means{Keyring: keyring})
+	expectOpens(t, folder, key, Credentials{Keyring: keyring})
 }
 
 func TestPassphrase(t *testing.T) {
-	folder, key, recovery := create(t, Wish{Passphrase: "Größe über alles"}, nil)
-	expectOpens(t, folder, key, Means{Passphrase: "Größe über alles"})
-	expectOpens(t, folder, key, Means{Passphrase: "Gro\u0308ße u\u0308ber alles"}) // as other keyboards write it
-	expectOpens(t, folder, key, Means{Recovery: recovery})
-	expectRefused(t, folder, Means{}, PassphraseMissing, "HOLDFAST_PASSPHRASE")
-	expectRefused(t, folder, Means{Passphrase: "größe über alles", Keyring: newKeyring()}, PassphraseWrong, "recovery code")
+	folder, key, recovery := create(t, Options{Passphrase: "Größe über alles"}, nil)
+	expectOpens(t, folder, key, Credentials{Passphrase: "Größe über alles"})
+	expectOpens(t, folder, key, Credentials{Passphrase: "Gro\u0308ße u\u0308ber alles"}) // as other keyboards write it
+	expectOpens(t, folder, key, Credentials{Recovery: recovery})
+	expectRefused(t, folder, Credentials{}, PassphraseMissing, "HOLDFAST_PASSPHRASE")
+	expectRefused(t, folder, Credentials{Passphrase: "größe über alles", Keyring: newKeyring()}, PassphraseWrong, "recovery code")
 	if strings.Contains(string(readVault(t, folder)), "alles") {
 		t.Error("the passphrase stands in the file")
 	}
 }
 
-func TestNothingIsMadeWithoutAWayToOpenIt(t *testing.T) {
+func TestCreateNeedsAWorkingUnlockMethod(t *testing.T) {
 	for name, c := range map[string]struct {
-		wish    Wish
+		wish    Options
 		keyring Keyring
 		code    fault.Code
 	}{
 		"no keyring":       {code: KeyringMissing},
 		"broken keyring":   {keyring: &fakeKeyring{down: errors.New("locked")}, code: KeyringMissing},
 		"forgetful":        {keyring: &fakeKeyring{forgetful: true}, code: KeyringMissing},
-		"short passphrase": {wish: Wish{Passphrase: "elevenrunes"}, keyring: newKeyring(), code: fault.Invalid},
+		"short passphrase": {wish: Options{Passphrase: "elevenrunes"}, keyring: newKeyring(), code: fault.Invalid},
 	} {
 		folder := t.TempDir()
 		if _, _, err := Create(folder, c.wish, c.keyring, rand.Reader); !fault.Is(err, c.code) {
@@ -132,83 +132,83 @@ func TestNothingIsMadeWithoutAWayToOpenIt(t *testing.T) {
 			t.Errorf("%s: a vault is left over (%v)", name, err)
 		}
 	}
-	folder, key, _ := create(t, Wish{Passphrase: passphrase}, nil)
-	if _, _, err := Create(folder, Wish{Passphrase: passphrase}, nil, rand.Reader); !fault.Is(err, fault.Conflict) {
+	folder, key, _ := create(t, Options{Passphrase: passphrase}, nil)
+	if _, _, err := Create(folder, Options{Passphrase: passphrase}, nil, rand.Reader); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a second vault in one folder: %v", err)
 	}
-	expectOpens(t, folder, key, Means{Passphrase: passphrase})
+	expectOpens(t, folder, key, Credentials{Passphrase: passphrase})
 }
 
 func TestRecoveryCodes(t *testing.T) {
 	keyring := newKeyring()
-	folder, key, recovery := create(t, Wish{}, keyring)
-	_, _, other := create(t, Wish{}, keyring)
-	expectOpens(t, folder, key, Means{Recovery: strings.ToLower(strings.ReplaceAll(recovery, "-", " ")) + "\n"})
-	expectOpens(t, folder, key, Means{Recovery: strings.NewReplacer("0", "O", "1", "l").Replace(recovery)})
-	expectRefused(t, folder, Means{Recovery: other}, RecoveryWrong, "another data folder")
+	folder, key, recovery := create(t, Options{}, keyring)
+	_, _, other := create(t, Options{}, keyring)
+	expectOpens(t, folder, key, Credentials{Recovery: strings.ToLower(strings.ReplaceAll(recovery, "-", " ")) + "\n"})
+	expectOpens(t, folder, key, Credentials{Recovery: strings.NewReplacer("0", "O", "1", "l").Replace(recovery)})
+	expectRefused(t, folder, Credentials{Recovery: other}, RecoveryWrong, "another data folder")
 	for at := range recovery {
 		if recovery[at] == '-' {
 			continue
 		}
 		typo := []byte(recovery)
 		typo[at] = map[bool]byte{true: '8', false: '9'}[typo[at] == '9']
-		expectRefused(t, folder, Means{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing mistake")
+		expectRefused(t, folder, Credentials{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing mistake")
 	}
-	expectRefused(t, folder, Means{Recovery: recovery[:20]}, RecoveryWrong, "typing mistake")
+	expectRefused(t, folder, Credentials{Recovery: recovery[:20]}, RecoveryWrong, "typing mistake")
 
-	fresh, err := Reissue(folder, Means{Keyring: keyring}, rand.Reader)
+	fresh, err := ReplaceRecoveryCode(folder, Credentials{Keyring: keyring}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectOpens(t, folder, key, Means{Recovery: fresh})
-	expectRefused(t, folder, Means{Recovery: recovery}, RecoveryWrong, "shown last")
+	expectOpens(t, folder, key, Credentials{Recovery: fresh})
+	expectRefused(t, folder, Credentials{Recovery: recovery}, RecoveryWrong, "shown last")
 }
 
-func TestRenew(t *testing.T) {
-	folder, key, recovery := create(t, Wish{}, newKeyring())
+func TestReseal(t *testing.T) {
+	folder, key, recovery := create(t, Options{}, newKeyring())
 	other := newKeyring()
-	if err := Renew(folder, Means{Keyring: other}, rand.Reader); !fault.Is(err, RecoveryWrong) {
+	if err := Reseal(folder, Credentials{Keyring: other}, rand.Reader); !fault.Is(err, RecoveryWrong) {
 		t.Errorf("renewed without the code: %v", err)
 	}
-	if err := Renew(folder, Means{Keyring: other, Recovery: recovery}, rand.Reader); err != nil {
+	if err := Reseal(folder, Credentials{Keyring: other, Recovery: recovery}, rand.Reader); err != nil {
 		t.Fatal(err)
 	}
-	expectOpens(t, folder, key, Means{Keyring: other})
+	expectOpens(t, folder, key, Credentials{Keyring: other})
 	renewed := readVault(t, folder)
-	if err := Renew(folder, Means{Keyring: other, Recovery: recovery}, rand.Reader); err != nil || !bytes.Equal(renewed, readVault(t, folder)) {
+	if err := Reseal(folder, Credentials{Keyring: other, Recovery: recovery}, rand.Reader); err != nil || !bytes.Equal(renewed, readVault(t, folder)) {
 		t.Errorf("what opens already was renewed (%v)", err)
 	}
-	if err := Renew(folder, Means{Passphrase: passphrase, Again: passphrase, Recovery: recovery}, rand.Reader); err != nil {
+	if err := Reseal(folder, Credentials{Passphrase: passphrase, PassphraseAgain: passphrase, Recovery: recovery}, rand.Reader); err != nil {
 		t.Fatal(err)
 	}
-	expectOpens(t, folder, key, Means{Passphrase: passphrase})
-	expectOpens(t, folder, key, Means{Recovery: recovery})
+	expectOpens(t, folder, key, Credentials{Passphrase: passphrase})
+	expectOpens(t, folder, key, Credentials{Recovery: recovery})
 }
 
 // With a recovery code the passphrase is not needed to open the folder, so nothing else would reveal a typing mistake.
 func TestAMistypedPassphraseIsNotTaken(t *testing.T) {
 	const mistyped = "a horse, correctly stapeld"
 	ring := newKeyring()
-	for name, wish := range map[string]Wish{"passphrase": {Passphrase: passphrase}, "keyring": {}} {
+	for name, wish := range map[string]Options{"passphrase": {Passphrase: passphrase}, "keyring": {}} {
 		folder, key, recovery := create(t, wish, ring)
 		before := readVault(t, folder)
 		for _, again := range []string{"", passphrase} {
-			err := Renew(folder, Means{Passphrase: mistyped, Again: again, Recovery: recovery}, rand.Reader)
+			err := Reseal(folder, Credentials{Passphrase: mistyped, PassphraseAgain: again, Recovery: recovery}, rand.Reader)
 			if !fault.Is(err, PassphraseUnconfirmed) || !strings.Contains(fault.SentenceOf(err), "HOLDFAST_PASSPHRASE_AGAIN") ||
 				!bytes.Equal(before, readVault(t, folder)) {
 				t.Errorf("%s, again %q: %v", name, again, err)
 			}
 		}
-		expectOpens(t, folder, key, Means{Passphrase: wish.Passphrase, Keyring: ring})
+		expectOpens(t, folder, key, Credentials{Passphrase: wish.Passphrase, Keyring: ring})
 	}
 }
 
 func TestFilesThatCannotBeUsed(t *testing.T) {
 	keyring := newKeyring()
-	folder, key, recovery := create(t, Wish{}, keyring)
+	folder, key, recovery := create(t, Options{}, keyring)
 	whole := readVault(t, folder)
 	put := func(raw []byte) { // also as the spare, which would take its place
-		for _, file := range []string{vaultPath(folder), vaultPath(folder) + diskfile.SpareEnding} {
+		for _, file := range []string{vaultPath(folder), vaultPath(folder) + diskfile.BackupSuffix} {
 			if err := os.WriteFile(file, raw, fileMode); err != nil {
 				t.Fatal(err)
 			}
@@ -216,25 +216,25 @@ func TestFilesThatCannotBeUsed(t *testing.T) {
 	}
 	for at := 0; at < len(whole); at += 7 {
 		put(whole[:at])
-		expectRefused(t, folder, Means{Keyring: keyring, Recovery: recovery}, fault.Corrupt, "copy")
+		expectRefused(t, folder, Credentials{Keyring: keyring, Recovery: recovery}, fault.Corrupt, "copy")
 	}
 	for at := bytes.Index(whole, []byte(`"id"`)); at < len(whole); at++ {
 		if ('a' <= whole[at] && whole[at] <= 'z') || ('A' <= whole[at] && whole[at] <= 'Z') {
 			flipped := bytes.Clone(whole)
 			flipped[at] = map[bool]byte{true: 'b', false: 'c'}[flipped[at] == 'c']
 			put(flipped)
-			expectRefused(t, folder, Means{Keyring: keyring}, fault.Corrupt, "copy")
+			expectRefused(t, folder, Credentials{Keyring: keyring}, fault.Corrupt, "copy")
 		}
 	}
 	put([]byte(`{"format": 2, "anything": "else"}`))
-	expectRefused(t, folder, Means{Keyring: keyring}, fault.NewerFormat, "newer")
+	expectRefused(t, folder, Credentials{Keyring: keyring}, fault.NewerFormat, "newer")
 	put(whole)
-	expectOpens(t, folder, key, Means{Keyring: keyring})
+	expectOpens(t, folder, key, Credentials{Keyring: keyring})
 }
 
 // Somebody who can write the file must not be able to weaken the key derivation or make it exhaust memory.
 func TestWeakOrExhaustingParameters(t *testing.T) {
-	folder, key, _ := create(t, Wish{Passphrase: passphrase}, nil)
+	folder, key, _ := create(t, Options{Passphrase: passphrase}, nil)
 	for _, change := range []func(*passphraseSeal){
 		func(p *passphraseSeal) { p.MemoryKiB = 8 },
 		func(p *passphraseSeal) { p.MemoryKiB = 64 << 20 },
@@ -252,10 +252,10 @@ func TestWeakOrExhaustingParameters(t *testing.T) {
 		if err := write(folder, f); err != nil {
 			t.Fatal(err)
 		}
-		expectRefused(t, folder, Means{Passphrase: passphrase}, fault.Corrupt, "copy")
+		expectRefused(t, folder, Credentials{Passphrase: passphrase}, fault.Corrupt, "copy")
 		if err := os.WriteFile(vaultPath(folder), whole, fileMode); err != nil {
 			t.Fatal(err)
 		}
 	}
-	expectOpens(t, folder, key, Means{Passphrase: passphrase})
+	expectOpens(t, folder, key, Credentials{Passphrase: passphrase})
 }

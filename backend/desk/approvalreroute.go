@@ -22,15 +22,15 @@ const (
 
 // RerouteEdits returns the system edits that pass the pending approvals of inactive people on to others, and that route approvals
 // without an approver once somebody is eligible.
-func (d Approvals) Reroutes() ([]record.Draft, error) {
+func (d Approvals) RerouteEdits() ([]record.Draft, error) {
 	var drafts []record.Draft
-	records := d.AgreedShelf()
-	for _, kind := range d.Kinds().Having(trait.Approved) {
+	records := d.CommittedRecords()
+	for _, kind := range d.Kinds().Having(trait.HasApprovals) {
 		states := d.decisionStates(kind)
 		if len(states) == 0 {
 			continue
 		}
-		for _, state := range records.All(kind, map[string][]string{trait.FieldStatus: states}) {
+		for _, state := range records.Find(kind, map[string][]string{trait.FieldStatus: states}) {
 			if m, needed := d.Decider().reroute(d.store, state); needed {
 				drafts = append(drafts, SystemDraft(state.Space, ActionReroute, []record.Mutation{m}))
 			}
@@ -41,7 +41,7 @@ func (d Approvals) Reroutes() ([]record.Draft, error) {
 
 // decisionStates returns the states in which records of a kind may wait for approval.
 func (d Approvals) decisionStates(kind string) (keys []string) {
-	machine, hasWorkflow := d.Machine(kind)
+	machine, hasWorkflow := d.Workflow(kind)
 	if !hasWorkflow {
 		return nil
 	}
@@ -58,16 +58,16 @@ func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.
 	if state == nil || state.Archived || !d.awaitsApproval(state) || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
-	return approval.RoundOn(state)
+	return approval.CurrentRound(state)
 }
 
 // unfilledGroup returns the first binding group of a record's approval policy if nobody in the round can decide, and nil otherwise.
-func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *approval.Asked {
+func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *approval.GroupRule {
 	if approval.CanDecide(round.Groups) {
 		return nil
 	}
 	if policy := d.approvalPolicy(state); policy != nil {
-		if at := slices.IndexFunc(policy.Groups, func(group approval.Asked) bool { return !group.Advisory }); at >= 0 {
+		if at := slices.IndexFunc(policy.Groups, func(group approval.GroupRule) bool { return !group.Advisory }); at >= 0 {
 			return &policy.Groups[at]
 		}
 	}
@@ -80,7 +80,7 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	if round == nil {
 		return record.Mutation{}, false
 	}
-	machine, _ := d.desk.MachineOf(state)
+	machine, _ := d.desk.WorkflowOf(state)
 	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
 	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
@@ -95,7 +95,7 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 
 // roundEntry returns the mutation that appends an approval round to a record.
 func roundEntry(state *record.State, round *approval.Round) record.Mutation {
-	return record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Entry()}
+	return record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Encode()}
 }
 
 // isRerouteObsolete reports whether a proposed reroute is no longer the one that the record needs.
@@ -153,7 +153,7 @@ func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to recor
 	if reason != nil {
 		return nil, fault.New(fault.Code(reason.Code), op, reason.Sentence)
 	}
-	return d.Change(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
+	return d.Edit(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
 }
 
 // reassignment returns the mutation that moves an approval from one person to another, or the reason why it cannot be reassigned.
@@ -167,13 +167,13 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	}
 	unfilled := d.unfilledGroup(state, round)
 	assigns := from == (record.ID{}) && unfilled != nil
-	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.Open(), from) {
+	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.PendingSeats(), from) {
 		return refuse(RoundClosed, notPendingMessage)
 	}
-	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.Works(person) {
+	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.IsActive(person) {
 		return refuse(fault.Invalid, "The new approver must be an active person.")
 	}
-	if round.Own(to) {
+	if round.IsOwnRequest(to) {
 		return refuse(fault.Invalid, "Nobody can approve their own request. Choose another person.")
 	}
 	groups, distinct := round.Reassigned(from, to)
@@ -205,7 +205,7 @@ func (d Approvals) validateReassignment(r record.Reader, m *record.Mutation) (*r
 	if round == nil {
 		return outdated, nil
 	}
-	from, to := round.Reassignment(approval.RoundIn(m.Item, m.Value))
+	from, to := round.Reassignment(approval.DecodeRound(m.Item, m.Value))
 	expected, reason := d.reassignment(r, state, m.Item, from, to)
 	if reason == nil && !expected.Value.Equal(m.Value) {
 		reason = outdated

@@ -15,17 +15,17 @@ import (
 )
 
 // withApproverGroup returns a harness whose request form asks one approver group.
-func withApproverGroup(t *testing.T, group approval.Asked) *desktest.Harness {
+func withApproverGroup(t *testing.T, group approval.GroupRule) *desktest.Harness {
 	t.Helper()
 	h := desktest.WithApprovers(t, approval.Any)
-	h.Rules.Form("laptop").Approval.Groups = []approval.Asked{group}
+	h.Rules.Form("laptop").Approval.Groups = []approval.GroupRule{group}
 	return h
 }
 
 // proposeReroutes proposes each reroute twice, as two successive leaders may.
 func proposeReroutes(h *desktest.Harness) {
 	h.T.Helper()
-	drafts, err := h.Approvals().Reroutes()
+	drafts, err := h.Approvals().RerouteEdits()
 	desktest.Must(h.T, err)
 	_, err = h.Append(h.T.Context(), slices.Concat(drafts, drafts)...)
 	desktest.Must(h.T, err)
@@ -40,7 +40,7 @@ func expectPendingApprovers(h *desktest.Harness, id record.ID, want ...record.ID
 }
 
 func TestAnInactiveApproverIsReplacedAndOtherVotesStay(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{People: []string{"c", "d"}, Quorum: approval.All})
+	h := withApproverGroup(t, approval.GroupRule{People: []string{"c", "d"}, Quorum: approval.All})
 	id := h.NewFormRequest()
 	desktest.Must(t, h.CastVote("c", desktest.Cleo, id, true, ""))
 	h.Deactivate(desktest.Dora)
@@ -60,16 +60,16 @@ func TestAnInactiveApproverIsReplacedAndOtherVotesStay(t *testing.T) {
 }
 
 func TestTheApprovalOfAnArchivedPersonGoesToTheirDeputy(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{People: []string{"d"}})
+	h := withApproverGroup(t, approval.GroupRule{People: []string{"d"}})
 	id := h.NewFormRequest()
-	h.MustEdit(desktest.Admin, desktest.Dora, h.States[desktest.Dora].Setting(identity.FieldDeputy, record.Ref(desktest.Cleo)))
+	h.MustEdit(desktest.Admin, desktest.Dora, h.States[desktest.Dora].SetMutation(identity.FieldDeputy, record.Ref(desktest.Cleo)))
 	h.MustEdit(desktest.Admin, desktest.Dora, record.Mutation{Op: record.OpArchive})
 	proposeReroutes(h)
 	expectPendingApprovers(h, id, desktest.Cleo)
 }
 
 func TestATeamWithoutActiveMembersIsNotAsked(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{Team: "Purchasing"})
+	h := withApproverGroup(t, approval.GroupRule{Team: "Purchasing"})
 	team := h.MustCreate(desktest.Admin, "team", map[string]record.Value{"title": record.Text("Purchasing")})
 	h.MustEdit(desktest.Admin, team, record.Mutation{Op: record.OpAdd, Field: identity.FieldMembers, Value: record.Ref(desktest.Dora)})
 	h.Deactivate(desktest.Dora)
@@ -78,7 +78,7 @@ func TestATeamWithoutActiveMembersIsNotAsked(t *testing.T) {
 
 func TestAnAccessRequestOutlivesTheOwnerOfItsRight(t *testing.T) {
 	h := desktest.WithApprovers(t, approval.Any)
-	h.Rules.Approvals = map[string]*approval.Policy{"access": {Groups: []approval.Asked{{Label: "Owner", Owner: true}}}}
+	h.Rules.Approvals = map[string]*approval.Policy{"access": {Groups: []approval.GroupRule{{Label: "Owner", Owner: true}}}}
 	right := h.MustCreate(desktest.Admin, "access_right", map[string]record.Value{"title": record.Text("Payroll"), "owner": record.Ref(desktest.Dora)})
 	request := func() record.ID {
 		defer h.SwitchDevice("b")()
@@ -87,13 +87,13 @@ func TestAnAccessRequestOutlivesTheOwnerOfItsRight(t *testing.T) {
 	earlier := request()
 	h.Deactivate(desktest.Dora)
 	expectPendingApprovers(h, request(), desktest.Ana)
-	h.MustEdit(desktest.Admin, right, h.States[right].Setting("owner", record.Ref(desktest.Cleo)))
+	h.MustEdit(desktest.Admin, right, h.States[right].SetMutation("owner", record.Ref(desktest.Cleo)))
 	proposeReroutes(h)
 	expectPendingApprovers(h, earlier, desktest.Cleo)
 }
 
 func TestAnAdministratorReassignsAnApproval(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{People: []string{"c", "d"}, Quorum: approval.All})
+	h := withApproverGroup(t, approval.GroupRule{People: []string{"c", "d"}, Quorum: approval.All})
 	id := h.NewFormRequest()
 	offline := h.States[id]
 	if _, err := h.Approvals().Reassign(t.Context(), desktest.Technician, id, desktest.Dora, desktest.Ana); !fault.Is(err, fault.Forbidden) {
@@ -104,8 +104,8 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 			t.Errorf("reassigning to %v: %v", to, err)
 		}
 	}
-	smaller := approval.RoundOn(offline).Amended(uuid.New(), []approval.Group{{Seats: []record.ID{desktest.Ana}}})
-	h.Force("a", desktest.Ana, id, "reassign", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: smaller.ID, Value: smaller.Entry()})
+	smaller := approval.CurrentRound(offline).Amended(uuid.New(), []approval.Group{{Seats: []record.ID{desktest.Ana}}})
+	h.Force("a", desktest.Ana, id, "reassign", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: smaller.ID, Value: smaller.Encode()})
 	h.Expect(record.Parked, "round_closed")
 
 	_, err := h.Approvals().Reassign(t.Context(), desktest.Admin, id, desktest.Dora, desktest.Ana)
@@ -122,7 +122,7 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 }
 
 func TestAnAdministratorAssignsAMissingApprover(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{People: []string{"d"}})
+	h := withApproverGroup(t, approval.GroupRule{People: []string{"d"}})
 	service := h.MustCreate(desktest.Admin, "service", map[string]record.Value{"title": record.Text("Laptops")})
 	id := h.MustCreate(desktest.Admin, "request", map[string]record.Value{
 		"title": record.Text("A laptop"), "description": record.Text("900"), "form": record.Text("laptop"),
@@ -135,7 +135,7 @@ func TestAnAdministratorAssignsAMissingApprover(t *testing.T) {
 	h.Deactivate(desktest.Dora)
 	proposeReroutes(h)
 	h.ExpectApproval(id, "awaiting_approval", 0)
-	if drafts, err := h.Approvals().Reroutes(); err != nil || len(drafts) > 0 {
+	if drafts, err := h.Approvals().RerouteEdits(); err != nil || len(drafts) > 0 {
 		t.Errorf("it is rerouted although nobody is eligible: %v, %v", drafts, err)
 	}
 	if _, err := h.Approvals().Reassign(t.Context(), desktest.Technician, id, nobody, desktest.Cleo); !fault.Is(err, fault.Forbidden) {
@@ -154,7 +154,7 @@ func TestAnAdministratorAssignsAMissingApprover(t *testing.T) {
 }
 
 func TestARequestFiledWithoutAnEligibleApproverIsRoutedLater(t *testing.T) {
-	h := withApproverGroup(t, approval.Asked{Owner: true})
+	h := withApproverGroup(t, approval.GroupRule{Owner: true})
 	service := h.MustCreate(desktest.Admin, "service", map[string]record.Value{"title": record.Text("Laptops")})
 	id := h.MustCreate(desktest.Admin, "request", map[string]record.Value{
 		"title": record.Text("A laptop"), "description": record.Text("900"), "form": record.Text("laptop"),
@@ -164,7 +164,7 @@ func TestARequestFiledWithoutAnEligibleApproverIsRoutedLater(t *testing.T) {
 	if got := h.Approvals().ApprovalOf(h.States[id], desktest.Ana); got == nil || !got.NoApprover {
 		t.Fatalf("there is no warning: %+v", got)
 	}
-	h.MustEdit(desktest.Admin, service, h.States[service].Setting("owner", record.Ref(desktest.Cleo)))
+	h.MustEdit(desktest.Admin, service, h.States[service].SetMutation("owner", record.Ref(desktest.Cleo)))
 	proposeReroutes(h)
 	expectPendingApprovers(h, id, desktest.Cleo)
 	if h.Approvals().ApprovalOf(h.States[id], desktest.Ana).NoApprover {

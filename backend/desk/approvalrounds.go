@@ -23,11 +23,11 @@ const ApprovalOpen fault.Code = "approval_open"
 // that they result in. If a field under approval changes, a new round starts.
 func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.desk.MachineOf(state)
-	if !known || !hasWorkflow || !kind.Has(trait.Approved) || e.Action == ActionImport {
+	machine, hasWorkflow := d.desk.WorkflowOf(state)
+	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) || e.Action == ActionImport {
 		return nil
 	}
-	round := approval.RoundOn(state)
+	round := approval.CurrentRound(state)
 	formless := len(state.Shown(trait.FieldForm)) == 0
 	if round == nil && formless && d.desk.Rulebook().Approvals[state.Kind] == nil {
 		return nil
@@ -52,7 +52,7 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		}
 	}
 	if _, _, asks := machine.Decision(now); !asks {
-		if from, judged := machine.JudgedFrom(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) && round != nil {
+		if from, judged := machine.ApprovalStateBefore(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) && round != nil {
 			if result := approval.Tally(round, approval.VotesOn(state)); result.Outcome == approval.Refused {
 				return d.concludeRound(r, e, machine, state, from, &result) // a rejection that was made first has arrived last
 			}
@@ -136,8 +136,8 @@ func (d *Decider) newRound(r record.Reader, e *record.Edit, state *record.State,
 	}
 	if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
 		round.Groups = d.eligibleGroups(r, state, round, policy, yes)
-		if policy.Days > 0 {
-			round.Until = e.Time.Add(time.Duration(policy.Days) * 24 * time.Hour)
+		if policy.EscalationDays > 0 {
+			round.Until = e.Time.Add(time.Duration(policy.EscalationDays) * 24 * time.Hour)
 		}
 	}
 	return round
@@ -149,9 +149,9 @@ func (d *Decider) eligibleGroups(
 ) []approval.Group {
 	round.Groups = nil
 	for _, asked := range policy.Groups {
-		seats := round.Seats(d.resolveApprovers(r, state, &asked))
+		seats := round.EligibleApprovers(d.resolveApprovers(r, state, &asked))
 		if len(seats) == 0 {
-			seats = round.Seats(d.peopleAllowedTo(r, yes))
+			seats = round.EligibleApprovers(d.peopleAllowedTo(r, yes))
 		}
 		if len(seats) > 0 {
 			round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
@@ -180,10 +180,10 @@ func approveAutomatically(state *record.State, round *approval.Round, yes workfl
 // pendingVoters returns the approvers who have not voted yet, and their deputies.
 func (d *Decider) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
 	var voters []record.ID
-	for _, seat := range result.Open() {
+	for _, seat := range result.PendingSeats() {
 		voters = append(append(voters, seat), deputiesOf(r, state, seat)...)
 	}
-	return round.Seats(voters)
+	return round.EligibleApprovers(voters)
 }
 
 // updateDeciders returns the mutations that make a record's set of pending approvers equal to wanted.
@@ -194,7 +194,7 @@ func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
 		listed[element.Value.AsRef()] = true
 		if !slices.Contains(wanted, element.Value.AsRef()) {
 			gone := record.Mutation{Op: record.OpRemove, Record: state.ID, Field: trait.FieldDeciders, Value: element.Value}
-			state.Complete(&gone)
+			state.FillSeen(&gone)
 			derived = append(derived, gone)
 		}
 	}
@@ -234,18 +234,18 @@ func (d *Decider) concludeRound(
 			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
 		})
 	}
-	return append(derived, d.desk.Transitions().PhaseMarks(r, e, state, &step)...)
+	return append(derived, d.desk.Transitions().PhaseMutations(r, e, state, &step)...)
 }
 
 // implicitVote records a vote for an approver who decided by taking the transition directly, as releases from before voting do.
 func (d *Decider) implicitVote(machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string) []record.Mutation {
 	yes, no, asked := machine.Decision(was)
-	if !asked || round == nil || now != yes.To && now != no.To || !round.Asks(e.Author) || round.Own(e.Author) {
+	if !asked || round == nil || now != yes.To && now != no.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
 		return nil
 	}
 	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
 	return []record.Mutation{{
-		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())), Value: vote.Entry(),
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())), Value: vote.Encode(),
 	}}
 }
 
@@ -264,8 +264,8 @@ func (d timedDecider) Transition(r record.Reader, s *record.State, e *record.Edi
 // approvalRefusal returns the reason why a person may not take a transition at an instant: the record is on hold, or the round needs
 // more votes than theirs. It returns nil if they may.
 func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
-	machine, hasWorkflow := d.MachineOf(state)
-	round := approval.RoundOn(state)
+	machine, hasWorkflow := d.WorkflowOf(state)
+	round := approval.CurrentRound(state)
 	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
 		return &record.Reason{Code: string(OnHold), Sentence: "It is on hold. Take the hold off first, or cancel it."}
 	}
@@ -274,7 +274,7 @@ func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, pers
 	}
 	yes, no, asks := machine.Decision(state.Shown(m.Field).AsText())
 	to := m.Value.AsText()
-	if !asks || to != yes.To && to != no.To || round.Until != 0 && at >= round.Until && !round.Own(person) {
+	if !asks || to != yes.To && to != no.To || round.Until != 0 && at >= round.Until && !round.IsOwnRequest(person) {
 		return nil
 	}
 	wanted := approval.Refused
@@ -305,7 +305,7 @@ func isCancellation(machine *workflow.Machine, to string) bool {
 }
 
 // CheckApproval returns at once the error with which the leader would refuse a transition that other approvers still have to decide.
-func (d Approvals) HeldBack(state *record.State, person record.ID, mutations []record.Mutation, now time.Time) error {
+func (d Approvals) CheckApproval(state *record.State, person record.ID, mutations []record.Mutation, now time.Time) error {
 	for i := range mutations {
 		if mutations[i].Op != record.OpTransition {
 			continue
@@ -319,8 +319,8 @@ func (d Approvals) HeldBack(state *record.State, person record.ID, mutations []r
 
 // OfferedTransitionsAt is like OfferedTransitions, but also disallows the transitions that other approvers still have to decide at that
 // instant.
-func (d *Desk) StepsAt(state *record.State, field string, person record.ID, now time.Time) ([]Step, error) {
-	steps, err := d.Steps(state, field, person)
+func (d *Desk) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
+	steps, err := d.OfferedTransitions(state, field, person)
 	state = d.Approvals().withPredictedRound(state)
 	for i := range steps {
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(steps[i].To)}

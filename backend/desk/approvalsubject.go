@@ -12,7 +12,7 @@ import (
 )
 
 // SubjectChanged is the code of an approval or rejection of a record that changed after the approver had seen it.
-const JudgedChanged fault.Code = "judged_changed"
+const SubjectChanged fault.Code = "judged_changed"
 
 // subjectVersion identifies the version of a record's fields under approval, by listing the edits that contributed to each. It holds
 // ids and no values, so that it never contains erased content. It is nil if the kind has no such fields.
@@ -49,7 +49,7 @@ func contributingEdits(state *record.State, name string) []record.EditID {
 
 // SubjectVersion returns the version of a record's fields under approval, or nil if it has none. A page sends it back with a
 // transition, so that the decision applies to what was displayed and not to edits that arrived since.
-func (d Approvals) Sight(state *record.State) record.Value {
+func (d Approvals) SubjectVersion(state *record.State) record.Value {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
@@ -64,8 +64,8 @@ func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation)
 		return nil
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.MachineOf(state)
-	if !known || !hasWorkflow || !machine.Judges(state.Shown(m.Field).AsText(), m.Value.AsText()) {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	if !known || !hasWorkflow || !machine.IsDecision(state.Shown(m.Field).AsText(), m.Value.AsText()) {
 		m.Base = nil
 		return nil
 	}
@@ -73,7 +73,7 @@ func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation)
 		m.Base = subjectVersion(kind, state)
 	}
 	if reason := refuseChangedSubject(kind, machine, state, record.EditID{}, m); reason != nil {
-		return fault.New(JudgedChanged, "desk.Change", reason.Sentence)
+		return fault.New(SubjectChanged, "desk.Change", reason.Sentence)
 	}
 	return nil
 }
@@ -110,7 +110,7 @@ func refuseChangedSubject(kind *record.Kind, machine *workflow.Machine, state *r
 	if len(changed) == 0 {
 		return nil
 	}
-	return &record.Reason{Code: string(JudgedChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") + ") before this decision arrived: " +
+	return &record.Reason{Code: string(SubjectChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") + ") before this decision arrived: " +
 		machine.Label(m.Value.AsText()) + " was meant for what it said before. Look at what changed, and decide again."}
 }
 
@@ -122,13 +122,13 @@ func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.
 	if !known || err != nil || before == nil || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return nil
 	}
-	machine, hasWorkflow := d.desk.MachineOf(before) // the workflow under which it was approved
+	machine, hasWorkflow := d.desk.WorkflowOf(before) // the workflow under which it was approved
 	if !hasWorkflow {
 		return nil
 	}
 	status := workflowField(kind)
 	decided := before.Fields[status]
-	from, judged := machine.JudgedFrom(before.Shown(status).AsText())
+	from, judged := machine.ApprovalStateBefore(before.Shown(status).AsText())
 	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
 		!state.Shown(status).Equal(before.Shown(status)) {
 		return nil
@@ -149,7 +149,7 @@ func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.
 // decidedWithoutRound reports whether a record's decision rests on the transition alone, because it has no round or never had an
 // approver.
 func (d Approvals) decidedWithoutRound(state *record.State) bool {
-	round := approval.RoundOn(state)
+	round := approval.CurrentRound(state)
 	return round == nil || !everHadApprovers(state) && d.unfilledGroup(state, round) != nil
 }
 
@@ -161,7 +161,7 @@ func fieldDiffers(before, after *record.State, field string) bool {
 }
 
 // HasApprovalFields reports whether records of a kind have fields that approvals are bound to.
-func (d Approvals) Judged(kindName string) bool {
+func (d Approvals) HasApprovalFields(kindName string) bool {
 	kind, known := d.Kinds().Kind(kindName)
 	return known && slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged })
 }
@@ -175,22 +175,22 @@ type Difference struct {
 
 // ChangesSinceDecision returns, from a record's history, how its fields under approval changed after the author of decision saw them.
 // If decision is nil, it compares with the last applied decision, and returns nothing if there is none.
-func (d Approvals) Differences(kindName string, changes []record.Change, decision *record.Edit) []Difference {
+func (d Approvals) ChangesSinceDecision(kindName string, changes []record.Change, decision *record.Edit) []Difference {
 	kind, known := d.Kinds().Kind(kindName)
-	machine, hasWorkflow := d.Machine(kindName)
+	machine, hasWorkflow := d.Workflow(kindName)
 	if !known || !hasWorkflow {
 		return nil
 	}
 	changes = slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Result == record.Parked || c.Result == record.Poison })
 	last := -1
 	for i := range changes {
-		if c := &changes[i]; c.Field == workflowField(kind) && machine.Judges(c.From.AsText(), c.To.AsText()) {
+		if c := &changes[i]; c.Field == workflowField(kind) && machine.IsDecision(c.From.AsText(), c.To.AsText()) {
 			last = i
 		}
 	}
 	if decision != nil && decision.Mutations[0].Field == trait.FieldVotes { // a vote applies to the version that started its round
 		vote := decision.Mutations[0]
-		round := approval.VoteIn(vote.Value, decision.Author, 0).Round
+		round := approval.DecodeVote(vote.Value, decision.Author, 0).Round
 		decision, last = nil, -1
 		for i := range changes {
 			if roundID(vote.Record, changes[i].Edit) == round {

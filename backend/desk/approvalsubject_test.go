@@ -15,7 +15,7 @@ func TestAnApprovalHoldsForWhatItsAuthorSaw(t *testing.T) {
 	h.Tentative = map[record.ID]*record.State{id: h.States[id]} // Ana is offline from here on
 	h.Reprice(id, "9,000")
 	h.MustEdit(desktest.Admin, id, desktest.ApproveMutation())
-	h.Expect(record.Parked, string(desk.JudgedChanged))
+	h.Expect(record.Parked, string(desk.SubjectChanged))
 	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "description") {
 		t.Errorf("the reason does not say what changed: %s", sentence)
 	}

@@ -27,8 +27,8 @@ func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 	}
 	cost := state.Shown(d.RulesOf(state.Kind).Approval.CostField).AsInteger()
 	asked := *policy
-	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.Asked) bool {
-		return group.Over > 0 && cost <= group.Over || !group.Fits(func(field string) string { return state.Shown(field).AsText() })
+	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
+		return group.CostAbove > 0 && cost <= group.CostAbove || !group.AppliesTo(func(field string) string { return state.Shown(field).AsText() })
 	})
 	return &asked
 }
@@ -37,7 +37,7 @@ func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 // them.
 func everHadApprovers(state *record.State) bool {
 	return slices.ContainsFunc(state.Fields[trait.FieldApprovals].Items, func(item record.Item) bool {
-		return len(approval.RoundIn(item.ID, item.Value).Groups) > 0
+		return len(approval.DecodeRound(item.ID, item.Value).Groups) > 0
 	})
 }
 
@@ -48,7 +48,7 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 }
 
 // resolveApprovers returns the people whom an approver group of the configuration currently stands for.
-func (d *Decider) resolveApprovers(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
+func (d *Decider) resolveApprovers(r record.Reader, state *record.State, asked *approval.GroupRule) []record.ID {
 	var found []record.ID
 	if asked.Owner {
 		for _, service := range referencedRecords(r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField) {
@@ -136,7 +136,7 @@ func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matc
 	var found []record.ID
 	for _, id := range d.desk.Having(identity.Person, wanted) {
 		person, err := r.Committed(id)
-		active := err == nil && person != nil && identity.Works(person)
+		active := err == nil && person != nil && identity.IsActive(person)
 		if active && matches(person) {
 			found = append(found, id)
 		}
@@ -147,7 +147,7 @@ func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matc
 
 // FormOf returns the request form of a record with its answers filled in. It returns nil if the record has no form, or the form no
 // longer exists.
-func (d Approvals) FormOf(state *record.State) *form.Filled {
+func (d Approvals) FormOf(state *record.State) *form.Submission {
 	key := state.Shown(trait.FieldForm).AsText()
 	rules := d.Rulebook()
 	if key == "" || rules.Form == nil {

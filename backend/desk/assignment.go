@@ -23,7 +23,7 @@ func assignedState(machine *workflow.Machine) string {
 // is removed, it moves the record back to the initial state.
 func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.desk.MachineOf(state)
+	machine, hasWorkflow := d.desk.WorkflowOf(state)
 	if !known || !hasWorkflow || e.Action == ActionImport {
 		return nil
 	}
@@ -56,12 +56,12 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 
 // Claim assigns a ticket to the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the leader
 // parks the claim. If the actor is already the assignee, as after a double click, nothing changes.
-func (d *Desk) Take(ctx context.Context, actor Actor, id, expected record.ID) (*record.State, error) {
+func (d *Desk) Claim(ctx context.Context, actor Actor, id, expected record.ID) (*record.State, error) {
 	state, err := d.store.View(id)
 	if err == nil && state != nil && actor.Person != (record.ID{}) && state.Shown(trait.FieldAssignee).AsRef() == actor.Person {
 		return state, nil
 	}
-	return d.Change(ctx, actor, Intent{Record: id, Action: "take", Mutations: []record.Mutation{{
+	return d.Edit(ctx, actor, Intent{Record: id, Action: "take", Mutations: []record.Mutation{{
 		Op: record.OpClaim, Field: trait.FieldAssignee, Value: record.Ref(actor.Person), Base: record.Ref(expected),
 	}}})
 }

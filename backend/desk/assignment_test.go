@@ -50,14 +50,14 @@ func TestClaimingATicketTwiceIsHarmless(t *testing.T) {
 	h := desktest.New(t)
 	ticket := h.NewIncident()
 	for range 2 { // the second click saw nobody on it, either
-		state, err := h.Take(t.Context(), desktest.Admin, ticket.ID, record.ID{})
+		state, err := h.Claim(t.Context(), desktest.Admin, ticket.ID, record.ID{})
 		if err != nil || state.Shown(trait.FieldAssignee).AsRef() != desktest.Ana {
 			t.Fatalf("it is %v's: %v", state.Shown(trait.FieldAssignee).AsRef(), err)
 		}
 		h.Expect(record.Applied, "")
 	}
 	h.Device = "b"
-	if _, err := h.Take(t.Context(), desktest.Technician, ticket.ID, record.ID{}); err != nil {
+	if _, err := h.Claim(t.Context(), desktest.Technician, ticket.ID, record.ID{}); err != nil {
 		t.Fatal(err)
 	}
 	h.Expect(record.Parked, record.ReasonClaimed)

@@ -29,7 +29,7 @@ func (d *Desk) Attach(ctx context.Context, actor Actor, id record.ID, f attachme
 		return d.store.View(id)
 	}
 	intent.Blobs = []record.Hash{f.Blob}
-	return d.Change(ctx, actor, *intent)
+	return d.Edit(ctx, actor, *intent)
 }
 
 // attachmentIntent returns the validated intent to attach a file, or nil if it is already attached.
@@ -58,5 +58,5 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Record: id, Field: attachment.Field, Item: f.ID, Value: f.Value(),
 	}}}
-	return intent, d.PermitLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
+	return intent, d.CheckLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
 }

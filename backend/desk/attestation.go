@@ -10,10 +10,10 @@ import (
 // protectAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
 // risk decision or the proof of an access. An import may still complete the records that an import created.
 func (d Permissions) protectAttestations(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
-	records := d.ShelfOn(r)
+	records := d.RecordsFrom(r)
 	for i := range mutations {
 		m := &mutations[i]
-		state := records.One(m.Record)
+		state := records.Get(m.Record)
 		if state == nil || m.Op.Redacts() || action == ActionImport && state.Created.On != 0 {
 			continue
 		}
@@ -21,7 +21,7 @@ func (d Permissions) protectAttestations(r record.Reader, author record.ID, acti
 		if forged && action != ActionImport && slices.Contains(d.hooks.fields.Personal, m.Field) {
 			return &record.Reason{Code: "not_author", Sentence: "This answer cannot be given in the name of another person."}, nil
 		}
-		edit := GuardContext{Reader: r, Shelf: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
+		edit := GuardContext{Reader: r, Records: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
 		if reason, err := d.guard(Ownership, edit); reason != nil || err != nil {
 			return reason, err
 		}
@@ -37,7 +37,7 @@ func Overwrites(state *record.State, m *record.Mutation, fields ...string) bool 
 }
 
 // ArchivesWithoutPermission reports whether a mutation archives a record although its author may not erase content.
-func (s *Shelf) ArchivesWithoutRight(author record.ID, m *record.Mutation) bool {
+func (s *RecordCache) ArchivesWithoutPermission(author record.ID, m *record.Mutation) bool {
 	if m.Op != record.OpArchive {
 		return false
 	}

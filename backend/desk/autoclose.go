@@ -17,11 +17,11 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 	if at, closes := d.closesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	machine, _ := d.MachineOf(state)
+	machine, _ := d.WorkflowOf(state)
 	from := state.Shown(trait.FieldStatus).AsText()
-	to, _, _ := machine.Closing(from)
+	to, _, _ := machine.AutoClose(from)
 	m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(to)}
-	state.Complete(&m)
+	state.FillSeen(&m)
 	return record.Draft{Space: state.Space, Action: ActionAutoClose, Mutations: []record.Mutation{m}}, true
 }
 
@@ -29,11 +29,11 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 // major incidents and records whose status has conflicting values.
 func (d Timers) closesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
-	machine, ok := d.MachineOf(state)
-	if !ok || !d.Kinds().Has(state.Kind, trait.Staged) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||
+	machine, ok := d.WorkflowOf(state)
+	if !ok || !d.Kinds().Has(state.Kind, trait.HasWorkflow) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||
 		state.Shown(d.RulesOf(state.Kind).KeepOpenField).AsFlag() {
 		return 0, false
 	}
-	_, after, ok := machine.Closing(status.Values[0].Value.AsText())
+	_, after, ok := machine.AutoClose(status.Values[0].Value.AsText())
 	return status.Values[0].When().Add(after), ok
 }

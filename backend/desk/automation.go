@@ -22,7 +22,7 @@ const actionAutomate = "automate"
 // that the history tells them apart. derived holds the edit's other consequences.
 func (d *Decider) triggerRules(r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation) []record.Mutation {
 	rules := d.desk.Rulebook().Automation
-	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionFollow {
+	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries {
 		return nil
 	}
 	var notes []record.Mutation
@@ -35,15 +35,15 @@ func (d *Decider) triggerRules(r record.Reader, e *record.Edit, touched map[reco
 		seen[state.ID] = true
 		kind, known := d.desk.Kinds().Kind(state.Kind)
 		before, err := r.Committed(state.ID)
-		if !known || !kind.Has(trait.Staged) || err != nil {
+		if !known || !kind.Has(trait.HasWorkflow) || err != nil {
 			continue
 		}
 		moment := momentOf(e, before, state, derived)
 		chain := ruleChain(e)
 		for j := range rules {
 			if rules[j].Fires(kind, moment, d.desk.RefersByID(r, rules[j].Do.File)) {
-				run := automation.RunOf(&rules[j], state.ID, e.ID.String(), chain)
-				notes = append(notes, run.Entry(state.ID))
+				run := automation.NewRun(&rules[j], state.ID, e.ID.String(), chain)
+				notes = append(notes, run.Mutation(state.ID))
 			}
 		}
 	}
@@ -120,7 +120,7 @@ func ruleChain(e *record.Edit) []string {
 	}
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == automation.Field && m.Op == record.OpAppend {
-			run := automation.ReadRun(m.Item, m.Value)
+			run := automation.DecodeRun(m.Item, m.Value)
 			return append(run.Chain, run.Rule)
 		}
 	}
@@ -145,7 +145,7 @@ func (d *Desk) TitleLookup(r record.Reader) func(record.ID) string {
 // AutomationEdit returns the system edit that performs the next pending rule run on a committed record, or records why it failed. It
 // returns nil if no run is pending. Further runs build on this one, so they follow once it is committed.
 func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record.Draft {
-	pending := automation.Owed(state)
+	pending := automation.PendingRuns(state)
 	if len(pending) == 0 || state.Archived || sitemove.MovedTo(state) != "" {
 		return nil
 	}
@@ -161,8 +161,8 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 			mutations, failure = nil, fault.SentenceOf(err)
 		}
 	}
-	end := run.End(state.ID, failure)
-	draft := SystemDraft(state.Space, actionAutomate, append(mutations, end.Entry(state.ID)))
+	end := run.Completion(state.ID, failure)
+	draft := SystemDraft(state.Space, actionAutomate, append(mutations, end.Mutation(state.ID)))
 	return &draft
 }
 
@@ -194,10 +194,10 @@ func (d Automation) ruleMutations(r record.Reader, state *record.State, rule *au
 func actionComments(kind *record.Kind, do *automation.Action, placeholders func(placeholder string) string) []record.Mutation {
 	var comment []record.Mutation
 	for _, one := range []struct{ list, text string }{{trait.FieldReplies, do.Reply}, {trait.FieldNotes, do.Note}} {
-		if one.text == "" || !kind.Has(trait.Discussed) {
+		if one.text == "" || !kind.Has(trait.HasComments) {
 			continue
 		}
-		text := automation.Fill(strings.TrimSpace(one.text), placeholders)
+		text := automation.ExpandPlaceholders(strings.TrimSpace(one.text), placeholders)
 		comment = append(comment, record.Mutation{
 			Op: record.OpAppend, Field: one.list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 		})
@@ -243,7 +243,7 @@ func (d Automation) actionMutations(kind *record.Kind, label string, do *automat
 // parseConfigValue parses a field value as configuration files write it. People, teams and other records are referred to by name.
 func (d Automation) parseConfigValue(field record.Definition, file, word string) (record.Value, error) {
 	const op = "desk.automate"
-	if word == automation.Nothing {
+	if word == automation.EmptyValue {
 		return nil, nil
 	}
 	switch field.Type {
@@ -269,7 +269,7 @@ func (d Automation) parseConfigValue(field record.Definition, file, word string)
 }
 
 // Placeholders returns a function that fills in the placeholders of a text from a record, tentative edits included.
-func (d Automation) Words(state *record.State) func(placeholder string) string {
+func (d Automation) Placeholders(state *record.State) func(placeholder string) string {
 	return d.placeholdersFrom(d.Views(), state)
 }
 
@@ -294,8 +294,8 @@ func (d Automation) placeholdersFrom(r record.Reader, state *record.State) func(
 func isRunFinished(state *record.State, e *record.Edit) bool {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == automation.Field {
-			ends := automation.ReadRun(m.Item, m.Value).Done
-			return !slices.ContainsFunc(automation.Owed(state), func(run automation.Run) bool { return run.ID == ends })
+			ends := automation.DecodeRun(m.Item, m.Value).Completes
+			return !slices.ContainsFunc(automation.PendingRuns(state), func(run automation.Run) bool { return run.ID == ends })
 		}
 	}
 	return true

@@ -44,8 +44,8 @@ func runAutomation(h *desktest.Harness, id record.ID) (edits int) {
 func automationFailures(h *desktest.Harness, id record.ID) string {
 	var all []string
 	for _, item := range h.States[id].Fields[automation.Field].Items {
-		if run := automation.ReadRun(item.ID, item.Value); run.Trouble != "" {
-			all = append(all, run.Trouble)
+		if run := automation.DecodeRun(item.ID, item.Value); run.Failure != "" {
+			all = append(all, run.Failure)
 		}
 	}
 	return strings.Join(all, "; ")
@@ -133,7 +133,7 @@ func TestRulesReactToTheRequestersRepliesButNotTheirOwn(t *testing.T) {
 		t.Fatal("a new ticket counts as an answer")
 	}
 	h.Device = "a"
-	if _, err := h.Say(t.Context(), desk.Actor{Person: desktest.Ana, Site: "LYO"}, id, "replies", "Still broken", record.ID{9}); err != nil {
+	if _, err := h.AddComment(t.Context(), desk.Actor{Person: desktest.Ana, Site: "LYO"}, id, "replies", "Still broken", record.ID{9}); err != nil {
 		t.Fatal(err)
 	}
 	if edits := runAutomation(h, id); edits != 1 {
@@ -150,7 +150,7 @@ func TestInactivityTriggersARule(t *testing.T) {
 	look := func(hours int) bool {
 		h.T.Helper()
 		at := h.Clock.Add(time.Duration(hours) * time.Hour)
-		draft, due, next := h.Timers().Timed(h, h.States[id], at)
+		draft, due, next := h.Timers().TimedEdit(h, h.States[id], at)
 		if !due {
 			if next == 0 && hours < 48 {
 				t.Error("nobody looks at it again")

@@ -14,12 +14,12 @@ import (
 const maxBulkRecords = 20_000
 
 // BulkResult is the outcome of a bulk edit, or of its dry run.
-type Together struct {
+type BulkResult struct {
 	// Changed lists the records that were edited. After a dry run their edit ids are zero.
-	Changed []BulkEdited
-	Same    int // records that already had the values
-	Refused []Unfit
-	Fields  []FieldEffect // of the records in Changed
+	Changed   []BulkEdited
+	Unchanged int // records that already had the values
+	Refused   []BulkRefusal
+	Fields    []FieldEffect // of the records in Changed
 }
 
 // BulkEdited is a record with the edit that updated it.
@@ -29,14 +29,14 @@ type BulkEdited struct {
 }
 
 // BulkRefusal is a record that a bulk edit cannot be applied to, and why.
-type Unfit struct {
+type BulkRefusal struct {
 	Record record.ID
 	Why    error
 }
 
 // BulkEdit applies intents to many records. The valid ones are saved durably in one atomic batch, and the others are reported with
 // their errors. With dry, nothing is saved.
-func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent, dry bool) (*Together, error) {
+func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry bool) (*BulkResult, error) {
 	const op = "desk.ChangeTogether"
 	if len(intents) == 0 || len(intents) > maxBulkRecords {
 		return nil, fault.Newf(
@@ -47,7 +47,7 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 			len(intents),
 		)
 	}
-	result := &Together{}
+	result := &BulkResult{}
 	var drafts []record.Draft
 	var places []int // for each entry of Changed, the index of its draft
 	for _, intent := range intents {
@@ -60,16 +60,16 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 			mutations, err = effectiveMutations(d, state, intent.Action, intent.Mutations)
 		}
 		if err == nil && len(mutations) == 0 {
-			result.Same++
+			result.Unchanged++
 			continue
 		}
 		intent.Mutations = mutations
 		var own []record.Draft
 		if err == nil {
-			own, err = d.DraftsOf(actor, intent)
+			own, err = d.EditDrafts(actor, intent)
 		}
 		if err != nil {
-			result.Refused = append(result.Refused, Unfit{intent.Record, err})
+			result.Refused = append(result.Refused, BulkRefusal{intent.Record, err})
 			continue
 		}
 		result.Changed = append(result.Changed, BulkEdited{Record: intent.Record})
@@ -112,7 +112,7 @@ func effectiveMutations(d *Desk, state *record.State, action string, mutations [
 		case record.OpTransition:
 			same = state.Shown(m.Field).Equal(m.Value)
 			m.From = state.Shown(m.Field).AsText()
-			if machine, ok := d.MachineOf(state); ok && !same && action != ActionUndo && machine.Way(m.From, m.Value.AsText(), nil) == nil {
+			if machine, ok := d.WorkflowOf(state); ok && !same && action != ActionUndo && machine.ShortestPath(m.From, m.Value.AsText(), nil) == nil {
 				if !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == m.Value.AsText() }) {
 					return nil, fault.New(workflow.NotAllowed, "desk.ChangeTogether", "This kind of record has no such status.")
 				}

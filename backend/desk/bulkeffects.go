@@ -16,7 +16,7 @@ type FieldEffect struct {
 }
 
 // countEffects adds the effective mutations of one record, and the required fields that it keeps.
-func (t *Together) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
+func (t *BulkResult) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
 	set := func(field string, value record.Value) {
 		switch shown := state.Shown(field); {
 		case shown.Equal(value):
@@ -43,7 +43,7 @@ func (t *Together) countEffects(state *record.State, mutations []record.Mutation
 	}
 }
 
-func (t *Together) effectOn(kind, field string, value record.Value) *FieldEffect {
+func (t *BulkResult) effectOn(kind, field string, value record.Value) *FieldEffect {
 	at := slices.IndexFunc(t.Fields, func(e FieldEffect) bool { return e.Field == field && e.Value.Equal(value) })
 	if at < 0 {
 		at, t.Fields = len(t.Fields), append(t.Fields, FieldEffect{Kind: kind, Field: field, Value: value})

@@ -14,7 +14,7 @@ func TestChoicesAreChecked(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
 	change := func(field, value string) error {
-		_, err := h.Change(
+		_, err := h.Edit(
 			t.Context(),
 			desktest.Admin,
 			desk.Intent{Record: id, Mutations: []record.Mutation{{Op: record.OpSet, Field: field, Value: record.Text(value)}}},

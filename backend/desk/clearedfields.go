@@ -59,7 +59,7 @@ var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionTe
 // clearExpiredReasons clears the reasons of the state that a record leaves, so that the next hold or rejection needs its own. It also
 // clears the end of a hold that is over, and the closing reasons of a reopened record.
 func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *record.Mutation) []record.Mutation {
-	machine, ok := d.desk.MachineOf(state)
+	machine, ok := d.desk.WorkflowOf(state)
 	before, err := r.Committed(state.ID)
 	if !ok || err != nil || before == nil {
 		return nil
@@ -93,7 +93,7 @@ func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *r
 // withReasonsForUndo resends, on undo, the reasons that the earlier state requires and that the record still shows. The transition that
 // left that state may still be tentative, and clears them once it is decided.
 func (d Transitions) withReasonsForUndo(state *record.State, mutations []record.Mutation) []record.Mutation {
-	machine, ok := d.MachineOf(state)
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return mutations
 	}

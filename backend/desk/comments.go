@@ -13,7 +13,7 @@ import (
 
 // AddComment appends a text to a ticket's replies, which the requester sees, or to its internal notes. The caller chooses item, so that
 // a retry adds it only once. files lists the attached files that belong to the entry; if it is nil, the text decides which ones do.
-func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text string, item record.ID, files ...record.ID) (
+func (d *Desk) AddComment(ctx context.Context, actor Actor, id record.ID, field, text string, item record.ID, files ...record.ID) (
 	*record.State, error,
 ) {
 	if strings.TrimSpace(text) == "" {
@@ -27,19 +27,19 @@ func (d *Desk) Say(ctx context.Context, actor Actor, id record.ID, field, text s
 	if files != nil {
 		entry[entryfile.ItemFiles] = entryfile.List(files)
 	}
-	return d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{{
+	return d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Field: field, Item: item, Value: record.Named(entry),
 	}}})
 }
 
 // AppendEntry adds an entry to a list of a record, in the actor's name.
-func (d *Desk) Append(ctx context.Context, actor Actor, state *record.State, field string, entry record.Value) (*record.State, error) {
+func (d *Desk) AppendEntry(ctx context.Context, actor Actor, state *record.State, field string, entry record.Value) (*record.State, error) {
 	item, err := d.NewID()
 	if err != nil {
 		return nil, err
 	}
 	m := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: entry}
-	return d.Change(ctx, actor, Intent{Record: state.ID, Mutations: []record.Mutation{m}})
+	return d.Edit(ctx, actor, Intent{Record: state.ID, Mutations: []record.Mutation{m}})
 }
 
 // SystemNote returns the mutations that add an internal note to a record and mention people in it. Zero ids are skipped.
@@ -60,7 +60,7 @@ func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutatio
 	m := record.Mutation{
 		Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}
-	state.Complete(&m)
+	state.FillSeen(&m)
 	return m, err
 }
 

@@ -14,13 +14,13 @@ import (
 // Actions of the system edits that become due on a date.
 const (
 	actionDateTransition = "on_day"  // a transition is taken because its date has come
-	ActionProlong        = "prolong" // a contract is renewed automatically because nobody has given notice
+	ActionRenew          = "prolong" // a contract is renewed automatically because nobody has given notice
 )
 
 // HasDateRules reports whether records of a kind change automatically on some date.
-func (d Timers) GoesByDays(kind string) bool {
+func (d Timers) HasDateRules(kind string) bool {
 	timer := d.RulesOf(kind).Timer
-	machine, hasWorkflow := d.Machine(kind)
+	machine, hasWorkflow := d.Workflow(kind)
 	return timer != nil && len(timer.States) == 0 || hasWorkflow && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
 		return slices.ContainsFunc(machine.Next(s.Key), isDateTransition)
 	})
@@ -33,9 +33,9 @@ func isDateTransition(step workflow.Transition) bool {
 // dateTransitionEdit returns the system edit that takes a transition whose date has come. If none is due, next is when one will be if
 // the record does not change, or zero.
 func (d Timers) dateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
-	machine, hasWorkflow := d.Machine(state.Kind)
+	machine, hasWorkflow := d.Workflow(state.Kind)
 	status := state.Fields[trait.FieldStatus]
-	if !hasWorkflow || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.Staged) {
+	if !hasWorkflow || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.HasWorkflow) {
 		return record.Draft{}, false, 0
 	}
 	from := status.Values[0].Value.AsText()
@@ -49,7 +49,7 @@ func (d Timers) dateTransitionEdit(state *record.State, now time.Time) (draft re
 			continue
 		}
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
-		state.Complete(&m)
+		state.FillSeen(&m)
 		return record.Draft{Space: state.Space, Action: actionDateTransition, Mutations: []record.Mutation{m}}, true, 0
 	}
 	return record.Draft{}, false, next
@@ -66,7 +66,7 @@ func (d Timers) transitionDate(state *record.State, step workflow.Transition) ti
 		return time.Time{}
 	}
 	zone := d.ZoneOf(state.Space)
-	return sla.DateMeant(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
+	return sla.DateFromStored(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
 }
 
 // isDateTransitionObsolete reports whether a proposed transition is no longer due, because it was taken or its date was changed.

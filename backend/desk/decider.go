@@ -25,11 +25,11 @@ func (d *Decider) Decide(
 	received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
 	if redundant, err := d.desk.hooks.isRedundant(committed, edit); err != nil || redundant && d.permitDevice(committed, edit) == nil {
-		return record.PassOver(edit, received), nil, err
+		return record.NoOpOutcome(edit, received), nil, err
 	}
 	if edit.Author == (record.ID{}) && d.permitDevice(committed, edit) == nil {
 		if obsolete, err := d.isObsolete(committed, edit, received); err != nil || obsolete {
-			return record.PassOver(edit, received), nil, err
+			return record.NoOpOutcome(edit, received), nil, err
 		}
 	}
 	return record.Evaluate(committed, timedDecider{d, received}, d.desk.Kinds(), edit, received)
@@ -129,7 +129,7 @@ func revocationRefusal(device *record.State) *record.Reason {
 	switch {
 	case len(device.Shown(identity.FieldRevoked)) == 0:
 		return nil
-	case device.Shown(identity.FieldShutOut).AsText() == identity.Compromised:
+	case device.Shown(identity.FieldRevokedAs).AsText() == identity.Compromised:
 		return &record.Reason{
 			Code:     DeviceCompromised,
 			Sentence: "The device that made this change was lost or broken into. The change is kept apart; nobody has to believe it.",
@@ -180,8 +180,8 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 		if m.Op != record.OpTransition || e.Action == ActionImport || isIntermediateTransition(e, m) {
 			continue
 		}
-		if d.desk.Kinds().Has(state.Kind, trait.Staged) {
-			derived = append(derived, d.desk.Transitions().PhaseMarks(r, e, state, m)...)
+		if d.desk.Kinds().Has(state.Kind, trait.HasWorkflow) {
+			derived = append(derived, d.desk.Transitions().PhaseMutations(r, e, state, m)...)
 		}
 		derived = append(derived, d.clearExpiredReasons(r, state, m)...)
 	}

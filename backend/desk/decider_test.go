@@ -39,7 +39,7 @@ func TestPriorityFollowsImpactAndUrgency(t *testing.T) {
 	h := desktest.New(t)
 	state := h.NewIncident()
 	field := state.Fields["urgency"]
-	state, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: state.ID, Mutations: []record.Mutation{
+	state, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: state.ID, Mutations: []record.Mutation{
 		{Op: record.OpSet, Field: "urgency", Value: record.Text("3"), Seen: field.Seen()},
 	}})
 	if err != nil {
@@ -196,7 +196,7 @@ func TestIntentsThatCouldNeverApplyAreRefused(t *testing.T) {
 		"text for a reference": {Op: record.OpSet, Field: "assignee", Value: record.Text("Ben")},
 		"claim of a title":     {Op: record.OpClaim, Field: "title", Value: record.Text("Mine")},
 	} {
-		_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: state.ID, Mutations: []record.Mutation{m}})
+		_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: state.ID, Mutations: []record.Mutation{m}})
 		if !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: got %v, want %s", name, err, fault.Invalid)
 		}

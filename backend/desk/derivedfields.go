@@ -23,7 +23,7 @@ func ValuesAfter(state *record.State, with []record.Pair) func(field string) rec
 // withDerivedFields adds the cleared, corrected and derived fields to an edit, so that people see them before it is committed.
 func (d derivation) withDerivedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
 	mutations = d.Transitions().withClearedFields(state, mutations)
-	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Follows[state.Kind] == nil {
+	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Derived[state.Kind] == nil {
 		return mutations
 	}
 	mutations = append(slices.Clip(mutations), d.corrections(d.Views(), state, ValuesSetBy(mutations)[state.ID], true)...)
@@ -50,17 +50,17 @@ func (d *Decider) deriveFields(r record.Reader, state *record.State, given map[s
 }
 
 // DerivationInput is a record as the rules that compute derived fields see it.
-type Said struct {
+type DerivationInput struct {
 	Value    func(field string) record.Value
 	Elements func(field string) []record.Value
 	// Lookup returns a field of another record, or nil if that record is not on this device.
-	Of      func(id record.ID, field string) record.Value
-	Written time.Time // zero while the record is being created
+	Lookup  func(id record.ID, field string) record.Value
+	Created time.Time // zero while the record is being created
 	Space   record.Space
 }
 
 // computeDerived returns the derived field values of a record, by the rules of its area and of the configuration.
-func (d derivation) computeDerived(kind string, input Said) map[string]record.Value {
+func (d derivation) computeDerived(kind string, input DerivationInput) map[string]record.Value {
 	values := map[string]record.Value{}
 	if rules := d.RulesOf(kind); rules.Derived != nil {
 		maps.Copy(values, rules.Derived(input.Value))
@@ -68,18 +68,18 @@ func (d derivation) computeDerived(kind string, input Said) map[string]record.Va
 	if rules := d.RulesOf(kind); rules.DerivedDates != nil {
 		maps.Copy(values, rules.DerivedDates(input.Value, d.ZoneOf(input.Space)))
 	}
-	if derive := d.Rulebook().Follows[kind]; derive != nil {
+	if derive := d.Rulebook().Derived[kind]; derive != nil {
 		maps.Copy(values, derive(input))
 	}
 	return values
 }
 
-func derivationInput(r record.Reader, state *record.State, value func(field string) record.Value) Said {
-	return Said{Value: value, Elements: ElementsOf(state), Of: fieldLookup(r), Written: state.Created.When().Time(), Space: state.Space}
+func derivationInput(r record.Reader, state *record.State, value func(field string) record.Value) DerivationInput {
+	return DerivationInput{Value: value, Elements: ElementsOf(state), Lookup: fieldLookup(r), Created: state.Created.When().Time(), Space: state.Space}
 }
 
 // DerivationInputOf returns a record's current values as the input for computing derived fields.
-func (d *Desk) SaidOn(state *record.State) Said {
+func (d *Desk) DerivationInputOf(state *record.State) DerivationInput {
 	return derivationInput(d.Views(), state, state.Shown)
 }
 
@@ -112,7 +112,7 @@ func (d derivation) derivedMutations(r record.Reader, state *record.State, value
 	var derived []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(values)) {
 		if !state.Shown(field).Equal(values[field]) {
-			derived = append(derived, state.Setting(field, values[field]))
+			derived = append(derived, state.SetMutation(field, values[field]))
 		}
 	}
 	return derived

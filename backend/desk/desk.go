@@ -50,7 +50,7 @@ type Rulebook struct {
 	Relations func(class string) []string
 	// SLATargets returns the targets for a kind and priority under the named SLA, or else the default one, with the policy's name and
 	// version. The targets are nil if no SLA applies.
-	Promise func(kind, named, priority string) (promise *sla.Promise, policy string, onChange sla.ChangeRule)
+	SLATargets func(kind, named, priority string) (promise *sla.TargetSet, policy string, onChange sla.ChangeRule)
 	// At returns the rulebook that was in force at an instant. If it is nil, this one always was.
 	At func(time.Time) *Rulebook
 	// Form returns the request form with a key, which names its approvers and tasks, or nil. If it is nil, there are no forms.
@@ -58,9 +58,9 @@ type Rulebook struct {
 	// Approvals are the approval policies of records without a request form, by kind.
 	Approvals map[string]*approval.Policy
 	// Derived computes the fields that the configuration derives from other fields, by kind.
-	Follows map[string]func(Said) map[string]record.Value
+	Derived map[string]func(DerivationInput) map[string]record.Value
 	// HasReminders is true if any SLA has reminder steps.
-	Reminds bool
+	HasReminders bool
 	// Automation holds the automation rules, sorted by key.
 	Automation []automation.Rule
 	// Recurring holds the records that are created on a schedule.
@@ -78,9 +78,9 @@ type Config struct {
 	NewID    func() (uuid.UUID, error) // uuid.NewV7, except in tests
 	// IsSystemDevice reports whether a device may make system edits although it is enrolled as a desktop. That is true of the one that
 	// recovered the cluster. It may be nil.
-	System func(record.DeviceID) bool
+	IsSystemDevice func(record.DeviceID) bool
 	// Backlinks returns the records that hold a link to a record. It may be nil.
-	Pointing func(record.ID) []record.ID
+	Backlinks func(record.ID) []record.ID
 	// Having returns the records of a kind that have, in each field named, one of the given keys. It may be nil.
 	Having func(kind string, wanted map[string][]string) []record.ID
 	// Names resolves the names in the configuration across renames. If it is nil, only current names are known.
@@ -121,11 +121,11 @@ type Desk struct {
 
 // New returns a desk. It fails if a module's workflow is invalid.
 func New(c Config) (*Desk, error) {
-	if c.System == nil {
-		c.System = func(record.DeviceID) bool { return false }
+	if c.IsSystemDevice == nil {
+		c.IsSystemDevice = func(record.DeviceID) bool { return false }
 	}
-	if c.Pointing == nil {
-		c.Pointing = func(record.ID) []record.ID { return nil }
+	if c.Backlinks == nil {
+		c.Backlinks = func(record.ID) []record.ID { return nil }
 	}
 	if c.Having == nil {
 		c.Having = func(string, map[string][]string) []record.ID { return nil }
@@ -144,7 +144,7 @@ func New(c Config) (*Desk, error) {
 	}
 	d := &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules), log: c.Log,
-		isSystemDevice: c.System, backlinks: c.Pointing, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
+		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
 		tables: c.Tables, now: c.Now,
 	}
 	if d.names == nil {
@@ -244,7 +244,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 			return existing, err
 		}
 	}
-	draft, id, err := d.DraftOf(actor, c)
+	draft, id, err := d.CreationDraft(actor, c)
 	if err != nil {
 		return nil, err
 	}
@@ -256,7 +256,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 		return nil, err
 	}
 	draft.Mutations = append(draft.Mutations, tasks...)
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -266,7 +266,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 }
 
 // CreationDraft returns the draft that creates a record, and the record's id. It does not check permissions.
-func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error) {
+func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, error) {
 	const op = "desk.Create"
 	kind, known := d.Kinds().Kind(c.Kind)
 	if !known {
@@ -287,8 +287,8 @@ func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error)
 }
 
 // Edit validates and saves an intent, and returns the record with the edit applied.
-func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.State, error) {
-	drafts, err := d.DraftsOf(actor, intent)
+func (d *Desk) Edit(ctx context.Context, actor Actor, intent Intent) (*record.State, error) {
+	drafts, err := d.EditDrafts(actor, intent)
 	if err != nil {
 		return nil, err
 	}
@@ -299,7 +299,7 @@ func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.
 }
 
 // EditDrafts validates an intent and returns its draft, followed by the drafts that cascade to other records.
-func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
+func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	const op = "desk.Change"
 	state, err := d.Find(op, intent.Record)
 	if err != nil {
@@ -315,7 +315,7 @@ func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
 		Space: state.Space, Author: actor.Person, Action: cmp.Or(intent.Action, "edit"),
 		Mutations: intent.Mutations, Blobs: intent.Blobs,
 	}
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
 	cascade := d.RulesOf(state.Kind).Cascade
@@ -343,7 +343,7 @@ func (d *Desk) PrepareMutations(state *record.State, author record.ID, action st
 	}
 	for i := range mutations {
 		mutations[i].Record = state.ID
-		state.Complete(&mutations[i])
+		state.FillSeen(&mutations[i])
 		if err := d.Approvals().bindToSubjectVersion(state, &mutations[i]); err != nil {
 			return nil, err
 		}
@@ -357,7 +357,7 @@ func (d *Desk) PrepareMutations(state *record.State, author record.ID, action st
 	if err := d.Transitions().checkTransitionsAllowed(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if missing := d.Transitions().MissingFor(state, mutations, action == ActionUndo); missing != "" {
+	if missing := d.Transitions().TransitionProblem(state, mutations, action == ActionUndo); missing != "" {
 		return nil, fault.New(workflow.FieldMissing, "desk.Change", missing)
 	}
 	mutations, err := d.derivation().withPriority(state, mutations)

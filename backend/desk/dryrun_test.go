@@ -31,7 +31,7 @@ func TestPredictedRefusalsMatchTheLeaders(t *testing.T) {
 		"a status is written as if it were a text": {"a", desktest.Ana, append(create(desktest.NewID(t), identity.Person), record.Mutation{Op: record.OpAdd, Record: existing, Field: "status", Value: record.Text("x")})},
 	} {
 		draft := record.Draft{Space: record.SiteSpace("LYO"), Author: c.author, Action: desk.ActionImport, Mutations: c.mutations}
-		foreseen, err := h.Refusal(record.DeviceOf(h.DeviceKey(c.device)), draft, clock.At(h.Clock))
+		foreseen, err := h.PredictRefusal(record.DeviceOf(h.DeviceKey(c.device)), draft, clock.At(h.Clock))
 		if err != nil {
 			t.Fatal(err)
 		}

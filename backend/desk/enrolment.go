@@ -66,7 +66,7 @@ func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 		{ID: site, Kind: identity.Site, Fields: map[string]record.Value{
 			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode), identity.FieldZone: record.Text(f.SiteZone),
 		}},
-		deviceCreation(DeviceFacts{
+		deviceCreation(DeviceInfo{
 			Key: f.Device, Name: f.DeviceName, Role: identity.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
 		}),
 	}
@@ -80,7 +80,7 @@ func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 func (d Cluster) appendCreations(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
 	draft := record.Draft{Space: record.Organisation, Action: action}
 	for _, creation := range creations {
-		part, _, err := d.DraftOf(Actor{}, creation)
+		part, _, err := d.CreationDraft(Actor{}, creation)
 		if err != nil {
 			return record.EditID{}, err
 		}
@@ -105,7 +105,7 @@ func personCreation(id record.ID, name, site, role string) Creation {
 }
 
 // DeviceInfo is what the cluster knows about a device.
-type DeviceFacts struct {
+type DeviceInfo struct {
 	Key     ed25519.PublicKey
 	Name    string
 	Role    string // identity.RoleDesktop or identity.RoleNode
@@ -116,7 +116,7 @@ type DeviceFacts struct {
 }
 
 // deviceCreation returns the creation of a device's record.
-func deviceCreation(f DeviceFacts) Creation {
+func deviceCreation(f DeviceInfo) Creation {
 	return Creation{
 		ID: identity.DeviceRecord(record.DeviceOf(f.Key)), Kind: identity.Device,
 		Fields: map[string]record.Value{
@@ -134,7 +134,7 @@ const actionAdmit = "admit"
 // as an imported one, becomes a technician. The same edit uses up the invite, and has no effect if another device has used it by the
 // time it is decided. Admit returns the edit's id; the device may work once that is committed and the invite's record names it. It
 // fails with fault.Conflict if the invite has admitted another device.
-func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, first bool) (record.EditID, error) {
+func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, first bool) (record.EditID, error) {
 	var creations []Creation
 	person, err := d.store.View(f.Person)
 	if err != nil {
@@ -181,7 +181,7 @@ func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, fi
 
 // grantDefaultRole makes an active person without any role a technician.
 func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) error {
-	if person == nil || person.Kind != identity.Person || !identity.Works(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
+	if person == nil || person.Kind != identity.Person || !identity.IsActive(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
 	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: actionAdmit, Mutations: []record.Mutation{
@@ -190,7 +190,7 @@ func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) err
 	return err
 }
 
-func inviteCreation(f DeviceFacts) Creation {
+func inviteCreation(f DeviceInfo) Creation {
 	return Creation{ID: f.Invite, Kind: identity.Invite, Fields: map[string]record.Value{
 		identity.FieldTitle: record.Text(f.Name), identity.FieldDevice: record.Text(record.DeviceOf(f.Key).String()),
 	}}
@@ -217,7 +217,7 @@ func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID
 
 // Readmit undoes the revocation of a desktop, for example when a lost one is found. Once that is committed, the edits that wait on the
 // device are decided as usual.
-func (d Cluster) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
+func (d Cluster) Readmit(ctx context.Context, actor Actor, device record.DeviceID) error {
 	const op = "desk.LetIn"
 	state, err := d.Find(op, identity.DeviceRecord(device))
 	switch {
@@ -246,9 +246,9 @@ func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.D
 		held := state.Fields[field]
 		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: held.Seen()}
 	}
-	_, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
+	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
 		set(identity.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),
-		set(identity.FieldShutOut, record.Text(r.As)),
+		set(identity.FieldRevokedAs, record.Text(r.As)),
 		set(identity.FieldWipe, record.Flag(r.Wipe)),
 	}})
 	return err

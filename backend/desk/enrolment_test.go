@@ -32,7 +32,7 @@ func TestAnInvitedPersonGetsTheDefaultRole(t *testing.T) {
 			if _, err := h.Create(t.Context(), desktest.Admin, creation); err != nil {
 				t.Fatal(err)
 			}
-			facts := desk.DeviceFacts{Key: h.DeviceKey("c"), Name: "Mei's laptop", Role: identity.RoleDesktop, Site: "LYO", Person: mei}
+			facts := desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "Mei's laptop", Role: identity.RoleDesktop, Site: "LYO", Person: mei}
 			for range 2 { // as when the answer to the first was lost
 				if _, err := h.Cluster().Admit(t.Context(), facts, "", false); err != nil {
 					t.Fatal(err)

@@ -16,18 +16,18 @@ import (
 const maxReasonBytes = 1000
 
 // ErasureRequest names content to erase permanently.
-type Removal struct {
+type ErasureRequest struct {
 	Field string
 	Item  record.ID // one entry of a list; zero means everything that the field ever held
 	Why   string    // stays in the history, so it must not repeat the erased content
 	// KeepInUse spares what is still in use: a field's current value, or an entry's file for the other records that have it.
-	Sparing bool
+	KeepInUse bool
 }
 
 // Erase permanently erases everything that a field ever held, or one list entry with its file. Once the edit is committed, every device
 // that receives it drops the content from records, history, log and disk. Earlier bundles, backups, exports and copies are not
 // affected. It fails with fault.Forbidden, fault.Invalid, or fault.Conflict if the content is not committed yet.
-func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal) (*record.State, error) {
+func (d *Desk) Erase(ctx context.Context, actor Actor, id record.ID, r ErasureRequest) (*record.State, error) {
 	const op = "desk.Redact"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -38,7 +38,7 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 		return nil, fault.New(fault.Invalid, op, "Say in a sentence why it is removed, without repeating it: the reason stays.")
 	}
 	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
-	if r.Sparing {
+	if r.KeepInUse {
 		m.Op = record.OpRedactSparing
 	}
 	if err := d.validator().checkErasable(op, state, &m); err != nil {
@@ -48,7 +48,7 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 		m.Value = record.Named(map[string]record.Value{record.EntryText: m.Value})
 	}
 	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: record.ActionRedact, Mutations: []record.Mutation{m}}
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -64,7 +64,7 @@ func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record
 		return nil, err
 	}
 	if kind, known := d.Kinds().Kind(state.Kind); known {
-		if field, known := kind.Field(m.Field); known && Removable(state.Kind, &field) {
+		if field, known := kind.Field(m.Field); known && IsErasable(state.Kind, &field) {
 			return nil, nil
 		}
 	}
@@ -72,7 +72,7 @@ func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record
 }
 
 // IsErasable reports whether a field holds text written by people, and nothing that the program or the cluster depends on.
-func Removable(kind string, field *record.Definition) bool {
+func IsErasable(kind string, field *record.Definition) bool {
 	isStructural := slices.Contains([]string{Repository, clusterrecovery.Cluster, identity.Device, identity.Invite}, kind)
 	isText := slices.Contains([]record.Type{record.TypeText, record.TypeMarkdown, record.TypeEntry}, field.Type)
 	if isStructural || !isText {
@@ -84,7 +84,7 @@ func Removable(kind string, field *record.Definition) bool {
 	case record.RuleUnique:
 		return kind != identity.Site
 	case record.RuleSet:
-		return field.Name == trait.FieldTags || strings.HasPrefix(field.Name, record.OwnPrefix)
+		return field.Name == trait.FieldTags || strings.HasPrefix(field.Name, record.CustomFieldPrefix)
 	}
 	return false
 }

@@ -39,10 +39,10 @@ func (r *FactReader) Committed(id record.ID) (*record.State, error) {
 // Fact returns what reports need to know about a record; it has no points if they need nothing. history is called only if the record
 // alone is not enough.
 func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (metrics.Fact, error) {
-	d, f := r.desk, metrics.FactOf(state)
+	d, f := r.desk, metrics.NewFact(state)
 	if state.Archived && state.Kind == identity.Person {
 		f = metrics.Fact{ID: state.ID}
-		f.Note(metrics.PersonArchived, state.Changed.At.Time(), 0)
+		f.AddValue(metrics.PersonArchived, state.Changed.At.Time(), 0)
 		return f, nil
 	}
 	if describe := d.hooks.facts[state.Kind]; describe != nil {

@@ -30,7 +30,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID}})
 	}
 	for _, draft := range drafts {
-		if err := d.PermitLocally(op, draft); err != nil {
+		if err := d.CheckLocally(op, draft); err != nil {
 			return err
 		}
 	}
@@ -43,7 +43,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 
 // missingRecord returns the first record that an edit needs and that does not exist.
 func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
-	lacked, err := record.Lacks(d.store, edit)
+	lacked, err := record.MissingRecords(d.store, edit)
 	if err != nil {
 		return record.ID{}, err
 	}

@@ -36,7 +36,7 @@ func (d Timers) resumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 // ResumeTransition returns the transition from a record's state to an open one that needs no role, or the zero mutation if there is
 // none.
 func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
-	machine, ok := d.MachineOf(state)
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return record.Mutation{}
 	}
@@ -44,7 +44,7 @@ func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
 	for _, step := range machine.Next(from) {
 		if machine.Phase(step.To) == workflow.Open && len(step.Roles) == 0 {
 			m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
-			state.Complete(&m)
+			state.FillSeen(&m)
 			return m
 		}
 	}

@@ -56,7 +56,7 @@ func TestTheRequestersReplyEndsAHold(t *testing.T) {
 	say := func(device string, actor desk.Actor, field string) string {
 		h.T.Helper()
 		h.Device = device
-		if _, err := h.Say(t.Context(), actor, id, field, "It is in the post", record.ID{byte(len(h.Outcomes))}); err != nil {
+		if _, err := h.AddComment(t.Context(), actor, id, field, "It is in the post", record.ID{byte(len(h.Outcomes))}); err != nil {
 			t.Fatal(err)
 		}
 		return h.States[id].Shown("status").AsText()

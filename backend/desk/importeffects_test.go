@@ -40,8 +40,8 @@ func TestTicketsResolvedLongAgoAreImportedAsClosed(t *testing.T) {
 // autoCloseDelay returns how long a resolved incident waits before it closes.
 func autoCloseDelay(t *testing.T, h *desktest.Harness) time.Duration {
 	t.Helper()
-	machine, _ := h.Machine(ticket.Incident)
-	_, after, ok := machine.Closing("resolved")
+	machine, _ := h.Workflow(ticket.Incident)
+	_, after, ok := machine.AutoClose("resolved")
 	if !ok {
 		t.Fatal("resolved tickets never close by themselves here")
 	}

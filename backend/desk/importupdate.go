@@ -53,13 +53,13 @@ func (d validator) validateImport(r record.Reader, author record.ID, mutations [
 
 // skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
 func (d validator) skipsApproval(state *record.State, to string) bool {
-	machine, hasWorkflow := d.MachineOf(state)
-	if !hasWorkflow || !d.Kinds().Has(state.Kind, trait.Approved) {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	if !hasWorkflow || !d.Kinds().Has(state.Kind, trait.HasApprovals) {
 		return false
 	}
 	from := state.Text(trait.FieldStatus)
-	free := machine.Allowed(from, to) == nil && !machine.Judges(from, to)
-	return !free && machine.Phase(to) == workflow.Open && !machine.Granted(from) && machine.Granted(to)
+	free := machine.Allowed(from, to) == nil && !machine.IsDecision(from, to)
+	return !free && machine.Phase(to) == workflow.Open && !machine.IsPastApproval(from) && machine.IsPastApproval(to)
 }
 
 // reapproveImported requests approval again for the records in which an import changes a field under approval.
@@ -82,7 +82,7 @@ func (d timedDecider) reapproveImported(r record.Reader, e *record.Edit, touched
 // status or the votes reports another tool's decision.
 func (d timedDecider) revisesDecision(before, state *record.State) bool {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
-	if !known || !isManagedHere(before) && approval.RoundOn(before) == nil ||
+	if !known || !isManagedHere(before) && approval.CurrentRound(before) == nil ||
 		fieldDiffers(before, state, trait.FieldStatus) || fieldDiffers(before, state, trait.FieldVotes) {
 		return false
 	}

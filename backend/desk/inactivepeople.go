@@ -19,7 +19,7 @@ const LastAdministrator fault.Code = "last_administrator"
 // isInactive reports whether a person is known and is inactive or archived. An unknown person's record may still be on its way.
 func isInactive(r record.Reader, id record.ID) bool {
 	person, err := r.Committed(id)
-	return err == nil && person != nil && person.Kind == identity.Person && !identity.Works(person)
+	return err == nil && person != nil && person.Kind == identity.Person && !identity.IsActive(person)
 }
 
 // IsInactive reports whether a person is inactive or archived, as far as this device knows.
@@ -68,7 +68,7 @@ func (d Permissions) includesAdministrator(roles []string) bool {
 // remainsAdministrator reports whether a person is an active administrator both before and after the mutations.
 func (d Permissions) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
 	roles := person.Texts(identity.FieldRoles)
-	if !identity.Works(person) || !d.includesAdministrator(roles) {
+	if !identity.IsActive(person) || !d.includesAdministrator(roles) {
 		return false
 	}
 	if active := ValuesSetBy(mutations)[person.ID][identity.FieldActive]; len(active) > 0 && !active.AsFlag() {

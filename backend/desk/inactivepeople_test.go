@@ -30,9 +30,9 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	if replies := h.States[id].Fields["replies"].Items; len(replies) > 0 {
 		t.Errorf("the reply is on the ticket and would be mailed: %v", replies)
 	}
-	h.Force("b", desktest.Ben, desktest.Ben, "edit", h.States[desktest.Ben].Setting(identity.FieldEmergencyPhone, record.Text("112")))
+	h.Force("b", desktest.Ben, desktest.Ben, "edit", h.States[desktest.Ben].SetMutation(identity.FieldEmergencyPhone, record.Text("112")))
 	h.Expect(record.Parked, "person_inactive")
-	_, err := h.Change(t.Context(), desktest.Technician, desk.Intent{Record: id, Mutations: []record.Mutation{reply}})
+	_, err := h.Edit(t.Context(), desktest.Technician, desk.Intent{Record: id, Mutations: []record.Mutation{reply}})
 	if fault.CodeOf(err) != "person_inactive" {
 		t.Errorf("his own device takes the edit: %v", err)
 	}
@@ -49,7 +49,7 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 	}
 
 	h.Force("a", desktest.Ana, desktest.Ben, "edit", h.ActiveMutation(desktest.Ben, true))
-	h.Force("b", desktest.Ben, id, "edit", h.States[id].Setting("title", record.Text("Back again")))
+	h.Force("b", desktest.Ben, id, "edit", h.States[id].SetMutation("title", record.Text("Back again")))
 	h.Expect(record.Applied, "")
 }
 
@@ -70,12 +70,12 @@ func TestTheLastActiveAdministratorStays(t *testing.T) {
 	h.Deactivate(desktest.Ben)
 	demote := record.Mutation{Op: record.OpRemove, Field: identity.FieldRoles, Value: record.Text("administrator")}
 	for _, m := range []record.Mutation{h.ActiveMutation(desktest.Ana, false), {Op: record.OpArchive}, demote} {
-		h.States[desktest.Ana].Complete(&m)
+		h.States[desktest.Ana].FillSeen(&m)
 		for action, author := range map[string]record.ID{"edit": desktest.Ana, desk.ActionImport: desktest.Ana, desk.ActionDirectory: {}} {
 			h.Force("a", author, desktest.Ana, action, m)
 			h.Expect(record.Parked, "last_administrator")
 		}
-		_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: desktest.Ana, Mutations: []record.Mutation{m}})
+		_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: desktest.Ana, Mutations: []record.Mutation{m}})
 		if fault.CodeOf(err) != "last_administrator" {
 			t.Errorf("%s of %q: %v", m.Op, m.Field, err)
 		}
@@ -98,12 +98,12 @@ func TestNothingIsAssignedToAnInactivePerson(t *testing.T) {
 	h := desktest.New(t)
 	state := h.NewIncident()
 	h.Deactivate(desktest.Ben)
-	assign := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting("assignee", record.Ref(desktest.Ben))}}
-	if _, err := h.Change(t.Context(), desktest.Admin, assign); !fault.Is(err, fault.Invalid) {
+	assign := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation("assignee", record.Ref(desktest.Ben))}}
+	if _, err := h.Edit(t.Context(), desktest.Admin, assign); !fault.Is(err, fault.Invalid) {
 		t.Errorf("assigning by hand: %v", err)
 	}
 	fields := map[string]record.Value{"title": record.Text("Check the backup"), "assignee": record.Ref(desktest.Ben)}
-	draft, _, err := h.DraftOf(desk.Actor{}, desk.Creation{Kind: "task", Site: "LYO", Fields: fields})
+	draft, _, err := h.CreationDraft(desk.Actor{}, desk.Creation{Kind: "task", Site: "LYO", Fields: fields})
 	desktest.Must(t, err)
 	for _, m := range draft.Mutations {
 		if m.Field == "assignee" {

@@ -17,7 +17,7 @@ import (
 const actionInactivity = "quiet"
 
 // HasInactivityRules reports whether any automation rule is triggered by inactivity.
-func (r *Rulebook) WaitsForQuiet() bool {
+func (r *Rulebook) HasInactivityRules() bool {
 	return slices.ContainsFunc(r.Automation, func(rule automation.Rule) bool { return slices.Contains(rule.On, automation.Quiet) })
 }
 
@@ -25,7 +25,7 @@ func (r *Rulebook) WaitsForQuiet() bool {
 // triggered once until a person edits the record again. next is when the next rule is due, or zero.
 func (d Automation) inactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.Kinds().Kind(state.Kind)
-	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
+	if !defined || !kind.Has(trait.HasWorkflow) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
 	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
@@ -37,8 +37,8 @@ func (d Automation) inactivityEdit(r record.Reader, state *record.State, now tim
 		if !rule.Fires(kind, moment, d.RefersByID(r, rule.Do.File)) || !slices.Contains(rule.On, automation.Quiet) {
 			continue
 		}
-		run := automation.RunOf(rule, state.ID, "quiet "+touched.Edit.String(), nil)
-		entry := run.Entry(state.ID)
+		run := automation.NewRun(rule, state.ID, "quiet "+touched.Edit.String(), nil)
+		entry := run.Mutation(state.ID)
 		if HasAllEntries(state, []record.Mutation{entry}) {
 			continue
 		}

@@ -57,9 +57,9 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 			return err
 		}
 	}
-	for field, value := range d.derivation().computeDerived(kind.Name, Said{
+	for field, value := range d.derivation().computeDerived(kind.Name, DerivationInput{
 		Value: func(field string) record.Value { return fields[field] }, Elements: func(field string) []record.Value { return c.Elements[field] },
-		Of: fieldLookup(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
+		Lookup: fieldLookup(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
 	}) {
 		if len(value) > 0 || len(fields[field]) > 0 {
 			fields[field] = value
@@ -67,7 +67,7 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 	}
 	for _, field := range kind.Fields {
 		if field.Rule == record.RuleState && len(fields[field.Name]) == 0 {
-			if machine, ok := d.Machine(kind.Name); ok {
+			if machine, ok := d.Workflow(kind.Name); ok {
 				fields[field.Name] = record.Text(machine.Initial())
 			}
 		}

@@ -62,12 +62,12 @@ type ProposalContext struct {
 
 // MayHaveWork reports whether an automation rule or a job may have to do something about a record.
 func (d *Desk) MayHaveWork(state *record.State) bool {
-	return len(automation.Owed(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
+	return len(automation.PendingRuns(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
 }
 
 // HasPersistentWork reports whether a record must be queued at start-up however long ago it changed.
 func (d *Desk) HasPersistentWork(state *record.State) bool {
-	return len(automation.Owed(state)) > 0 ||
+	return len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 

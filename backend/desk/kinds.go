@@ -17,7 +17,7 @@ import (
 func BuiltIn() Module {
 	return Module{
 		Kinds:     slices.Concat(identity.Kinds(), clusterrecovery.Kinds(), savedview.Kinds(), task.Kinds(), repositoryKinds()),
-		Workflows: task.Lifecycles(),
+		Workflows: task.Workflows(),
 		Rules: map[string]KindRules{
 			task.Task: {Cascade: openSuccessors},
 		},
@@ -31,7 +31,7 @@ func Actions(kinds record.Catalogue) []policy.Action {
 		if kind.Like == "" {
 			continue
 		}
-		for _, action := range policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.Several())) {
+		for _, action := range policy.ActionsOf(kind.Name, kind.Like, strings.ToLower(kind.PluralLabel())) {
 			if kind.Curated && action.Name == kind.Name+"."+policy.Create {
 				action.Like = kind.Like + "." + policy.Edit
 			}

@@ -12,7 +12,7 @@ import (
 
 // Linked is a link as seen from one record: the other record, and how it is related.
 type Linked struct {
-	As string // the key of a link.Meaning, as seen from the first record
+	As string // the key of a link.Type, as seen from the first record
 	To record.ID
 }
 
@@ -50,18 +50,18 @@ func (d *Desk) Links(state *record.State) ([]Linked, error) {
 
 // LinkTypes returns the types of link that a record may have, in display order: the general ones and, for assets and services, the CMDB
 // relations that the asset's class allows.
-func (d *Desk) Meanings(state *record.State) []link.Meaning {
-	return slices.DeleteFunc(link.Meanings(), func(m link.Meaning) bool { return !allowsLinkType(d, state, m) })
+func (d *Desk) LinkTypes(state *record.State) []link.Type {
+	return slices.DeleteFunc(link.Types(), func(m link.Type) bool { return !allowsLinkType(d, state, m) })
 }
 
-func allowsLinkType(d *Desk, state *record.State, meaning link.Meaning) bool {
+func allowsLinkType(d *Desk, state *record.State, meaning link.Type) bool {
 	if !meaning.Relation {
 		return true
 	}
 	relations := d.Rulebook().Relations
 	classField := d.RulesOf(state.Kind).ClassField
 	if classField == "" || relations == nil {
-		return d.Kinds().Has(state.Kind, trait.Related)
+		return d.Kinds().Has(state.Kind, trait.HasDependencies)
 	}
 	allowed := relations(state.Shown(classField).AsText())
 	return allowed == nil || slices.Contains(allowed, meaning.Key)
@@ -107,7 +107,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 		}
 		return state, nil
 	}
-	return d.Change(ctx, actor, Intent{Record: id, Action: "link", Mutations: []record.Mutation{{
+	return d.Edit(ctx, actor, Intent{Record: id, Action: "link", Mutations: []record.Mutation{{
 		Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value(),
 	}}})
 }
@@ -134,7 +134,7 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 		if err := recordLinkRemoval(ctx, d, actor, holder, side.link); err != nil {
 			return nil, err
 		}
-		if _, err := d.Change(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
+		if _, err := d.Edit(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
 			Op: record.OpRemove, Field: record.FieldLinks, Value: side.link.Value(),
 		}}}); err != nil {
 			return nil, err
@@ -166,7 +166,7 @@ func recordLinkRemoval(ctx context.Context, d *Desk, actor Actor, service *recor
 		return err
 	}
 	meaning, _ := link.Of(held.As)
-	_, err = d.Change(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
+	_, err = d.Edit(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
 		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: meaning.Inverse, To: service.ID}.Value(),
 	}}})
 	return err

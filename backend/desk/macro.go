@@ -10,7 +10,7 @@ import (
 
 // MacroMutations returns the field updates, reply and note with which an actor applies a macro to a record. placeholders fills in its
 // texts.
-func (d Automation) MacroChanges(
+func (d Automation) MacroMutations(
 	actor Actor, state *record.State, macro *automation.Macro, placeholders func(placeholder string) string,
 ) ([]record.Mutation, error) {
 	const op = "desk.MacroChanges"

@@ -65,8 +65,8 @@ type KindRules struct {
 	Objection func(d *Desk, state *record.State, to string, value FieldValues) (required []string, why string)
 	// TransitionForm returns the further fields of a transition's form. Objections are then raised on submission, not in advance.
 	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
-	// PreviewStep adds to an offered transition what it would do to other records.
-	PreviewStep func(d *Desk, state *record.State, step *Step, person record.ID) error
+	// PreviewTransition adds to an offered transition what it would do to other records.
+	PreviewTransition func(d *Desk, state *record.State, step *OfferedTransition, person record.ID) error
 	// Cascade returns the author's edits of other records that follow from an edit. They are saved in the same batch.
 	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
 	// Due returns the deadline that lists show and sort by, or zero.
@@ -173,7 +173,7 @@ type GuardContext struct {
 
 	// Mutation and Records, which caches Reader, are set in the stages that run for each mutation.
 	Mutation *record.Mutation
-	Shelf    *Shelf
+	Records  *RecordCache
 	// Given holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.
 	Given map[string]record.Value
 }

@@ -40,7 +40,7 @@ const maxTasksNamed = 3
 
 // openTasksObjection returns a message that names the tasks which must be finished before a record enters a state, or "".
 func (d Transitions) openTasksObjection(state *record.State, to string) string {
-	machine, hasWorkflow := d.Machine(state.Kind)
+	machine, hasWorkflow := d.Workflow(state.Kind)
 	if !hasWorkflow {
 		return ""
 	}
@@ -72,10 +72,10 @@ func (d Transitions) openTasksObjection(state *record.State, to string) string {
 }
 
 // addObjections adds the further fields and the objection, if any, to an offered transition.
-func (d Transitions) addObjections(state *record.State, step *Step) {
+func (d Transitions) addObjections(state *record.State, step *OfferedTransition) {
 	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
 		required, offered := form(step.To, state)
-		step.Required, step.Offered = append(step.Required, required...), append(step.Offered, offered...)
+		step.Required, step.Optional = append(step.Required, required...), append(step.Optional, offered...)
 		return // objections are resolved in the transition's own form
 	}
 	missing, why := d.objection(state, step.To, state.Shown)

@@ -42,7 +42,7 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
 	case actionRecur:
 		return state != nil, nil
-	case ActionMail, ActionPortal, ActionKeep, ActionDirectory, ActionLeaver, ActionCallOut, ActionSchedule, ActionIssue, ActionAccess:
+	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess:
 		return isSuperseded(state, e), nil
 	}
 	if isObsolete := d.desk.hooks.actions[e.Action].IsObsolete; isObsolete != nil {

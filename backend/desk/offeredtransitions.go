@@ -10,23 +10,23 @@ import (
 )
 
 // OfferedTransition is a transition from a record's current state, as it is offered to a person.
-type Step struct {
-	To       string
-	Label    string
-	Required []record.Definition // required fields that are still empty
-	Offered  []record.Definition // optional fields of its form
-	Allowed  bool
-	Why      string                  // why it is not allowed
-	Through  []string                // intermediate states, if it takes more than one transition
-	Tasks    int                     // the number of open tasks, for a transition that resolves or closes the record
-	Usual    map[string]record.Value // values with which its form is prefilled
-	Frees    *Freed                  // for a transition that fixes a problem
+type OfferedTransition struct {
+	To        string
+	Label     string
+	Required  []record.Definition // required fields that are still empty
+	Optional  []record.Definition // optional fields of its form
+	Allowed   bool
+	Why       string                  // why it is not allowed
+	Through   []string                // intermediate states, if it takes more than one transition
+	OpenTasks int                     // the number of open tasks, for a transition that resolves or closes the record
+	Defaults  map[string]record.Value // values with which its form is prefilled
+	Incidents *IncidentOutcomes       // for a transition that fixes a problem
 }
 
 // OfferedTransitions returns the transitions offered to a person: the workflow's direct ones, followed by shortcuts to resolved states
 // that are further away. It returns none for a moved or merged record.
-func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Step, error) {
-	machine, ok := d.MachineOf(state)
+func (d *Desk) OfferedTransitions(state *record.State, field string, person record.ID) ([]OfferedTransition, error) {
+	machine, ok := d.WorkflowOf(state)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !ok || !known || d.IsWorkedOnElsewhere(d.Views(), state) {
 		return nil, nil
@@ -35,32 +35,32 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 	if err != nil {
 		return nil, err
 	}
-	open, err := d.OpenTasks(state.ID)
+	open, err := d.CountOpenTasks(state.ID)
 	if err != nil {
 		return nil, err
 	}
 	current := state.Shown(field).AsText()
-	var steps []Step
+	var steps []OfferedTransition
 	for _, path := range slices.Concat(singleStepPaths(machine.Next(current)), pathsToResolved(machine, current)) {
 		last := path[len(path)-1]
-		step := Step{To: last.To, Label: last.Label, Allowed: true, Required: missingOnPath(kind, machine, state, path)}
+		step := OfferedTransition{To: last.To, Label: last.Label, Allowed: true, Required: missingOnPath(kind, machine, state, path)}
 		if phase := machine.Phase(last.To); phase == workflow.Resolved || phase == workflow.Closed {
-			step.Tasks = open
+			step.OpenTasks = open
 		}
 		for _, between := range path[:len(path)-1] {
 			step.Through = append(step.Through, between.To)
 		}
 		if slices.Contains(machine.Required(last.From, last.To), trait.FieldHoldReason) {
 			if definition, ok := kind.Field(trait.FieldHeldUntil); ok {
-				step.Offered = append(step.Offered, definition)
+				step.Optional = append(step.Optional, definition)
 			}
 		}
 		rules := d.RulesOf(state.Kind)
 		if rules.Defaults != nil {
-			step.Usual = rules.Defaults(step.To, state.Shown)
+			step.Defaults = rules.Defaults(step.To, state.Shown)
 		}
-		if rules.PreviewStep != nil {
-			if err := rules.PreviewStep(d, state, &step, person); err != nil {
+		if rules.PreviewTransition != nil {
+			if err := rules.PreviewTransition(d, state, &step, person); err != nil {
 				return nil, err
 			}
 		}
@@ -82,7 +82,7 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 }
 
 // IncidentOutcomes says what happens to the open incidents of a problem once it is fixed.
-type Freed struct {
-	Solved []*record.State // on hold for the fix; they are resolved, and their requesters receive the resolution
-	Open   []*record.State // stay as they are
+type IncidentOutcomes struct {
+	Resolved []*record.State // on hold for the fix; they are resolved, and their requesters receive the resolution
+	Open     []*record.State // stay as they are
 }

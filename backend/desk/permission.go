@@ -67,7 +67,7 @@ func reportsClonedDevice(kind string, m *record.Mutation) bool {
 // with it.
 func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionForField(kind, action, m, creating)}
-	if d.RulesOf(kind).IsTicket && sitemove.IsMoving(m.Field) && action != ActionImport {
+	if d.RulesOf(kind).IsTicket && sitemove.IsMoveField(m.Field) && action != ActionImport {
 		needed = append(needed, policy.TicketCreate) // a move creates a ticket at the other site
 	}
 	ordinary := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet}, creating)
@@ -103,7 +103,7 @@ func (d Permissions) permissionForField(kind, action string, m *record.Mutation,
 		}
 	}
 	switch {
-	case kind == Repository, d.Kinds().Has(kind, trait.Operating):
+	case kind == Repository, d.Kinds().Has(kind, trait.Privileged):
 		return policy.ConfigPublish
 	case rules.IsTicket:
 		return ticketPermission(m, creating)
@@ -112,8 +112,8 @@ func (d Permissions) permissionForField(kind, action string, m *record.Mutation,
 
 	case kind == identity.Person && m.Field == identity.FieldRoles:
 		return policy.RoleGrant
-	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldShutOut || m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
-		m.Field == identity.FieldClockOff):
+	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldRevokedAs || m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
+		m.Field == identity.FieldClockSkew):
 		return policy.DeviceRevoke
 	case kind == identity.Device && !creating && (m.Field == identity.FieldSite || m.Field == identity.FieldSites):
 		return policy.ClusterManage
@@ -136,7 +136,7 @@ func (d Permissions) permissionVerb(kind *record.Kind, m *record.Mutation, creat
 		return policy.Create
 	case m.Op == record.OpTransition && d.Phase(kind.Name, m.Value.AsText()) == string(workflow.Resolved):
 		return policy.Resolve
-	case kind.Has(trait.Staffed) && (m.Field == trait.FieldAssignee || m.Field == trait.FieldTeam):
+	case kind.Has(trait.Assignable) && (m.Field == trait.FieldAssignee || m.Field == trait.FieldTeam):
 		return policy.Assign
 	}
 	return policy.Edit
@@ -179,7 +179,7 @@ const ticketArea = "ticket"
 // RolesOf returns the keys of a person's roles. A person who is unknown or inactive has none.
 func RolesOf(r record.Reader, person record.ID) ([]string, error) {
 	state, err := r.Committed(person)
-	if err != nil || state == nil || !identity.Works(state) {
+	if err != nil || state == nil || !identity.IsActive(state) {
 		return nil, err
 	}
 	field := state.Fields[identity.FieldRoles]
@@ -196,7 +196,7 @@ type views struct{ store Store }
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
 // CheckLocally returns at once the error with which the leader would refuse a draft, as far as this device can know.
-func (d *Desk) PermitLocally(op string, draft record.Draft) error {
+func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
@@ -235,10 +235,10 @@ func (d Permissions) authorize(r record.Reader, author record.ID, action string,
 		}
 		return reason, nil
 	}
-	if identity.OwnContact(author, mutations) {
+	if identity.TouchesOnlyOwnContact(author, mutations) {
 		return nil, nil
 	}
-	if own, err := savedview.Own(r, author, mutations); own || err != nil {
+	if own, err := savedview.TouchesOnlyPersonalViews(r, author, mutations); own || err != nil {
 		return nil, err
 	}
 	roles, err := RolesOf(r, author)

@@ -27,8 +27,8 @@ func (d *Desk) IsActive(state *record.State) bool {
 }
 
 // PhaseMutations records which phase a transition enters and when the record was resolved or closed, and counts reopenings.
-func (d Transitions) PhaseMarks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
-	machine, ok := d.MachineOf(state)
+func (d Transitions) PhaseMutations(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return nil
 	}
@@ -68,7 +68,7 @@ func IsFinalPhase(phase workflow.Phase) bool {
 
 // Phase returns the phase of a state in a kind's workflow, or "".
 func (d *Desk) Phase(kind, state string) string {
-	machine, ok := d.Machine(kind)
+	machine, ok := d.Workflow(kind)
 	if !ok {
 		return ""
 	}

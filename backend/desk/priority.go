@@ -28,8 +28,8 @@ func (d derivation) setInitialPriority(fields map[string]record.Value) error {
 var PriorityInputs = []string{trait.FieldImpact, trait.FieldUrgency}
 
 // DefaultValue returns the configured default for the impact or urgency of a new ticket, and "" for any other field.
-func (d *Desk) Usual(field string) string {
-	defaults := d.Rulebook().Priorities.Usual()
+func (d *Desk) DefaultValue(field string) string {
+	defaults := d.Rulebook().Priorities.Defaults()
 	switch field {
 	case trait.FieldImpact:
 		return defaults.Impact
@@ -43,7 +43,7 @@ func (d *Desk) Usual(field string) string {
 func (d derivation) setPriorityDefaults(fields map[string]record.Value) {
 	for _, field := range PriorityInputs {
 		if len(fields[field]) == 0 {
-			fields[field] = record.Text(d.Usual(field))
+			fields[field] = record.Text(d.DefaultValue(field))
 		}
 	}
 }

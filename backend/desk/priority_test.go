@@ -44,7 +44,7 @@ func TestANewTicketAlwaysHasAPriority(t *testing.T) {
 	expectPriority(h, created("", map[string]record.Value{"priority": record.Text("1"), "priority_reason": record.Text("The director waits")}), "3", "2", "1")
 	expectPriority(h, created(desk.ActionImport, nil), "3", "2", "4")
 	expectPriority(h, created(desk.ActionImport, map[string]record.Value{"status": record.Text("closed")}), "", "", "")
-	h.Rules.Priorities = h.Rules.Priorities.WithUsual(priority.Usual{Urgency: "1"})
+	h.Rules.Priorities = h.Rules.Priorities.WithDefaults(priority.Defaults{Urgency: "1"})
 	expectPriority(h, created("", nil), "3", "1", "3")
 }
 

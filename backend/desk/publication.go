@@ -112,7 +112,7 @@ func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack
 			ItemCommit: record.Text(to), ItemPack: record.Bytes(pack),
 		})},
 	)
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return record.EditID{}, err
 	}
 	ids, err := d.store.Append(ctx, draft)

@@ -13,7 +13,7 @@ import (
 
 // RecordCache reads each record once, for rules that follow references between records. A record that cannot be read counts as missing,
 // and Err reports that afterwards. Use one cache for one operation; it is not safe for concurrent use.
-type Shelf struct {
+type RecordCache struct {
 	desk *Desk
 	from record.Reader
 	read map[record.ID]*record.State
@@ -24,30 +24,30 @@ type Shelf struct {
 }
 
 // Records returns an empty cache of records with their tentative edits applied.
-func (d *Desk) Shelf() *Shelf { return d.ShelfOn(d.Views()) }
+func (d *Desk) Records() *RecordCache { return d.RecordsFrom(d.Views()) }
 
 // CommittedRecords returns an empty cache of committed records.
-func (d *Desk) AgreedShelf() *Shelf { return d.ShelfOn(d.store) }
+func (d *Desk) CommittedRecords() *RecordCache { return d.RecordsFrom(d.store) }
 
 // RecordsFrom returns an empty cache of the records of a reader.
-func (d *Desk) ShelfOn(from record.Reader) *Shelf {
-	return &Shelf{desk: d, from: from, read: map[record.ID]*record.State{{}: nil}, zones: map[record.Space]*time.Location{}}
+func (d *Desk) RecordsFrom(from record.Reader) *RecordCache {
+	return &RecordCache{desk: d, from: from, read: map[record.ID]*record.State{{}: nil}, zones: map[record.Space]*time.Location{}}
 }
 
 // Err returns the first read error.
-func (s *Shelf) Err() error { return s.err }
+func (s *RecordCache) Err() error { return s.err }
 
 // Fail records a read error, unless there has been one already. It ignores nil.
-func (s *Shelf) Fail(err error) { s.err = cmp.Or(s.err, err) }
+func (s *RecordCache) Fail(err error) { s.err = cmp.Or(s.err, err) }
 
 // Desk returns the desk that the records are read through.
-func (s *Shelf) Desk() *Desk { return s.desk }
+func (s *RecordCache) Desk() *Desk { return s.desk }
 
 // Reader returns the source of the records: committed state, or the views with their tentative edits.
-func (s *Shelf) Reader() record.Reader { return s.from }
+func (s *RecordCache) Reader() record.Reader { return s.from }
 
 // Memoise calls compute once for each key and cache, and returns its result. As with context values, the key is a private type.
-func Memoise[T any](s *Shelf, key any, compute func() T) T {
+func Memoise[T any](s *RecordCache, key any, compute func() T) T {
 	if value, known := s.memos[key]; known {
 		return value.(T)
 	}
@@ -60,7 +60,7 @@ func Memoise[T any](s *Shelf, key any, compute func() T) T {
 }
 
 // Get returns a record, even an archived one, or nil if this device does not have it.
-func (s *Shelf) One(id record.ID) *record.State {
+func (s *RecordCache) Get(id record.ID) *record.State {
 	state, known := s.read[id]
 	if !known {
 		var err error
@@ -72,26 +72,26 @@ func (s *Shelf) One(id record.ID) *record.State {
 
 // Find returns the records of a kind that have, in each field named, one of the given keys. They are sorted oldest first, without
 // archived ones.
-func (s *Shelf) All(kind string, wanted map[string][]string) []*record.State {
-	return s.Among(kind, s.desk.Having(kind, wanted))
+func (s *RecordCache) Find(kind string, wanted map[string][]string) []*record.State {
+	return s.OfKind(kind, s.desk.Having(kind, wanted))
 }
 
 // Referring is like Find for the records whose field refers to id.
-func (s *Shelf) Naming(kind, field string, id record.ID) []*record.State {
-	return s.All(kind, map[string][]string{field: {id.String()}})
+func (s *RecordCache) Referring(kind, field string, id record.ID) []*record.State {
+	return s.Find(kind, map[string][]string{field: {id.String()}})
 }
 
 // Linked is like Find for the records that are linked with a record.
-func (s *Shelf) Linked(kind string, with *record.State) []*record.State {
-	return slices.Compact(s.Among(kind, s.LinkedAs("", with.ID)))
+func (s *RecordCache) Linked(kind string, with *record.State) []*record.State {
+	return slices.Compact(s.OfKind(kind, s.LinkedAs("", with.ID)))
 }
 
 // LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if meaning is "".
-func (s *Shelf) LinkedAs(meaning string, id record.ID) (ids []record.ID) {
-	if s.One(id) == nil {
+func (s *RecordCache) LinkedAs(meaning string, id record.ID) (ids []record.ID) {
+	if s.Get(id) == nil {
 		return nil
 	}
-	links, err := s.desk.Links(s.One(id))
+	links, err := s.desk.Links(s.Get(id))
 	s.err = cmp.Or(s.err, err)
 	for _, one := range links {
 		if meaning == "" || one.As == meaning {
@@ -102,9 +102,9 @@ func (s *Shelf) LinkedAs(meaning string, id record.ID) (ids []record.ID) {
 }
 
 // OfKind returns those of the given records that are of a kind and not archived, oldest first.
-func (s *Shelf) Among(kind string, ids []record.ID) (states []*record.State) {
+func (s *RecordCache) OfKind(kind string, ids []record.ID) (states []*record.State) {
 	for _, id := range ids {
-		if state := s.One(id); state != nil && state.Kind == kind && !state.Archived {
+		if state := s.Get(id); state != nil && state.Kind == kind && !state.Archived {
 			states = append(states, state)
 		}
 	}
@@ -115,13 +115,13 @@ func (s *Shelf) Among(kind string, ids []record.ID) (states []*record.State) {
 }
 
 // AppliesToSite reports whether a field of a record refers to the site with a code, or to no site.
-func (s *Shelf) IsFor(state *record.State, field, code string) bool {
-	site := s.One(state.Shown(field).AsRef())
+func (s *RecordCache) AppliesToSite(state *record.State, field, code string) bool {
+	site := s.Get(state.Shown(field).AsRef())
 	return site == nil || site.Shown(identity.FieldCode).AsText() == code
 }
 
 // ZoneOf is Desk.ZoneOf with a cache.
-func (s *Shelf) ZoneOf(space record.Space) *time.Location {
+func (s *RecordCache) ZoneOf(space record.Space) *time.Location {
 	if s.zones[space] == nil {
 		s.zones[space] = s.Desk().ZoneOf(space)
 	}
@@ -130,13 +130,13 @@ func (s *Shelf) ZoneOf(space record.Space) *time.Location {
 
 // SiteOf returns the code of a person's site. If the organisation has no such site, it returns that of the record's space, or else
 // otherwise.
-func (s *Shelf) SiteOf(person *record.State, otherwise string) string {
-	return cmp.Or(s.SiteCalled(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
+func (s *RecordCache) SiteOf(person *record.State, otherwise string) string {
+	return cmp.Or(s.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
 }
 
 // SiteNamed returns the code of the site with a name or code, ignoring case, or "".
-func (s *Shelf) SiteCalled(name string) string {
-	for _, site := range s.All(identity.Site, nil) {
+func (s *RecordCache) SiteNamed(name string) string {
+	for _, site := range s.Find(identity.Site, nil) {
 		if strings.EqualFold(name, site.Text(identity.FieldCode)) || strings.EqualFold(name, site.Text(identity.FieldTitle)) {
 			return site.Text(identity.FieldCode)
 		}

@@ -16,7 +16,7 @@ const ActionRecover = "recover"
 
 // StoreAuthority saves the cluster's certificate authority, encrypted to a recovery key, in the cluster record that every device syncs.
 // It replaces the previous one. recipient is the key that backups are encrypted to. It returns the edit's id.
-func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
+func (d Cluster) StoreAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
 	const op = "desk.KeepAuthority"
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil {
@@ -41,7 +41,7 @@ func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipie
 		}
 		draft.Mutations = append(draft.Mutations, m)
 	}
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return record.EditID{}, err
 	}
 	return d.appendOne(ctx, draft)
@@ -61,7 +61,7 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 	var mutations []record.Mutation
 	for _, f := range frontiers {
 		coverage := clusterrecovery.Coverage{Space: f.Space, Generation: f.Generation, Commit: f.Commit}
-		if !coverage.Further(covered[f.Space]) {
+		if !coverage.After(covered[f.Space]) {
 			continue
 		}
 		value, err := coverage.Value()
@@ -76,16 +76,16 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 	}
 	for _, element := range state.Fields[clusterrecovery.FieldCovered].Elements {
 		coverage, err := clusterrecovery.ReadCoverage(element.Value)
-		if err != nil || covered[coverage.Space].Further(coverage) {
+		if err != nil || covered[coverage.Space].After(coverage) {
 			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds})
 		}
 	}
-	_, err = d.Change(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})
+	_, err = d.Edit(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})
 	return err
 }
 
 // BackupCoverage returns how far verified backups reach in a space.
-func (d Cluster) Covered(space record.Space) (clusterrecovery.Coverage, error) {
+func (d Cluster) BackupCoverage(space record.Space) (clusterrecovery.Coverage, error) {
 	state, err := d.store.Committed(clusterrecovery.ClusterID)
 	return clusterrecovery.Covered(state)[space], err
 }
@@ -125,7 +125,7 @@ func clusterBytes(r record.Reader, field string) ([]byte, error) {
 
 // AddFormerNumber records a number that a record had before a recovery, so that it is still found by it. It returns the edit's id, or
 // zero if the record already has the number.
-func (d Cluster) FormerNumber(ctx context.Context, actor Actor, id record.ID, number string) (record.EditID, error) {
+func (d Cluster) AddFormerNumber(ctx context.Context, actor Actor, id record.ID, number string) (record.EditID, error) {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return record.EditID{}, err
@@ -146,7 +146,7 @@ func (d Cluster) FormerNumber(ctx context.Context, actor Actor, id record.ID, nu
 // Reinstate makes the device that recovered the cluster a node and, if it was a desktop, makes its person an administrator. That lets
 // the holder of the recovery key rebuild the cluster even if no administrator's device is left. It returns the edit's id, or zero if
 // the device's record needs no update.
-func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, error) {
+func (d Cluster) Reinstate(ctx context.Context, f DeviceInfo) (record.EditID, error) {
 	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)
 	if err != nil {
@@ -186,8 +186,8 @@ func (d Cluster) makeAdministrator(ctx context.Context, id record.ID) error {
 		role := record.Text(RoleAdministrator)
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: id, Field: identity.FieldRoles, Value: role})
 	}
-	if !identity.Works(state) {
-		mutations = append(mutations, state.Setting(identity.FieldActive, record.Flag(true)))
+	if !identity.IsActive(state) {
+		mutations = append(mutations, state.SetMutation(identity.FieldActive, record.Flag(true)))
 	}
 	if state.Archived {
 		mutations = append(mutations, record.Mutation{Op: record.OpRestore, Record: id, Seen: state.SeenAll()})

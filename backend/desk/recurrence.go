@@ -14,16 +14,16 @@ const actionRecur = "recur"
 
 // RecurrenceEdits returns the system edits that create the recurring records that are due, once for each site. Of the occurrences
 // missed while there was no leader, only the latest is created. errs holds the failures, by the recurrence's label.
-func (d Automation) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
+func (d Automation) RecurrenceEdits(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
 	errs = map[string]error{}
 	for i := range d.Rulebook().Recurring {
 		recurring := &d.Rulebook().Recurring[i]
-		at := recurring.Plan.Last(now)
+		at := recurring.Schedule.Last(now)
 		if at.IsZero() || !d.wasConfiguredAt(recurring.Key, at) {
 			continue
 		}
 		for _, site := range d.SiteCodes(r, recurring.Sites) {
-			id := recurring.Record(site, at)
+			id := recurring.RecordID(site, at)
 			if there, err := r.Committed(id); err != nil || there != nil {
 				continue
 			}
@@ -68,6 +68,6 @@ func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string
 	for _, tag := range recurring.Tags {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], record.Text(tag))
 	}
-	draft, _, err := d.DraftOf(Actor{Site: site}, creation)
+	draft, _, err := d.CreationDraft(Actor{Site: site}, creation)
 	return draft, err
 }

@@ -44,7 +44,7 @@ func (d Transitions) keepExisting(
 		if m.Op != record.OpTransition || len(m.With) == 0 {
 			continue
 		}
-		machine, ok := d.MachineOf(state)
+		machine, ok := d.WorkflowOf(state)
 		if !ok {
 			continue
 		}
@@ -68,7 +68,7 @@ func requiredToReach(machine *workflow.Machine, from, to string) []string {
 	for _, state := range machine.States() {
 		required = slices.Concat(required, machine.Required(state.Key, to))
 	}
-	for _, step := range machine.Way(from, to, nil) {
+	for _, step := range machine.ShortestPath(from, to, nil) {
 		required = slices.Concat(required, machine.Required(step.From, step.To))
 	}
 	return required

@@ -29,7 +29,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 			Mutations: append(slices.Clone(parked.Mutations), settle),
 			Blobs:     parked.Blobs,
 		}
-		if err := d.PermitLocally(op, draft); err != nil {
+		if err := d.CheckLocally(op, draft); err != nil {
 			return id, err
 		}
 		_, err := d.store.Append(ctx, draft)
@@ -49,7 +49,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 		}
 		again = append(again, m)
 	}
-	_, err = d.Change(ctx, actor, Intent{Record: id, Action: parked.Action, Mutations: append(again, settle), Blobs: parked.Blobs})
+	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: parked.Action, Mutations: append(again, settle), Blobs: parked.Blobs})
 	return id, err
 }
 

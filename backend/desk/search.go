@@ -14,18 +14,18 @@ import (
 )
 
 // SearchDocument returns what the search index stores about a record: its title, its numbers, and the text of every searchable field.
-func (d *Desk) Document(state *record.State) search.Document {
+func (d *Desk) SearchDocument(state *record.State) search.Document {
 	changed := state.LastChange(trait.SLALogFields...) // as in lists; for an imported record, the time in the source tool
 	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: isDone(d, state), Gone: state.Archived}
 	kind, known := d.Kinds().Kind(state.Kind)
-	if !known || kind.Has(trait.Clerical) {
+	if !known || kind.Has(trait.Internal) {
 		return document
 	}
 	document.Title = state.Shown(kind.Title).AsText()
 	if number := state.Shown(trait.FieldNumber).AsText(); number != "" {
 		document.Names = append(document.Names, number)
 	}
-	if provisional := Provisional(d.Kinds(), state); provisional != "" {
+	if provisional := ProvisionalNumber(d.Kinds(), state); provisional != "" {
 		document.Names = append(document.Names, provisional)
 	}
 	if number := state.Shown(trait.FieldSourceNumber).AsText(); number != "" {
@@ -56,7 +56,7 @@ func isDone(d *Desk, state *record.State) bool {
 
 // NormaliseNumberQuery rewrites a search for an abbreviated record number: "INC-896" and "inc896" find the incidents 00896 of all
 // sites. Other text is returned unchanged.
-func (d *Desk) Sought(text string) string {
+func (d *Desk) NormaliseNumberQuery(text string) string {
 	typed := strings.ToUpper(strings.TrimSpace(text))
 	for i := range d.Kinds() {
 		prefix := d.Kinds()[i].Prefix
@@ -114,7 +114,7 @@ func writeText(text *strings.Builder, field record.Field, isMarkdown bool) {
 
 // ProvisionalNumber returns the number that a record has until it is committed, and by which it can always be found. It returns "" for
 // kinds without numbers.
-func Provisional(kinds record.Catalogue, state *record.State) string {
+func ProvisionalNumber(kinds record.Catalogue, state *record.State) string {
 	kind, known := kinds.Kind(state.Kind)
 	if !known || kind.Prefix == "" {
 		return ""

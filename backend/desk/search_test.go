@@ -17,7 +17,7 @@ func TestAbbreviatedNumbersAreNormalisedForSearch(t *testing.T) {
 		"inc 896": "INC 896", "INC-896": "INC 896", "req896": "REQ 896", "KB-12345": "KB 12345",
 		"INC-LYO-00896": "INC-LYO-00896", "INC0010023": "INC0010023", "inc": "inc", "income 5": "income 5", "896": "896",
 	} {
-		if got := h.Sought(typed); got != want {
+		if got := h.NormaliseNumberQuery(typed); got != want {
 			t.Errorf("%q is looked for as %q, want %q", typed, got, want)
 		}
 	}
@@ -27,7 +27,7 @@ func TestAbbreviatedNumbersAreNormalisedForSearch(t *testing.T) {
 func TestATicketIsKnownByItsFormerNumbers(t *testing.T) {
 	h := desktest.New(t)
 	id := h.ForceTicket("b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{trait.FieldSourceNumber: record.Text("20260401")}))
-	if names := h.Document(h.States[id]).Names; !slices.Contains(names, "20260401") {
+	if names := h.SearchDocument(h.States[id]).Names; !slices.Contains(names, "20260401") {
 		t.Errorf("it is known as %v", names)
 	}
 }

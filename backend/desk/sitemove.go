@@ -16,11 +16,11 @@ import (
 // Actions of the edits that move a ticket to another site. An edit never crosses spaces, so a person makes one at the old site, and the
 // leader proposes the rest as system edits until the move is complete.
 const (
-	ActionMove    = "move"     // a person moves a ticket; from then on it takes only comments at the old site
-	ActionArrive  = "arrive"   // the ticket is created at the new site
-	ActionGoAlong = "go_along" // its tasks are moved too, and arrive in the same way
-	ActionFollow  = "follow"   // entries added at the old site since the move are copied to the new one
-	ActionForward = "forward"  // the old site records the ticket's new number
+	ActionMove        = "move"     // a person moves a ticket; from then on it takes only comments at the old site
+	ActionArrive      = "arrive"   // the ticket is created at the new site
+	ActionMoveTasks   = "go_along" // its tasks are moved too, and arrive in the same way
+	ActionCopyEntries = "follow"   // entries added at the old site since the move are copied to the new one
+	ActionForward     = "forward"  // the old site records the ticket's new number
 )
 
 // ReasonMoved is the code of an edit that is refused because the ticket was moved to another site.
@@ -60,7 +60,7 @@ func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []
 }
 
 func movedRefusal(site, number string) *record.Reason {
-	reason := &record.Reason{Code: string(ReasonMoved), Speaks: true, Args: map[string]string{"site": site}}
+	reason := &record.Reason{Code: string(ReasonMoved), KeepComments: true, Args: map[string]string{"site": site}}
 	as := ""
 	if number != "" {
 		reason.Args["number"], as = number, " as "+number
@@ -98,12 +98,12 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 		switch {
 		case m.Op == record.OpCreate:
 			created[m.Record] = true
-		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoving(p.Field) }):
+		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoveField(p.Field) }):
 			return invalidMoveRefusal(), nil
 		case isReassignment(e.Action, m): // see validateReassignment
 		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
 			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
-		case !sitemove.IsMoving(m.Field):
+		case !sitemove.IsMoveField(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
 			set[m.Record] += m.Field
 		default:
@@ -131,7 +131,7 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 		return nil, err // the evaluation reports the missing record
 	}
 	site := sitemove.SiteIn(m.Value)
-	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.Toward(site)) ||
+	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.MovedToValue(site)) ||
 		!d.desk.IsMovable(state.Kind) {
 		return invalidMoveRefusal(), nil
 	}
@@ -185,7 +185,7 @@ func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
 }
 
 // WasMovedTo reports whether a ticket was moved to the site of a space.
-func WasSentTo(old *record.State, space record.Space) bool {
+func WasMovedTo(old *record.State, space record.Space) bool {
 	return old != nil && space == record.SiteSpace(sitemove.MovedTo(old))
 }
 
@@ -194,11 +194,11 @@ func WasSentTo(old *record.State, space record.Space) bool {
 func (d *Decider) arrivesBeforeMove(r record.Reader, e *record.Edit) (bool, error) {
 	from, _ := ArrivalOrigin(e)
 	old, err := r.Committed(from)
-	if err != nil || WasSentTo(old, e.Space) {
+	if err != nil || WasMovedTo(old, e.Space) {
 		return false, err
 	}
 	view, err := d.desk.store.View(from)
-	return WasSentTo(view, e.Space), err
+	return WasMovedTo(view, e.Space), err
 }
 
 // refuseArrivalWithoutMove refuses the arrival of a ticket whose move is not committed, because a recovery lost it or another move won.
@@ -209,7 +209,7 @@ func refuseArrivalWithoutMove(r record.Reader, e *record.Edit) (*record.Reason, 
 	}
 	from, _ := ArrivalOrigin(e)
 	old, err := r.Committed(from)
-	if err != nil || WasSentTo(old, e.Space) {
+	if err != nil || WasMovedTo(old, e.Space) {
 		return nil, err
 	}
 	return &record.Reason{

@@ -15,7 +15,7 @@ func TransitionTo(state *record.State, to string) record.Mutation {
 	m := record.Mutation{
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Shown(trait.FieldStatus).AsText(), Value: record.Text(to),
 	}
-	state.Complete(&m)
+	state.FillSeen(&m)
 	return m
 }
 
@@ -44,13 +44,13 @@ func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
 const (
 	ActionMail      = "mail"
 	ActionPortal    = "portal"
-	ActionKeep      = "keep"
+	ActionUpsert    = "keep"
 	ActionDirectory = "directory"
 	ActionLeaver    = "leaver"
 	ActionAccess    = "access"
 	ActionIssue     = "issue"
 	ActionSchedule  = "schedule"
-	ActionCallOut   = "call_out"
+	ActionPage      = "call_out"
 )
 
 // isSuperseded reports whether a system edit is no longer needed: the record or entry that it adds exists, or the values that it
@@ -74,20 +74,20 @@ func isSuperseded(state *record.State, e *record.Edit) bool {
 
 // UpsertDrafts returns the system edit that creates a record, or updates an existing one, so that it has the fields and set members of
 // c. It returns none if the record already has them.
-func (d *Desk) Keeping(c Creation) ([]record.Draft, error) {
-	c.Action = cmp.Or(c.Action, ActionKeep)
+func (d *Desk) UpsertDrafts(c Creation) ([]record.Draft, error) {
+	c.Action = cmp.Or(c.Action, ActionUpsert)
 	state, err := d.store.View(c.ID)
 	if err != nil {
 		return nil, err
 	}
 	if state == nil {
-		draft, _, err := d.DraftOf(Actor{}, c)
+		draft, _, err := d.CreationDraft(Actor{}, c)
 		return []record.Draft{draft}, err
 	}
 	draft := record.Draft{Space: state.Space, Action: c.Action}
 	for _, field := range slices.Sorted(maps.Keys(c.Fields)) {
 		if !state.Shown(field).Equal(c.Fields[field]) {
-			draft.Mutations = append(draft.Mutations, state.Setting(field, c.Fields[field]))
+			draft.Mutations = append(draft.Mutations, state.SetMutation(field, c.Fields[field]))
 		}
 	}
 	for _, field := range slices.Sorted(maps.Keys(c.Elements)) {

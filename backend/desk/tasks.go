@@ -27,7 +27,7 @@ func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 			tasks = append(tasks, state)
 		}
 	}
-	slices.SortFunc(tasks, func(a, b *record.State) int { return task.Compare(task.PlaceOf(a), task.PlaceOf(b)) })
+	slices.SortFunc(tasks, func(a, b *record.State) int { return task.Compare(task.PositionOf(a), task.PositionOf(b)) })
 	return tasks, nil
 }
 
@@ -60,7 +60,7 @@ func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 }
 
 // CountOpenTasks counts the open and paused tasks among TasksWithMerged.
-func (d *Desk) OpenTasks(of record.ID) (int, error) {
+func (d *Desk) CountOpenTasks(of record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(of)
 	open := 0
 	for _, state := range tasks {
@@ -77,8 +77,8 @@ func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 	for place, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
 		one := Creation{Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(place))), Site: c.Site, Fields: map[string]record.Value{
-			task.FieldFor: record.Ref(of), task.FieldPlace: record.Integer(int64(place + 1)), trait.FieldTitle: record.Text(planned.Title),
-			trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam], task.FieldPart: record.Text(planned.Part),
+			task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(place + 1)), trait.FieldTitle: record.Text(planned.Title),
+			trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam], task.FieldPhase: record.Text(planned.Part),
 		}}
 		if planned.Compulsory {
 			one.Fields[task.FieldCompulsory] = record.Flag(true)
@@ -86,7 +86,7 @@ func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 		if teams := d.Referenced(identity.Team, planned.File, planned.Team); len(teams) > 0 {
 			one.Fields[trait.FieldTeam] = record.Ref(teams[0])
 		}
-		draft, _, err := d.DraftOf(actor, one)
+		draft, _, err := d.CreationDraft(actor, one)
 		if err != nil {
 			return nil, err
 		}
@@ -106,12 +106,12 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 	if err != nil {
 		return err
 	}
-	places := make([]task.Place, len(tasks))
+	places := make([]task.Position, len(tasks))
 	for i, one := range tasks {
-		places[i] = task.PlaceOf(one)
+		places[i] = task.PositionOf(one)
 	}
 	among := func(wanted record.ID) bool {
-		return slices.ContainsFunc(places, func(p task.Place) bool { return p.Task == wanted })
+		return slices.ContainsFunc(places, func(p task.Position) bool { return p.Task == wanted })
 	}
 	if state.Kind != task.Task || !among(id) || id == before || before != (record.ID{}) && !among(before) {
 		return fault.New(fault.Invalid, op, "Only tasks of the same record have an order among themselves.")
@@ -119,7 +119,7 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 	var intents []Intent
 	for _, place := range task.Move(places, id, before) {
 		intents = append(intents, Intent{Record: place.Task, Action: "edit", Mutations: []record.Mutation{
-			{Op: record.OpSet, Field: task.FieldPlace, Value: record.Integer(place.At)},
+			{Op: record.OpSet, Field: task.FieldPosition, Value: record.Integer(place.At)},
 		}})
 	}
 	if len(intents) == 0 {
@@ -130,14 +130,14 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 
 // editAllOrNone edits several records in one batch, and saves nothing if any of them would be refused.
 func editAllOrNone(ctx context.Context, d *Desk, actor Actor, intents []Intent) error {
-	planned, err := d.ChangeTogether(ctx, actor, intents, true)
+	planned, err := d.BulkEdit(ctx, actor, intents, true)
 	if err != nil {
 		return err
 	}
 	if len(planned.Refused) > 0 {
 		return planned.Refused[0].Why
 	}
-	_, err = d.ChangeTogether(ctx, actor, intents, false)
+	_, err = d.BulkEdit(ctx, actor, intents, false)
 	return err
 }
 
@@ -174,7 +174,7 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 			continue
 		}
 		draft := record.Draft{Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)}}
-		if d.PermitLocally("desk.openAfter", draft) == nil {
+		if d.CheckLocally("desk.openAfter", draft) == nil {
 			drafts = append(drafts, draft)
 		}
 	}

@@ -48,13 +48,13 @@ func TestResolvingTransitionsCountOpenTasks(t *testing.T) {
 	done := newTask(h, of, "Fetch")
 	newTask(h, of, "Repair")
 	open := func() map[string]int {
-		steps, err := h.Steps(h.States[of], "status", desktest.Ana)
+		steps, err := h.OfferedTransitions(h.States[of], "status", desktest.Ana)
 		if err != nil {
 			t.Fatal(err)
 		}
 		told := map[string]int{}
 		for _, step := range steps {
-			told[step.To] = step.Tasks
+			told[step.To] = step.OpenTasks
 		}
 		return told
 	}

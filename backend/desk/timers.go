@@ -17,7 +17,7 @@ func StampOf(at time.Time) clock.Stamp {
 
 // TimedEdit returns the system edit that is due on a record because time has passed. If none is due, next is when one will be if the
 // record does not change, or zero.
-func (d Timers) Timed(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if draft, due = d.AutoClose(state, now); due {
 		return draft, true, 0
 	}

@@ -16,7 +16,7 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
 		return nil
 	}
-	machine, ok := d.desk.MachineOf(s)
+	machine, ok := d.desk.WorkflowOf(s)
 	if !ok {
 		return nil
 	}
@@ -57,7 +57,7 @@ func undoesOwnTransition(machine *workflow.Machine, s *record.State, e *record.E
 		return false
 	}
 	current := held[0].Value.AsText()
-	came := machine.Allowed(m.Value.AsText(), current) == nil || machine.Way(m.Value.AsText(), current, nil) != nil
+	came := machine.Allowed(m.Value.AsText(), current) == nil || machine.ShortestPath(m.Value.AsText(), current, nil) != nil
 	return machine.Phase(current) != workflow.Closed && came
 }
 
@@ -132,8 +132,8 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 
 // TransitionProblem returns a message about missing fields or objections for the transitions of an edit, or "", so that its author is
 // told at once. Transitions that do not fit the current state are left to the leader, because others may have changed the state.
-func (d Transitions) MissingFor(state *record.State, mutations []record.Mutation, isUndo bool) string {
-	machine, ok := d.MachineOf(state)
+func (d Transitions) TransitionProblem(state *record.State, mutations []record.Mutation, isUndo bool) string {
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return ""
 	}

@@ -13,7 +13,7 @@ import (
 // ticket can be resolved in one edit. Transitions that are restricted to roles are never taken implicitly. If there is no path, the
 // transition stays as it is.
 func (d Transitions) withIntermediateTransitions(state *record.State, mutations []record.Mutation) []record.Mutation {
-	machine, ok := d.MachineOf(state)
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return mutations
 	}
@@ -25,7 +25,7 @@ func (d Transitions) withIntermediateTransitions(state *record.State, mutations 
 			continue
 		}
 		current, to := state.Shown(m.Field).AsText(), m.Value.AsText()
-		path := machine.Way(current, to, nil)
+		path := machine.ShortestPath(current, to, nil)
 		if len(path) < 2 || machine.Allowed(current, to) == nil {
 			all = append(all, m)
 			continue
@@ -37,7 +37,7 @@ func (d Transitions) withIntermediateTransitions(state *record.State, mutations 
 
 // checkTransitionsAllowed refuses a transition that the workflow does not allow from the record's state. The leader would only park it.
 func (d Transitions) checkTransitionsAllowed(state *record.State, mutations []record.Mutation) error {
-	machine, ok := d.MachineOf(state)
+	machine, ok := d.WorkflowOf(state)
 	if !ok {
 		return nil
 	}
@@ -90,7 +90,7 @@ func pathsToResolved(machine *workflow.Machine, current string) [][]workflow.Tra
 		if state.Phase != workflow.Resolved || machine.Phase(current) == workflow.Resolved {
 			continue
 		}
-		if path := machine.Way(current, state.Key, nil); len(path) > 1 && machine.Allowed(current, state.Key) != nil {
+		if path := machine.ShortestPath(current, state.Key, nil); len(path) > 1 && machine.Allowed(current, state.Key) != nil {
 			found = append(found, path)
 		}
 	}
@@ -136,5 +136,5 @@ func isIntermediateTransition(e *record.Edit, m *record.Mutation) bool {
 
 // isFilled reports whether a record has a value in a field, or in the field that may substitute for it.
 func isFilled(state *record.State, field string) bool {
-	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(trait.StandIn(field))) > 0
+	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(trait.SubstituteField(field))) > 0
 }

@@ -36,15 +36,15 @@ func TestAnIncidentIsResolvedInOneStepFromAnywhere(t *testing.T) {
 		if from != "new" {
 			h.ForceTransition(id, "new", from, record.Pair{Field: "hold_reason", Value: record.Text("Parts")})
 		}
-		steps, err := h.Steps(h.States[id], "status", desktest.Ana)
+		steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ana)
 		if err != nil {
 			t.Fatal(err)
 		}
-		i := slices.IndexFunc(steps, func(step desk.Step) bool { return step.To == "resolved" })
+		i := slices.IndexFunc(steps, func(step desk.OfferedTransition) bool { return step.To == "resolved" })
 		if i < 0 || !steps[i].Allowed || !slices.Equal(steps[i].Through, []string{"in_progress"}) || len(steps[i].Required) != 3 {
 			t.Fatalf("from %s the steps are %+v, want one to resolved through in_progress that asks for three fields", from, steps)
 		}
-		_, err = h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
+		_, err = h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
 			{Op: record.OpTransition, Field: "status", From: from, Value: record.Text("resolved"), With: resolutionFields(service)},
 		}})
 		if err != nil {
@@ -64,7 +64,7 @@ func TestAnIncidentIsResolvedInOneStepFromAnywhere(t *testing.T) {
 func TestMissingFieldsOfAnIntermediateStateAreReportedAtOnce(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
-	_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
+	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
 		{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("resolved")},
 	}})
 	if err == nil {
@@ -107,11 +107,11 @@ func TestNoPathSkipsAnApproval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps, err := h.Steps(h.States[state.ID], "status", desktest.Ana)
+	steps, err := h.OfferedTransitions(h.States[state.ID], "status", desktest.Ana)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if slices.ContainsFunc(steps, func(step desk.Step) bool { return step.To == "fulfilled" }) {
+	if slices.ContainsFunc(steps, func(step desk.OfferedTransition) bool { return step.To == "fulfilled" }) {
 		t.Error("a request may be fulfilled that nobody approved")
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // UndoIntent returns the intent that undoes an edit of a record. rows is the record's history, and derived reports which fields are
 // computed from others. If somebody has changed one of the fields since, it returns that field's name and no intent.
-func (d *Desk) TakingBack(
+func (d *Desk) UndoIntent(
 	id record.ID,
 	edit record.EditID,
 	rows []record.Change,
@@ -100,7 +100,7 @@ func retractComments(state *record.State, edit record.EditID) []record.Mutation 
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
 			if item.Edit == edit {
-				back = append(back, record.Mutation{Op: record.OpAppend, Field: field, Value: trait.TakingBack(item.ID)})
+				back = append(back, record.Mutation{Op: record.OpAppend, Field: field, Value: trait.Retraction(item.ID)})
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func TestARestoredHoldHasItsReason(t *testing.T) {
 	h.Device = "a"
 	id := h.NewIncident().ID
 	held := h.ForceTransition(id, "new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")})
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
 		{Op: record.OpTransition, Field: "status", From: "on_hold", Value: record.Text("resolved"), With: resolutionFields(service)},
 	}}); err != nil {
 		t.Fatal(err)
@@ -63,7 +63,7 @@ func TestARestoredHoldHasItsReason(t *testing.T) {
 	resolved.Fields = maps.Clone(resolved.Fields)
 	resolved.Fields["hold_reason"] = held.Fields["hold_reason"]
 	h.Tentative = map[record.ID]*record.State{id: &resolved}
-	_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: desk.ActionUndo, Mutations: []record.Mutation{
+	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: desk.ActionUndo, Mutations: []record.Mutation{
 		{Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("on_hold")},
 	}})
 	if err != nil {
@@ -81,7 +81,7 @@ func TestAnImportedHoldIsRestoredWithoutAReason(t *testing.T) {
 	h := desktest.New(t)
 	id := h.ImportTicket("on_hold", h.Clock)
 	move := func(action, from, to string) error {
-		_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: action, Mutations: []record.Mutation{
+		_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: action, Mutations: []record.Mutation{
 			{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(to)},
 		}})
 		return err

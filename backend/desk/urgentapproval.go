@@ -27,14 +27,14 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 	if asking == nil {
 		return state
 	}
-	round := d.Decider().newRound(d.Views(), asking, state, approval.RoundOn(state), yes)
-	if len(round.Groups) == 0 || approval.RoundCalled(state, round.ID) != nil {
+	round := d.Decider().newRound(d.Views(), asking, state, approval.CurrentRound(state), yes)
+	if len(round.Groups) == 0 || approval.RoundByID(state, round.ID) != nil {
 		return state
 	}
 	predicted := *state
 	predicted.Fields = maps.Clone(state.Fields)
 	rounds := state.Fields[trait.FieldApprovals]
-	rounds.Items = append(slices.Clip(rounds.Items), record.Item{ID: round.ID, Value: round.Entry()})
+	rounds.Items = append(slices.Clip(rounds.Items), record.Item{ID: round.ID, Value: round.Encode()})
 	predicted.Fields[trait.FieldApprovals] = rounds
 	return &predicted
 }
@@ -43,7 +43,7 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 // approving transition.
 func (d Approvals) editRequestingApproval(state *record.State) (asking *record.Edit, yes workflow.Transition) {
 	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.MachineOf(state)
+	machine, hasWorkflow := d.WorkflowOf(state)
 	committed, err := d.store.Committed(state.ID)
 	if !known || !hasWorkflow || err != nil {
 		return nil, yes
@@ -78,10 +78,10 @@ func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *re
 	if !d.isUrgent(state) || status == nil || !status.Open || status.Result.Outcome != approval.Approved {
 		return state, nil
 	}
-	machine, _ := d.MachineOf(state)
+	machine, _ := d.WorkflowOf(state)
 	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)}}
-	if d.PermitLocally("desk.Vote", draft) != nil {
+	if d.CheckLocally("desk.Vote", draft) != nil {
 		return state, nil // the vote is saved, and somebody else takes the transition
 	}
 	if _, err := d.store.Append(ctx, draft); err != nil {
@@ -95,8 +95,8 @@ func (d Approvals) repeatsUrgentApproval(state *record.State, m *record.Mutation
 	if !d.isUrgent(state) || !state.Shown(m.Field).Equal(m.Value) || len(m.With) > 0 {
 		return false
 	}
-	machine, hasWorkflow := d.MachineOf(state)
-	round := approval.RoundOn(state)
+	machine, hasWorkflow := d.WorkflowOf(state)
+	round := approval.CurrentRound(state)
 	if !hasWorkflow || round == nil {
 		return false
 	}

@@ -35,7 +35,7 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 		return reason, err
 	}
 	given := ValuesSetBy(mutations)
-	edit.Shelf = d.ShelfOn(r)
+	edit.Records = d.RecordsFrom(r)
 	for i := range mutations {
 		m := &mutations[i]
 		edit.Mutation, edit.Given = m, given[m.Record]
@@ -87,7 +87,7 @@ func HasText(reason record.Value) bool { return strings.TrimSpace(reason.AsText(
 // validateNewRecord refuses a new record that has no initial state or lacks required fields.
 func (d validator) validateNewRecord(kindName string, given map[string]record.Value) *record.Reason {
 	kind, known := d.Kinds().Kind(kindName)
-	machine, hasWorkflow := d.Machine(kindName)
+	machine, hasWorkflow := d.Workflow(kindName)
 	if !known || !hasWorkflow {
 		return nil
 	}
@@ -109,8 +109,8 @@ func notInitialRefusal(machine *workflow.Machine) *record.Reason {
 // the workflow requires in the initial state.
 func (d validator) missingOnCreation(kind *record.Kind, given map[string]record.Value) []string {
 	var needed, missing []string
-	if machine, ok := d.Machine(kind.Name); ok {
-		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[trait.StandIn(field)]) > 0 })
+	if machine, ok := d.Workflow(kind.Name); ok {
+		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[trait.SubstituteField(field)]) > 0 })
 	}
 	asked := map[string]bool{}
 	for _, name := range needed {

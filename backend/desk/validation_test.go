@@ -86,7 +86,7 @@ func TestAPriorityWithoutReasonIsRefused(t *testing.T) {
 		nil,
 		{{Op: record.OpSet, Field: "impact", Value: record.Text("2")}},
 	} {
-		if _, err := h.Change(t.Context(), desktest.Admin, set(more...)); !fault.Is(err, desk.ReasonMissing) {
+		if _, err := h.Edit(t.Context(), desktest.Admin, set(more...)); !fault.Is(err, desk.ReasonMissing) {
 			t.Errorf("the desk says %v, want %s", err, desk.ReasonMissing)
 		}
 	}
@@ -138,7 +138,7 @@ func TestAnOverrideNeedsItsPermissionAndLastsUntilCleared(t *testing.T) {
 	}
 	change := func(mutations ...record.Mutation) {
 		t.Helper()
-		if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: "override", Mutations: mutations}); err != nil {
+		if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Action: "override", Mutations: mutations}); err != nil {
 			t.Fatal(err)
 		}
 		h.Expect(record.Applied, "")
@@ -155,7 +155,7 @@ func TestAnOverrideNeedsItsPermissionAndLastsUntilCleared(t *testing.T) {
 	if got := priorityOf(h, id); got != "3" {
 		t.Errorf("the priority is %q once the choice is given up, want that of impact and urgency", got)
 	}
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: desktest.Ben, Mutations: []record.Mutation{
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: desktest.Ben, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Field: "roles", Value: record.Text("requester")}, {Op: record.OpRemove, Field: "roles", Value: record.Text("technician")},
 	}}); err != nil {
 		t.Fatal(err)
@@ -192,21 +192,21 @@ func TestAnIncompleteTransitionIsRefusedAtOnce(t *testing.T) {
 	step := func(from, to string, with ...record.Pair) record.Mutation {
 		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(to), With: with}
 	}
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("new", "in_progress")}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("new", "in_progress")}}); err != nil {
 		t.Fatal(err)
 	}
 	decided := len(h.Outcomes)
-	_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "resolved")}})
+	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "resolved")}})
 	if !fault.Is(err, workflow.FieldMissing) || !strings.Contains(fault.SentenceOf(err), "resolution") || len(h.Outcomes) != decided {
 		t.Errorf("it says %v, and %d edits were decided", err, len(h.Outcomes)-decided)
 	}
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "approved")}}); !fault.Is(err, workflow.NotAllowed) ||
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "approved")}}); !fault.Is(err, workflow.NotAllowed) ||
 		len(h.Outcomes) != decided {
 		t.Errorf("a step that there is not: %v, and %d edits were decided", err, len(h.Outcomes)-decided)
 	}
 	// What the same edit sets before the transition counts.
 	hold := record.Mutation{Op: record.OpSet, Field: "hold_reason", Value: record.Text("awaiting_caller")}
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{hold, step("in_progress", "on_hold")}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{hold, step("in_progress", "on_hold")}}); err != nil {
 		t.Error(err)
 	}
 	h.Expect(record.Applied, "")

@@ -43,12 +43,12 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 		return nil, err
 	}
 	state = d.withPredictedRound(state)
-	round := approval.RoundOn(state)
+	round := approval.CurrentRound(state)
 	if round == nil || !d.awaitsApproval(state) || d.isOnHold(state) {
 		return nil, fault.New(fault.Conflict, op, "Nobody is asked to approve this now. It may have been decided meanwhile.")
 	}
-	if b.Round != (record.ID{}) && !round.Counts(b.Round) {
-		return nil, fault.New(JudgedChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
+	if b.Round != (record.ID{}) && !round.CountsVotesOf(b.Round) {
+		return nil, fault.New(SubjectChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
 	}
 	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
 		return nil, fault.New(ReasonMissing, op, "Say why you refuse, so that whoever asked knows what to do about it.")
@@ -59,7 +59,7 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	if b.Seat == (record.ID{}) {
 		b.Seat = d.seatOf(d.Views(), state, round, actor.Person)
 	}
-	seats := d.SpeaksFor(state, b.Meeting, actor.Person)
+	seats := d.RepresentedApprovers(state, b.Meeting, actor.Person)
 	if b.Seat != (record.ID{}) || len(seats) == 0 {
 		seats = append(seats, b.Seat)
 	}
@@ -67,7 +67,7 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	var mutations []record.Mutation
 	for _, seat := range seats {
 		vote := approval.Vote{Round: round.ID, Seat: seat, Yes: b.Yes, Reason: strings.TrimSpace(b.Reason), Meeting: b.Meeting}
-		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Entry(), Seen: dependencies})
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Encode(), Seen: dependencies})
 	}
 	for _, element := range state.Fields[trait.FieldDeciders].Elements {
 		if element.Value.AsRef() == actor.Person {
@@ -78,7 +78,7 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	if b.Yes {
 		action = ActionApprove
 	}
-	if state, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
+	if state, err = d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
 		return nil, err
 	}
 	return d.advanceIfApproved(ctx, actor, state)
@@ -104,10 +104,10 @@ func (d Approvals) lastTentative(space record.Space, records ...record.ID) []rec
 // decideAlone takes the approving or rejecting transition directly. The reason for a rejection goes into the fields that the transition
 // requires, or else into a note.
 func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
-	machine, _ := d.MachineOf(state)
+	machine, _ := d.WorkflowOf(state)
 	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
-		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
+		return d.Edit(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
 	}
 	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
 	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return isFilled(state, name) }) {
@@ -119,16 +119,16 @@ func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.S
 		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(b.Reason))})
 		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: list, Value: why})
 	}
-	return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
+	return d.Edit(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
 }
 
 // RepresentedApprovers returns the approvers of a record for whom a person may record votes in a meeting.
-func (d Approvals) SpeaksFor(state *record.State, meeting, person record.ID) []record.ID {
-	round := approval.RoundOn(d.withPredictedRound(state))
-	if round == nil || round.Own(person) {
+func (d Approvals) RepresentedApprovers(state *record.State, meeting, person record.ID) []record.ID {
+	round := approval.CurrentRound(d.withPredictedRound(state))
+	if round == nil || round.IsOwnRequest(person) {
 		return nil
 	}
-	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool { return seat == person || !round.Asks(seat) })
+	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool { return seat == person || !round.HasSeat(seat) })
 }
 
 // representedInMeeting returns the people whom a person represents in a meeting. Only kinds with ApprovalRules.Represented have any, so
@@ -143,12 +143,12 @@ func (d Approvals) representedInMeeting(r record.Reader, about *record.State, me
 }
 
 // IsEscalated reports whether the deadline of a record's approval has passed, and a person may decide in place of the approvers.
-func (d Approvals) Escalated(state *record.State, person record.ID, now time.Time) bool {
-	round := approval.RoundOn(state)
-	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.Own(person) || !d.awaitsApproval(state) || d.isOnHold(state) {
+func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.Time) bool {
+	round := approval.CurrentRound(state)
+	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.IsOwnRequest(person) || !d.awaitsApproval(state) || d.isOnHold(state) {
 		return false
 	}
-	machine, _ := d.MachineOf(state)
+	machine, _ := d.WorkflowOf(state)
 	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	held, err := RolesOf(d.Views(), person)
 	return err == nil && machine.MayTake(yes.From, yes.To, held) == nil
@@ -157,8 +157,8 @@ func (d Approvals) Escalated(state *record.State, person record.ID, now time.Tim
 // awaitsApproval reports whether a record is in a state that waits for approval.
 func (d Approvals) awaitsApproval(state *record.State) bool {
 	kind, known := d.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.MachineOf(state)
-	if !known || !hasWorkflow || !kind.Has(trait.Approved) {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	if !known || !hasWorkflow || !kind.Has(trait.HasApprovals) {
 		return false
 	}
 	_, _, asks := machine.Decision(state.Shown(workflowField(kind)).AsText())
@@ -179,7 +179,7 @@ type Approval struct {
 // asked.
 func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 	state = d.withPredictedRound(state)
-	round := approval.RoundOn(state)
+	round := approval.CurrentRound(state)
 	if round == nil {
 		return nil
 	}
@@ -198,10 +198,10 @@ func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 // seatOf returns the approver for whom a person may vote: themselves, or the first one whose deputy they are. It returns zero if there
 // is none.
 func (d Approvals) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
-	if round.Own(person) || person == (record.ID{}) || isInactive(r, person) {
+	if round.IsOwnRequest(person) || person == (record.ID{}) || isInactive(r, person) {
 		return record.ID{}
 	}
-	if round.Asks(person) {
+	if round.HasSeat(person) {
 		return person
 	}
 	for _, group := range round.Groups {
@@ -275,19 +275,19 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 // represent, or rejects without a reason.
 func (d Approvals) validateVote(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
 	no := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
-	vote := approval.VoteIn(m.Value, author, 0)
+	vote := approval.DecodeVote(m.Value, author, 0)
 	var round *approval.Round
 	if state != nil {
-		round = approval.RoundCalled(state, vote.Round)
+		round = approval.RoundByID(state, vote.Round)
 	}
 	switch {
 	case round == nil:
 		return no("Nobody was asked to approve this, so there is nothing to vote on.")
 	case m.On != 0 || m.By != (record.ID{}) && m.By != author:
 		return no("A vote is given by whoever it is of, at the time when it is given.")
-	case round.Own(author):
+	case round.IsOwnRequest(author):
 		return no("Nobody approves or refuses what they asked for themselves.")
-	case !round.Asks(vote.Seat),
+	case !round.HasSeat(vote.Seat),
 		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) && !slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
 		return no("Others are asked to decide on this.")
 	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
@@ -310,14 +310,14 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	if err != nil || state == nil {
 		return nil, err
 	}
-	vote, round := approval.VoteIn(e.Mutations[at].Value, e.Author, e.Time), approval.RoundOn(state)
-	if round == nil || !round.Counts(vote.Round) {
+	vote, round := approval.DecodeVote(e.Mutations[at].Value, e.Author, e.Time), approval.CurrentRound(state)
+	if round == nil || !round.CountsVotesOf(vote.Round) {
 		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew."}, nil
 	}
-	if !round.Asks(vote.Seat) {
+	if !round.HasSeat(vote.Seat) {
 		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
 	}
-	machine, hasWorkflow := d.MachineOf(state)
+	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || d.awaitsApproval(state) {
 		return nil, nil
 	}
@@ -326,7 +326,7 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 		agrees = approval.Approved
 	}
 	given := approval.VotesOn(state)
-	_, notBegun := machine.JudgedFrom(state.Shown(trait.FieldStatus).AsText())
+	_, notBegun := machine.ApprovalStateBefore(state.Shown(trait.FieldStatus).AsText())
 	if approval.Tally(round, given).Outcome == agrees || notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
 		return nil, nil
 	}

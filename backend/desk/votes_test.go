@@ -123,10 +123,10 @@ func TestATransitionCountsAsAVoteIfOneVoteDecides(t *testing.T) {
 	id = h.NewFormRequest()
 	h.Force("a", desktest.Ana, id, "edit", desktest.ApproveMutation())
 	h.Expect(record.Parked, string(desk.ApprovalOpen))
-	if err := h.Approvals().HeldBack(h.States[id], desktest.Ana, []record.Mutation{desktest.ApproveMutation()}, h.Clock); fault.CodeOf(err) != desk.ApprovalOpen {
+	if err := h.Approvals().CheckApproval(h.States[id], desktest.Ana, []record.Mutation{desktest.ApproveMutation()}, h.Clock); fault.CodeOf(err) != desk.ApprovalOpen {
 		t.Errorf("Ana hears of it later only: %v", err)
 	}
-	steps, err := h.StepsAt(h.States[id], "status", desktest.Ana, h.Clock)
+	steps, err := h.OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
 	desktest.Must(t, err)
 	for _, step := range steps {
 		if step.To == "approved" && step.Allowed {
@@ -141,12 +141,12 @@ func TestATransitionCountsAsAVoteIfOneVoteDecides(t *testing.T) {
 func TestVotesForOthersAndManualRoundsAreRefused(t *testing.T) {
 	h := desktest.WithApprovers(t, "2")
 	id := h.NewFormRequest()
-	round := approval.RoundOn(h.States[id])
+	round := approval.CurrentRound(h.States[id])
 	vote := approval.Vote{Round: round.ID, Seat: desktest.Cleo, Yes: true}
-	h.Force("a", desktest.Ana, id, "approve", record.Mutation{Op: record.OpAppend, Field: "votes", Item: uuid.New(), Value: vote.Entry()})
+	h.Force("a", desktest.Ana, id, "approve", record.Mutation{Op: record.OpAppend, Field: "votes", Item: uuid.New(), Value: vote.Encode()})
 	h.Expect(record.Parked, "not_asked")
 	own := approval.Round{Turn: 9, Groups: []approval.Group{{Seats: []record.ID{desktest.Ana}}}}
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: uuid.New(), Value: own.Entry()})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: uuid.New(), Value: own.Encode()})
 	h.Expect(record.Parked, "not_system")
 	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpAdd, Field: "deciders", Value: record.Ref(desktest.Ana)})
 	h.Expect(record.Parked, "not_system")

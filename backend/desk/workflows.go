@@ -6,7 +6,7 @@ import (
 )
 
 // Workflow returns the workflow of a kind: the configured one, or else its module's default.
-func (d *Desk) Machine(kind string) (*workflow.Machine, bool) {
+func (d *Desk) Workflow(kind string) (*workflow.Machine, bool) {
 	if machine, ok := d.Rulebook().Workflows[kind]; ok {
 		return machine, true
 	}
@@ -15,8 +15,8 @@ func (d *Desk) Machine(kind string) (*workflow.Machine, bool) {
 }
 
 // WorkflowOf returns the workflow of a record, without the transitions whose conditions the record does not meet.
-func (d *Desk) MachineOf(state *record.State) (*workflow.Machine, bool) {
-	machine, ok := d.Machine(state.Kind)
+func (d *Desk) WorkflowOf(state *record.State) (*workflow.Machine, bool) {
+	machine, ok := d.Workflow(state.Kind)
 	if !ok {
 		return nil, false
 	}
@@ -24,8 +24,8 @@ func (d *Desk) MachineOf(state *record.State) (*workflow.Machine, bool) {
 }
 
 // InitialState returns the state in which a new record of a kind starts, or "".
-func (d *Desk) Initial(kind string) string {
-	machine, ok := d.Machine(kind)
+func (d *Desk) InitialState(kind string) string {
+	machine, ok := d.Workflow(kind)
 	if !ok {
 		return ""
 	}
@@ -33,8 +33,8 @@ func (d *Desk) Initial(kind string) string {
 }
 
 // RequiredOnCreation returns the fields that a kind's workflow requires in its initial state.
-func (d *Desk) Asked(kind string) []string {
-	machine, ok := d.Machine(kind)
+func (d *Desk) RequiredOnCreation(kind string) []string {
+	machine, ok := d.Workflow(kind)
 	if !ok {
 		return nil
 	}

@@ -41,12 +41,12 @@ type FileChunk struct {
 func (p *FileChunk) IsLast() bool { return p.At+int64(len(p.Data)) == p.Size }
 
 // BlobOpener opens the content of attachments. The error is fault.NotFound if this device does not have it.
-type Opener interface {
+type BlobOpener interface {
 	Open(hash record.Hash) (io.ReadSeekCloser, error)
 }
 
 // WriteFiles appends the attachments of all records to an export that Write produced. Each file is written once.
-func WriteFiles(ctx context.Context, from Walker, files Opener, to io.Writer) error {
+func WriteFiles(ctx context.Context, from Walker, files BlobOpener, to io.Writer) error {
 	var named []attachment.File
 	known := map[record.Hash]bool{}
 	err := from.EachView(ctx, func(state *record.State) error {
@@ -65,7 +65,7 @@ func WriteFiles(ctx context.Context, from Walker, files Opener, to io.Writer) er
 	return err
 }
 
-func writeFile(ctx context.Context, file *attachment.File, files Opener, out *json.Encoder) (err error) {
+func writeFile(ctx context.Context, file *attachment.File, files BlobOpener, out *json.Encoder) (err error) {
 	line := fileLine{
 		Format: lineFormat,
 		Kind:   kindFile,
@@ -123,25 +123,25 @@ func parseFileLine(number int, raw []byte) Item {
 }
 
 // BlobWriter stores attachments chunk by chunk. The store's Blobs implements it.
-type Keeper interface {
+type BlobWriter interface {
 	Has(hash record.Hash) bool
-	Upload(id record.ID) int64
-	Extend(ctx context.Context, id record.ID, offset int64, chunk []byte) (int64, error)
-	Adopt(ctx context.Context, id record.ID, size int64, want record.Hash) (record.Hash, error)
-	Abandon(id record.ID) error
+	UploadedBytes(id record.ID) int64
+	AppendUpload(ctx context.Context, id record.ID, offset int64, chunk []byte) (int64, error)
+	FinishUpload(ctx context.Context, id record.ID, size int64, want record.Hash) (record.Hash, error)
+	AbandonUpload(id record.ID) error
 }
 
 // attachmentSource stores the attachments of a source as they are read.
 type attachmentSource struct {
 	Source
 	ctx  context.Context
-	into Keeper
+	into BlobWriter
 	plan bool
 }
 
 // WithAttachments wraps a source so that its attachments are stored as they are read. If plan is true, nothing is stored and files that
 // already exist are only reported.
-func Keeping(ctx context.Context, source Source, into Keeper, plan bool) Source {
+func WithAttachments(ctx context.Context, source Source, into BlobWriter, plan bool) Source {
 	return &attachmentSource{source, ctx, into, plan}
 }
 
@@ -158,16 +158,16 @@ func (k *attachmentSource) Next() (Item, error) {
 	if k.plan || item.Skip != "" || k.into.Has(piece.Blob) {
 		return item, nil
 	}
-	if begun := k.into.Upload(item.Record); piece.At == 0 && begun > 0 { // left over from an interrupted import
-		if err := k.into.Abandon(item.Record); err != nil {
+	if begun := k.into.UploadedBytes(item.Record); piece.At == 0 && begun > 0 { // left over from an interrupted import
+		if err := k.into.AbandonUpload(item.Record); err != nil {
 			return item, err
 		}
 	}
-	if _, err = k.into.Extend(k.ctx, item.Record, piece.At, piece.Data); fault.Is(err, fault.Conflict) {
+	if _, err = k.into.AppendUpload(k.ctx, item.Record, piece.At, piece.Data); fault.Is(err, fault.Conflict) {
 		return Item{Line: item.Line, Problem: "A part of the attached file is missing before this one."}, nil
 	}
 	if err == nil && piece.IsLast() {
-		if _, err = k.into.Adopt(k.ctx, item.Record, piece.Size, piece.Blob); fault.Is(err, fault.Corrupt) {
+		if _, err = k.into.FinishUpload(k.ctx, item.Record, piece.Size, piece.Blob); fault.Is(err, fault.Corrupt) {
 			return Item{Line: item.Line, Problem: "The attached file is damaged in the export."}, nil
 		}
 	}

@@ -4,7 +4,7 @@ package exchange
 
 import "testing"
 
-func TestATextThatLostCharactersIsKnown(t *testing.T) {
+func TestLossyCopyIsRecognised(t *testing.T) {
 	for _, c := range []struct {
 		text, whole string
 		worn        bool

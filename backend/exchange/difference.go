@@ -51,8 +51,8 @@ func (s *Summary) countDifferences(item *Item) {
 		return
 	}
 	room := differencesMax - len(s.Differences)
-	if item.IsNew && item.Along && room > 0 {
-		s.Newcomers[item.Record] = item.Title
+	if item.IsNew && item.Referenced && room > 0 {
+		s.NewTitles[item.Record] = item.Title
 	}
 	s.DifferenceCount += len(item.Differences)
 	s.Differences = append(s.Differences, item.Differences[:min(len(item.Differences), room)]...)

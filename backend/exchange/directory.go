@@ -206,7 +206,7 @@ func (d *Directory) matchGarbledName(name string) []DirectoryEntry {
 func IsSameName(a, b string) bool { return normaliseName(a) == normaliseName(b) }
 
 // NameMatcher returns a function that reports whether a name equals one of the given names after normalisation.
-func AnyOf(names []string) func(name string) bool {
+func NameMatcher(names []string) func(name string) bool {
 	wanted := map[string]bool{}
 	for _, name := range names {
 		wanted[normaliseName(name)] = name != ""

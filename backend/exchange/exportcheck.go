@@ -12,7 +12,7 @@ const exportProbeLines = 20
 
 // RequireExport returns an error for a JSON file that another program wrote, that is, one with no exported record in its first lines.
 // On success it rewinds the file.
-func OfExport(from io.ReadSeeker) error {
+func RequireExport(from io.ReadSeeker) error {
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
 	plain := newFastParser()

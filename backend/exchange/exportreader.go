@@ -51,7 +51,7 @@ func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReade
 
 // MapExistingRecords finds the records of the file that already exist under other ids, so that they are merged instead of duplicated.
 // The file must be at its start, and is rewound afterwards.
-func (l *ExportReader) KnowingWhoIsHere(from io.ReadSeeker, here *Directory) error {
+func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, here *Directory) error {
 	l.idMap = idMap{}
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)

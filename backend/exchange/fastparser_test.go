@@ -20,7 +20,7 @@ const exampleLine = `{"format": 1, "kind": "incident", "id": "035c4ea0-d73b-5bde
 	` {"field": "effort", "value": -12, "rule": "register"}, {"field": "caller", "value": {"ref": "74d90744-deb1-5ea7-a28d-d1748dace99e"}, "rule": "register"}, {"field": "none", "value": null, "rule": "register"}],` +
 	` "members": {"tags": ["licence", "audit"]}, "items": {"notes": [{"id": "d899b237-f2d5-5bab-8b05-b5fc28603b04", "value": {"named": {"text": "Vendor case"}}, "at": "2025-08-27T07:41:46.000Z"}]}, "archived": false}`
 
-func TestALineAsItIsWrittenIsReadThePlainWay(t *testing.T) {
+func TestFastParserAcceptsExportedLines(t *testing.T) {
 	want, err := decodeWithJSON([]byte(exampleLine))
 	if err != nil {
 		t.Fatal(err)

@@ -38,7 +38,7 @@ type formerNumberSource struct {
 
 // WithFormerNumbers wraps a source so that a record keeps its exported number as a former number, unless it will get the same number
 // again. It must wrap every source that rejects items, because rejected items get no number.
-func KeepingNumbers(source Source, kinds record.Catalogue, space record.Space, here *Directory) Source {
+func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space, here *Directory) Source {
 	return &formerNumberSource{source, kinds, space, here.lastNumbers}
 }
 

@@ -45,7 +45,7 @@ func (n *itemQueue) ensureRecordWithKey(kind, personKey, name, address string, l
 	if err != nil {
 		return id, err
 	}
-	item := Item{Line: line, Kind: kind, Record: id, Title: name, IsNew: true, Along: true, Mutations: []record.Mutation{
+	item := Item{Line: line, Kind: kind, Record: id, Title: name, IsNew: true, Referenced: true, Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: id, Kind: kind},
 		{Op: record.OpSet, Record: id, Field: identity.FieldTitle, Value: record.Text(name)},
 	}}

@@ -47,7 +47,7 @@ func (t kindDetector) detect(from io.ReadSeeker) error {
 	if t.Mapping.Kind == "" {
 		t.chooseOrAsk()
 	}
-	if t.Open() { // the user needs some values to answer
+	if t.HasOpenQuestions() { // the user needs some values to answer
 		t.Samples = make([][]string, len(t.Headings))
 		for _, row := range rows {
 			for i := range t.Headings {
@@ -61,7 +61,7 @@ func (t kindDetector) detect(from io.ReadSeeker) error {
 // kindByNumbers returns the kind that the first row's number indicates: PRB-LYO-00042 is a problem.
 func (t kindDetector) kindByNumbers(rows []tabular.Row) string {
 	for i, heading := range t.Headings {
-		if vocabulary.Plain(heading) != record.FieldNumber && !slices.Contains(vocabulary.Headings("", heading), record.FieldNumber) {
+		if vocabulary.Normalise(heading) != record.FieldNumber && !slices.Contains(vocabulary.Headings("", heading), record.FieldNumber) {
 			continue
 		}
 		for _, kind := range t.kinds {
@@ -120,7 +120,7 @@ func (t kindDetector) allColumnsFit(kind *record.Kind) bool {
 	for _, heading := range t.Headings {
 		name := fieldForHeading(kind, heading, "")
 		titled = titled || name == kind.Title
-		if name == "" && !isFieldOf(kind, heading) && !vocabulary.IsOfAnyList(heading) {
+		if name == "" && !isFieldOf(kind, heading) && !vocabulary.IsCommonListHeading(heading) {
 			return false
 		}
 	}
@@ -129,9 +129,9 @@ func (t kindDetector) allColumnsFit(kind *record.Kind) bool {
 
 // isFieldOf reports whether a heading names any field of the kind, including fields that cannot be imported.
 func isFieldOf(kind *record.Kind, heading string) bool {
-	plain := vocabulary.Plain(heading)
+	plain := vocabulary.Normalise(heading)
 	return slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
-		return plain == vocabulary.Plain(field.Name) || plain == vocabulary.Plain(field.Label) || plain == vocabulary.Plain(vocabulary.GermanField(field.Name))
+		return plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label) || plain == vocabulary.Normalise(vocabulary.GermanField(field.Name))
 	})
 }
 
@@ -140,16 +140,16 @@ func (t kindDetector) kindByNames(rows []tabular.Row) string {
 	best, most := "", len(rows)/2
 	for i := range t.kinds {
 		kind := &t.kinds[i]
-		if kind.Prefix != "" || !IsImported(kind) || !t.allColumnsFit(kind) {
+		if kind.Prefix != "" || !IsImportable(kind) || !t.allColumnsFit(kind) {
 			continue
 		}
-		if nameFields[kind.Name] == nil && t.options.Here.IndexKind(kind) != nil {
+		if nameFields[kind.Name] == nil && t.options.Directory.IndexKind(kind) != nil {
 			continue // reading the rows reports the error later
 		}
 		title := slices.IndexFunc(t.Headings, func(heading string) bool { return fieldForHeading(kind, heading, "") == kind.Title })
 		matches := 0
 		for _, row := range rows {
-			if len(t.options.Here.Match(kind.Name, strings.TrimSpace(row.Cells[title]))) > 0 {
+			if len(t.options.Directory.Match(kind.Name, strings.TrimSpace(row.Cells[title]))) > 0 {
 				matches++
 			}
 		}
@@ -167,9 +167,9 @@ func (t kindDetector) kindByFields() string {
 	for i := range t.kinds {
 		kind := &t.kinds[i]
 		takesAll := !slices.ContainsFunc(t.Headings, func(heading string) bool {
-			return fieldForHeading(kind, heading, "") == "" && !vocabulary.IsOfAnyList(heading)
+			return fieldForHeading(kind, heading, "") == "" && !vocabulary.IsCommonListHeading(heading)
 		})
-		if takesAll && IsImported(kind) && t.allColumnsFit(kind) {
+		if takesAll && IsImportable(kind) && t.allColumnsFit(kind) {
 			if only != "" {
 				return ""
 			}

@@ -16,7 +16,7 @@ type missingFieldSource struct {
 
 // WithMissingFields wraps a source so that each new record lists the required fields that it lacks. Such records are still imported,
 // because a file can only hold what its source system knew.
-func Lacking(source Source, kinds record.Catalogue, asked func(kind string) []string) Source {
+func WithMissingFields(source Source, kinds record.Catalogue, asked func(kind string) []string) Source {
 	return &missingFieldSource{Source: source, kinds: kinds, requiredFields: asked}
 }
 

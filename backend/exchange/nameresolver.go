@@ -39,16 +39,16 @@ func (t nameResolver) resolve(item *Item, field record.Definition, cell string) 
 	}
 	target, known := t.kinds.Kind(field.Target)
 	if known && nameFields[field.Target] == nil {
-		if err := t.options.Here.IndexKind(target); err != nil {
+		if err := t.options.Directory.IndexKind(target); err != nil {
 			return record.ID{}, "", err
 		}
 	}
-	found := t.options.Here.Match(field.Target, cell)
+	found := t.options.Directory.Match(field.Target, cell)
 	if len(found) == 0 && field.Target == identity.Person {
-		found = t.options.Here.Person(ref.name, ref.address, t.people.logins[ref])
+		found = t.options.Directory.Person(ref.name, ref.address, t.people.logins[ref])
 	}
 	if len(found) == 0 && field.Target == identity.Person && t.rowIDs[normaliseName(cell)] == (record.ID{}) {
-		if left := t.options.Here.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(left) == 1 {
+		if left := t.options.Directory.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(left) == 1 {
 			t.reportMatch(item, field.Target, cell, left[0])
 			return left[0].ID, "", nil // lists still name people who have left
 		}
@@ -102,7 +102,7 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 	if len(updates) > 0 {
 		t.queue = append(
 			t.queue,
-			Item{Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Along: true, Mutations: updates},
+			Item{Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Referenced: true, Mutations: updates},
 		)
 	}
 	return nil
@@ -216,14 +216,14 @@ func (a *peopleIndex) complete(who personRef) personRef {
 func (t *Table) accountsIn(cells []string) map[string]string {
 	accounts := map[string]string{}
 	for i, heading := range t.Headings {
-		of, isAccount := strings.CutSuffix(vocabulary.Plain(heading), " id")
+		of, isAccount := strings.CutSuffix(vocabulary.Normalise(heading), " id")
 		account := strings.TrimSpace(cells[i])
 		if !isAccount || account == "" {
 			continue
 		}
 		nth := countHeadings(t.Headings[:i], heading)
 		for j, name := range t.Headings {
-			if vocabulary.Plain(name) == of && countHeadings(t.Headings[:j], of) == nth && strings.TrimSpace(cells[j]) != "" {
+			if vocabulary.Normalise(name) == of && countHeadings(t.Headings[:j], of) == nth && strings.TrimSpace(cells[j]) != "" {
 				accounts[account] = strings.TrimSpace(cells[j])
 			}
 		}
@@ -246,7 +246,7 @@ func (t nameResolver) reportMissingName(id record.ID, name string) {
 func countHeadings(headings []string, wanted string) int {
 	n := 0
 	for _, heading := range headings {
-		if vocabulary.Plain(heading) == vocabulary.Plain(wanted) {
+		if vocabulary.Normalise(heading) == vocabulary.Normalise(wanted) {
 			n++
 		}
 	}

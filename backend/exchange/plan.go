@@ -27,7 +27,7 @@ type Item struct {
 	Mutations     []record.Mutation
 	Steps         int        // number of rows that become steps of its history
 	IsNew         bool       // the record does not exist yet
-	Along         bool       // the record has no line of its own; another record's line refers to it
+	Referenced    bool       // the record has no line of its own; another record's line refers to it
 	Continuation  bool       // the overflow of the previous item, which did not fit one edit; counted and validated with it
 	Number        string     // the number that a new record had in the exporting site
 	Skip          string     // why there is nothing to do; empty if there is
@@ -94,23 +94,23 @@ const samplesMax = 5
 
 // Summary counts what an import would do or has done.
 type Summary struct {
-	Create       map[string]int // new records by kind
-	Change, Skip int
-	Steps        int
-	Reasons      map[string]int // skipped records by reason
-	Problems     []LineProblem  // the first ones
-	ProblemCount int
-	Samples      []string
-	Matches      []Match                   // the first ones, each name once
-	Lacks        map[string]int            // number of new records, by the required field that they lack
-	Kept         map[string]int            // number of records that keep a local edit, by field label
-	LeftOut      map[string]map[string]int // number of new records with an omitted value, by kind and field label
-	Records      []record.ID               // after Run: the records that were imported or already existed
+	Create        map[string]int // new records by kind
+	Change, Skip  int
+	Steps         int
+	Reasons       map[string]int // skipped records by reason
+	Problems      []LineProblem  // the first ones
+	ProblemCount  int
+	Samples       []string
+	Matches       []Match                   // the first ones, each name once
+	MissingFields map[string]int            // number of new records, by the required field that they lack
+	Kept          map[string]int            // number of records that keep a local edit, by field label
+	LeftOut       map[string]map[string]int // number of new records with an omitted value, by kind and field label
+	Records       []record.ID               // after Run: the records that were imported or already existed
 
 	Warnings        []Warning    // one for each cause and column
 	Differences     []Difference // the first ones
 	DifferenceCount int
-	Newcomers       map[record.ID]string // titles of new referenced records, because differences may refer to them
+	NewTitles       map[record.ID]string // titles of new referenced records, because differences may refer to them
 }
 
 // matchesMax bounds how many matches a summary lists.
@@ -119,8 +119,8 @@ const matchesMax = 200
 // NewSummary returns an empty summary.
 func NewSummary() Summary {
 	return Summary{
-		Create: map[string]int{}, Reasons: map[string]int{}, Lacks: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{},
-		Newcomers: map[record.ID]string{},
+		Create: map[string]int{}, Reasons: map[string]int{}, MissingFields: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{},
+		NewTitles: map[record.ID]string{},
 	}
 }
 
@@ -152,7 +152,7 @@ func (s *Summary) count(item *Item) {
 		s.Change++
 	}
 	for _, lacking := range item.MissingFields {
-		s.Lacks[lacking]++
+		s.MissingFields[lacking]++
 	}
 	for _, what := range item.LeftOut {
 		if s.LeftOut[item.Kind] == nil {
@@ -184,7 +184,7 @@ func Plan(ctx context.Context, source Source, progress func(done int)) (Summary,
 		}
 		item.checkSize()
 		summary.count(&item)
-		if !item.Along {
+		if !item.Referenced {
 			done++
 		}
 		progress(done)
@@ -254,7 +254,7 @@ func (r *runner) run(ctx context.Context, source Source) error {
 func (r *runner) count(items ...Item) {
 	for i := range items {
 		r.summary.count(&items[i])
-		if !items[i].Along {
+		if !items[i].Referenced {
 			r.done++
 		}
 		if items[i].Problem == "" && items[i].Record != (record.ID{}) && items[i].Kind != kindFile {

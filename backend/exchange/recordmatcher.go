@@ -121,8 +121,8 @@ func startOfDay(at time.Time) time.Time {
 // shareWord reports whether two titles have a word in common, so that one may be an edited form of the other. An empty first title
 // matches anything.
 func shareWord(a, b string) bool {
-	words := strings.Fields(vocabulary.Plain(a))
-	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Plain(b)), func(word string) bool { return slices.Contains(words, word) })
+	words := strings.Fields(vocabulary.Normalise(a))
+	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(b)), func(word string) bool { return slices.Contains(words, word) })
 }
 
 // findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
@@ -137,7 +137,7 @@ func (t recordMatcher) findExisting(row tabular.Row) (existing *record.State, pr
 		return existing, "", err
 	}
 	if nameFields[t.kind.Name] == nil && isKnownByName(t.kind) {
-		if err := t.options.Here.IndexKind(t.kind); err != nil {
+		if err := t.options.Directory.IndexKind(t.kind); err != nil {
 			return nil, "", err
 		}
 	}
@@ -182,10 +182,10 @@ func (t recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
 
 // ownerOf returns the id of the existing record with the value in a unique field, or the zero id.
 func (t recordMatcher) ownerOf(field, value string) (record.ID, error) {
-	if err := t.options.Here.IndexKind(t.kind); err != nil {
+	if err := t.options.Directory.IndexKind(t.kind); err != nil {
 		return record.ID{}, err
 	}
-	if found := t.options.Here.byName[uniqueKey(t.kind.Name, field, value)]; len(found) > 0 {
+	if found := t.options.Directory.byName[uniqueKey(t.kind.Name, field, value)]; len(found) > 0 {
 		return found[0].ID, nil
 	}
 	return record.ID{}, nil
@@ -196,7 +196,7 @@ func (t recordMatcher) isDistinctPerson(cells []string) bool {
 	own := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		cell := t.cellOf(cells, field)
-		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] || len(t.options.Here.Match(identity.Person, cell)) > 0 {
+		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] || len(t.options.Directory.Match(identity.Person, cell)) > 0 {
 			return false
 		}
 		own = own || cell != ""
@@ -212,11 +212,11 @@ func (t recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, colu
 	}
 	if t.kind.Name == identity.Person {
 		name, column := t.explicitTitle(cells), t.headingOf(identity.FieldTitle)
-		return t.options.Here.Person(givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin)), column, name
+		return t.options.Directory.Person(givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin)), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
 		if cell := t.cellOf(cells, fields[i]); cell != "" {
-			return t.options.Here.Match(t.kind.Name, cell), t.headingOf(fields[i]), cell
+			return t.options.Directory.Match(t.kind.Name, cell), t.headingOf(fields[i]), cell
 		}
 	}
 	return nil, "", ""
@@ -243,11 +243,11 @@ func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.S
 			continue // the list was exported from this site
 		}
 		field, _ := t.kind.Field(m.Field)
-		taken := field.Rule == record.RuleUnique && len(t.options.Here.Match(t.kind.Name, m.Value.AsText())) > 0
+		taken := field.Rule == record.RuleUnique && len(t.options.Directory.Match(t.kind.Name, m.Value.AsText())) > 0
 		if m.Op == record.OpCount {
 			t.completeStock(item, existing, m)
-		} else if deactivates(m.Field) && !m.Value.AsFlag() && identity.Works(existing) {
-			item.Mutations = append(item.Mutations, existing.Setting(m.Field, m.Value))
+		} else if deactivates(m.Field) && !m.Value.AsFlag() && identity.IsActive(existing) {
+			item.Mutations = append(item.Mutations, existing.SetMutation(m.Field, m.Value))
 		} else if fillsUnsetField(existing, &m) && !taken {
 			item.Mutations = append(item.Mutations, m)
 		}

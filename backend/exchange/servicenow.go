@@ -92,11 +92,11 @@ func requiredColumns(mapping *config.Mapping) []string {
 func canonicalHeadings(mapping *config.Mapping, headings []string) []string {
 	known := map[string]string{}
 	for _, column := range slices.Concat(requiredColumns(mapping), []string{mapping.OpenedAt, mapping.OpenedBy}, mapping.Title, mapping.Facts) {
-		known[vocabulary.Plain(column)] = column
+		known[vocabulary.Normalise(column)] = column
 	}
 	named := slices.Clone(headings)
 	for i, heading := range headings {
-		if column, is := known[vocabulary.Plain(heading)]; is && !slices.Contains(headings, column) {
+		if column, is := known[vocabulary.Normalise(heading)]; is && !slices.Contains(headings, column) {
 			named[i] = column
 		}
 	}

@@ -35,7 +35,7 @@ func (s *softwareSource) Next() (Item, error) {
 		return item, nil
 	}
 	item, err := s.Source.Next()
-	if err != nil || item.Along || len(s.programs) == 0 {
+	if err != nil || item.Referenced || len(s.programs) == 0 {
 		return item, err
 	}
 	programs := s.programs
@@ -51,7 +51,7 @@ func (s *softwareSource) Next() (Item, error) {
 	item.Skip = ""
 	item.Mutations = append(item.Mutations, changes[:first]...)
 	for part := range slices.Chunk(changes[first:], programsPerEdit) {
-		s.rest = append(s.rest, Item{Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Along: true, Continuation: true})
+		s.rest = append(s.rest, Item{Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Referenced: true, Continuation: true})
 	}
 	return item, nil
 }
@@ -80,7 +80,7 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 			listed[program] = true
 			if _, installed := slices.BinarySearch(programs, program); !installed && !byHand[program] {
 				gone := record.Mutation{Op: record.OpRemove, Record: existing.ID, Field: asset.FieldSoftware, Value: element.Value}
-				existing.Complete(&gone)
+				existing.FillSeen(&gone)
 				changes = append(changes, gone)
 				item.addDifference(asset.FieldSoftware, element.Value, nil, false)
 			}

@@ -18,27 +18,27 @@ import (
 )
 
 // TableOptions describes the site that a table is imported into, and what earlier passes over the file found.
-type Surroundings struct {
-	Space record.Space
-	Views Views
-	Here  *Directory
+type TableOptions struct {
+	Space     record.Space
+	Views     Views
+	Directory *Directory
 	// Choice returns the key that a word stands for in a choice field, or "".
 	Choice func(kind, field, word string) string
 	// Phase returns the phase of a workflow state: open, paused, resolved or closed.
 	Phase func(kind, state string) string
 	// Initial returns the initial state of a kind. It may be nil.
-	Initial  func(kind string) string
-	Zone     *time.Location // for times without a zone; nil means UTC
-	Columns  []string       // the headings, if the table was opened before
-	Kept     bool           // the mapping was saved for an earlier table with the same headings
-	Outdated bool           // that mapping was saved by a release that did not ask for the kind
-	Now      time.Time
-	Agent    bool // the rows come from an inventory agent
+	Initial      func(kind string) string
+	Zone         *time.Location // for times without a zone; nil means UTC
+	Columns      []string       // the headings, if the table was opened before
+	SavedMapping bool           // the mapping was saved for an earlier table with the same headings
+	Outdated     bool           // that mapping was saved by a release that did not ask for the kind
+	Now          time.Time
+	FromAgent    bool // the rows come from an inventory agent
 	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
 	Corrected map[string]string
 	// Survey is the result of an earlier read of the same file with the same mapping. If it is nil, ReadTable scans all rows first.
-	Surveyed *Survey
-	Looked   func(rows int) // receives the number of rows scanned so far; may be nil
+	Survey    *Survey
+	OnScanned func(rows int) // receives the number of rows scanned so far; may be nil
 }
 
 // Table is the Source that turns the rows of a table into records.
@@ -49,7 +49,7 @@ type Table struct {
 	kind          *record.Kind // the kind of the current row
 	defaultKind   *record.Kind // the kind that the mapping names
 	kinds         record.Catalogue
-	options       Surroundings
+	options       TableOptions
 	targets       []string            // the field of each column for the current kind; "" if the column is not imported
 	targetsByKind map[string][]string // targets for each kind seen so far
 	order         []int               // column indexes by precedence: of several columns for one field, the first with a value wins
@@ -86,7 +86,7 @@ type Survey struct {
 
 // ReadTable opens a table whose rows become records of the mapping's kind. Names in it are resolved through the directory. If the
 // layout has unanswered questions, the rows must not be read.
-func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, around Surroundings) (*Table, error) {
+func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, around TableOptions) (*Table, error) {
 	if around.Zone == nil {
 		around.Zone = time.UTC
 	}
@@ -102,24 +102,24 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		choiceCache:     map[choiceWord]choiceResult{},
 	}
 	t.Mapping, t.kinds, t.Headings = mapping, kinds, around.Columns
-	if around.Surveyed != nil {
-		t.fileOptions = around.Surveyed.fileOptions
+	if around.Survey != nil {
+		t.fileOptions = around.Survey.fileOptions
 	}
-	if err := t.open(from); err != nil || t.Open() {
+	if err := t.open(from); err != nil || t.HasOpenQuestions() {
 		return t, err
 	}
 	if around.Outdated {
 		t.upgradeMapping()
 	}
-	if t.Mapping.Kind == "" || around.Kept {
-		if err := t.kindDetector().detect(from); err != nil || t.Open() {
+	if t.Mapping.Kind == "" || around.SavedMapping {
+		if err := t.kindDetector().detect(from); err != nil || t.HasOpenQuestions() {
 			return t, err
 		}
 	}
 	if err := t.mapColumns(kinds); err != nil {
 		return t, err
 	}
-	if err := t.ensureSurvey(around.Surveyed); err != nil || t.Open() {
+	if err := t.ensureSurvey(around.Survey); err != nil || t.HasOpenQuestions() {
 		return t, err
 	}
 	if t.hasSelfReferences() {
@@ -159,7 +159,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	if !known {
 		return invalidFileError(fmt.Sprintf("There is no kind of record called %q.", t.Mapping.Kind), nil)
 	}
-	if !IsImported(kind) {
+	if !IsImportable(kind) {
 		return invalidFileError("Records of kind "+kind.Label+" are made by Holdfast itself. Choose another kind.", nil)
 	}
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
@@ -184,7 +184,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	for i, heading := range t.Headings {
 		t.targets[i] = t.FieldOf(heading)
 		t.order = append(t.order, i)
-		if t.keyColumn < 0 && heading != "" && vocabulary.Plain(heading) == vocabulary.Plain(t.Mapping.Key) {
+		if t.keyColumn < 0 && heading != "" && vocabulary.Normalise(heading) == vocabulary.Normalise(t.Mapping.Key) {
 			t.keyColumn = i
 		}
 	}
@@ -232,7 +232,7 @@ func (t *Table) cellOf(cells []string, target string) string {
 
 // columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
 func (t *Table) columnPrecedence(column int) int {
-	if vocabulary.Leads(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
+	if vocabulary.IsPreferred(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
 	if vocabulary.IsFallback(t.Headings[column]) {

@@ -19,7 +19,7 @@ import (
 func identifyingFields(kind *record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, field := range kind.Fields {
-		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.Is(kind.Name) && !strings.HasPrefix(field.Name, record.OwnPrefix) {
+		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.IsTicket(kind.Name) && !strings.HasPrefix(field.Name, record.CustomFieldPrefix) {
 			fields = append(fields, field)
 		}
 	}
@@ -66,7 +66,7 @@ func (t recordMatcher) noteIdentifiers(row tabular.Row) {
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
 // value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
 func (t recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
-	if err := t.options.Here.IndexKind(t.kind); err != nil {
+	if err := t.options.Directory.IndexKind(t.kind); err != nil {
 		return nil, "", err
 	}
 	if number := t.sourceNumber(row.Cells); isHoldfastNumber(t.kind, number) {
@@ -107,7 +107,7 @@ func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 	var found *record.State
 	several := 0
 	name := t.cellOf(row.Cells, t.kind.Title)
-	for _, known := range t.options.Here.Match(t.kind.Name, name) {
+	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
 		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, "", err

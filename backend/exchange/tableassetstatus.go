@@ -11,7 +11,7 @@ import (
 // who signed in last, which is not a checkout.
 func (b *rowBuilder) impliesCheckout(status string) bool {
 	t := b.table
-	if t.kind.Name != asset.Asset || t.options.Agent || status != asset.InStock || b.status != "" {
+	if t.kind.Name != asset.Asset || t.options.FromAgent || status != asset.InStock || b.status != "" {
 		return false
 	}
 	if key, known := t.choiceKey(asset.FieldStatus, asset.InUse); !known || key != asset.InUse {
@@ -34,7 +34,7 @@ func (b *rowBuilder) alignStatusAndUser() {
 	step, user := indexOf(asset.FieldStatus), indexOf(asset.FieldUser)
 	switch {
 	case step >= 0:
-		emptied := asset.Emptied(from, item.Mutations[step].Value.AsText())
+		emptied := asset.FieldsToClear(from, item.Mutations[step].Value.AsText())
 		if len(emptied) > 0 && len(r.existing.Shown(asset.FieldUser)) > 0 && !r.mayReplace(asset.FieldUser) {
 			r.keepLocalValue(item, asset.FieldStatus, item.Mutations[step].Value) // the user was entered manually and stays, so the status does too
 			item.Mutations = slices.Delete(item.Mutations, step, step+1)

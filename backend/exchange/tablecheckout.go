@@ -21,7 +21,7 @@ func (t *Table) separateCheckout(cells []string) {
 		strings.TrimSpace(cells[c.holder]) == "" {
 		return
 	}
-	holderType, location := vocabulary.Plain(cells[c.holderType]), slices.Index(t.targets, asset.FieldLocation)
+	holderType, location := vocabulary.Normalise(cells[c.holderType]), slices.Index(t.targets, asset.FieldLocation)
 	switch {
 	case holderType == "location" && location >= 0:
 		cells[location], cells[c.holder] = cells[c.holder], ""

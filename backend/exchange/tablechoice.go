@@ -47,7 +47,7 @@ func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key str
 
 func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	for mapped, key := range t.Mapping.Words[field] {
-		if vocabulary.Plain(mapped) == vocabulary.Plain(word) {
+		if vocabulary.Normalise(mapped) == vocabulary.Normalise(word) {
 			return t.equivalentState(field, key), true
 		}
 	}
@@ -66,7 +66,7 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	if whole, _, below := strings.Cut(word, categorySeparator); below && field == ticket.FieldCategory {
 		return t.choiceKey(field, whole)
 	}
-	for _, key := range vocabulary.Means(field, vocabulary.WithoutRank(word)) {
+	for _, key := range vocabulary.CandidateKeys(field, vocabulary.WithoutRank(word)) {
 		if t.options.Choice(t.kind.Name, field, key) != "" {
 			return key, true
 		}
@@ -87,7 +87,9 @@ func isBlank(cell string) bool {
 }
 
 // AcceptsUnknownWords reports whether a choice field takes words that the configuration lacks, as a site's own categories are.
-func Keeps(field string) bool { return field == ticket.FieldCategory || field == identity.FieldSite }
+func AcceptsUnknownWords(field string) bool {
+	return field == ticket.FieldCategory || field == identity.FieldSite
+}
 
 // splitTags splits a cell into tags. Freshdesk quotes each tag.
 func splitTags(cell string, commas bool) []string {

@@ -38,7 +38,7 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 // personNameFields builds the name from first and last name where no column has all of it. Beside a name, "Title" is the job title.
 func personNameFields(header []string, fields map[string]string) map[string]string {
 	found := map[string]string{}
-	isTitle := func(heading string) bool { return vocabulary.Plain(heading) == "title" }
+	isTitle := func(heading string) bool { return vocabulary.Normalise(heading) == "title" }
 	hasWhole := slices.ContainsFunc(header, func(heading string) bool { return fields[heading] == identity.FieldTitle && !isTitle(heading) })
 	hasParts := slices.ContainsFunc(header, vocabulary.IsNamePart)
 	for _, heading := range header {
@@ -59,7 +59,7 @@ func (t *Table) upgradeMapping() {
 	if !known || t.Mapping.Fields == nil {
 		return
 	}
-	guessed := t.options.Kept && kind.Name == identity.Person
+	guessed := t.options.SavedMapping && kind.Name == identity.Person
 	if guessed && !slices.Equal(suggestKinds(t.Headings, rankKinds(t.Headings, t.kinds)), []string{identity.Person}) {
 		t.Mapping = TableMapping{Answers: t.Mapping.Answers}
 		return

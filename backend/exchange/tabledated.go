@@ -60,7 +60,7 @@ func (t recordMatcher) recordsByDate(cells []string, date record.Definition) (by
 		return known, nil
 	}
 	dated := byDate{}
-	for _, entry := range t.options.Here.byName[name] {
+	for _, entry := range t.options.Directory.byName[name] {
 		existing, err := t.views.View(entry.ID)
 		if err != nil {
 			return nil, err
@@ -81,7 +81,7 @@ func (t recordMatcher) recordsByDate(cells []string, date record.Definition) (by
 // dateKey returns the key of a time in byDate. Date-only fields use midnight UTC of the date.
 func (t recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
-		at = sla.DateMeant(at, t.zone).Midnight(time.UTC)
+		at = sla.DateFromStored(at, t.zone).Midnight(time.UTC)
 	}
 	return at.Unix()
 }
@@ -105,7 +105,7 @@ func (t recordMatcher) contradicts(cells []string, existing *record.State) bool 
 		}
 		switch field.Type {
 		case record.TypeRef:
-			return !slices.ContainsFunc(t.options.Here.Match(field.Target, cell), func(entry DirectoryEntry) bool { return entry.ID == stored.AsRef() })
+			return !slices.ContainsFunc(t.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool { return entry.ID == stored.AsRef() })
 		case record.TypeMoney:
 			amount, _, _ := t.parseScalar(field, slices.Index(t.targets, field.Name), cell) // an unreadable amount is nil, and so differs
 			return t.kind.Name == finance.KindExpense && !amount.Equal(stored)

@@ -32,11 +32,11 @@ func (t *Table) rowKind(cells []string, existing *record.State) *record.Kind {
 // incidents and requests.
 func (t *Table) kindFromNumber(cells []string) *record.Kind {
 	number := t.sourceNumber(cells)
-	if !ticket.Is(t.defaultKind.Name) || !strings.Contains(number, "-") || isHoldfastNumber(t.defaultKind, number) {
+	if !ticket.IsTicket(t.defaultKind.Name) || !strings.Contains(number, "-") || isHoldfastNumber(t.defaultKind, number) {
 		return t.defaultKind
 	}
 	for i := range t.kinds {
-		if kind := &t.kinds[i]; ticket.Is(kind.Name) && isHoldfastNumber(kind, number) {
+		if kind := &t.kinds[i]; ticket.IsTicket(kind.Name) && isHoldfastNumber(kind, number) {
 			return kind
 		}
 	}
@@ -97,7 +97,7 @@ func (t *Table) equivalentState(field, key string) string {
 	if key == "" || field != t.stateField() || t.options.Choice(t.kind.Name, field, key) != "" {
 		return key
 	}
-	for _, other := range vocabulary.Alike(key) {
+	for _, other := range vocabulary.SimilarStates(key) {
 		if t.options.Choice(t.kind.Name, field, other) != "" {
 			return other
 		}

@@ -48,7 +48,7 @@ type FoundWord struct {
 }
 
 // HasOpenQuestions reports whether a question has no answer yet.
-func (l *Layout) Open() bool {
+func (l *Layout) HasOpenQuestions() bool {
 	return slices.ContainsFunc(l.Questions, func(q Question) bool { return q.Answer == "" })
 }
 
@@ -58,7 +58,7 @@ func (l *Layout) FieldOf(heading string) string {
 		return field
 	}
 	for column, field := range l.Mapping.Fields {
-		if plain := vocabulary.Plain(column); plain != "" && plain == vocabulary.Plain(heading) {
+		if plain := vocabulary.Normalise(column); plain != "" && plain == vocabulary.Normalise(heading) {
 			return field
 		}
 	}
@@ -109,8 +109,8 @@ func (t *Table) scanRows() error {
 		if row.Problem == "" {
 			s.inspectRow(row.Cells)
 		}
-		if t.Rows++; t.options.Looked != nil {
-			t.options.Looked(t.Rows)
+		if t.Rows++; t.options.OnScanned != nil {
+			t.options.OnScanned(t.Rows)
 		}
 	}
 	slices.SortStableFunc(t.Words, func(a, b FoundWord) int { return slices.Index(t.targets, a.Field) - slices.Index(t.targets, b.Field) })
@@ -182,11 +182,11 @@ func (s *surveyor) inspectCell(column int, cell string) {
 	switch {
 	case t.isTimeField(target):
 		if !isBlank(cell) {
-			s.evidence[column].Take(cell)
+			s.evidence[column].Add(cell)
 		}
 	case slices.Contains(commentFields, target):
 		if remark := parseComment(cell); remark.when != "" {
-			s.evidence[column].Take(remark.when)
+			s.evidence[column].Add(remark.when)
 		}
 	case field.Type == record.TypeChoice, target == vocabulary.TicketKind:
 		s.countWord(target, cell)
@@ -261,7 +261,7 @@ func (s *surveyor) resolveDateOrders() {
 	for i := range s.evidence {
 		if t.dateOrders[i] == dates.Unknown {
 			t.dateOrders[i] = common
-			open = cmp.Or(open, s.evidence[i].Open)
+			open = cmp.Or(open, s.evidence[i].Ambiguous)
 		}
 	}
 	if open == "" || common != dates.Unknown && t.Mapping.Dates == "" {
@@ -286,7 +286,7 @@ func (s *surveyor) resolveZone() {
 		}
 	}
 	for i := range s.evidence {
-		if s.evidence[i].Timed {
+		if s.evidence[i].NeedsZone {
 			t.addQuestion("zone", t.zone.String())
 			return
 		}

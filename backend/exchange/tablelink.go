@@ -29,7 +29,7 @@ func (b *rowBuilder) addLinks(column int, cell string) error {
 	}
 	for _, word := range strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == ',' || r == '\n' }) {
 		as, number := parseLink(strings.TrimSpace(word))
-		if _, is := vocabulary.IsTrue(number); is && !isDigits(number) {
+		if _, is := vocabulary.ParseBool(number); is && !isDigits(number) {
 			continue // a yes or no, not a record number
 		}
 		other, err := t.findByNumber(number)
@@ -72,7 +72,7 @@ func (b *rowBuilder) linkValue(other linkTarget, as string) (record.Value, error
 // parseLink splits a link as Holdfast exports it, "is caused by PRB-LYO-00042", into type and number. Other tools write only the
 // number.
 func parseLink(word string) (as, number string) {
-	for _, meaning := range link.Meanings() {
+	for _, meaning := range link.Types() {
 		if len(word) > len(meaning.Label) && strings.EqualFold(word[:len(meaning.Label)+1], meaning.Label+" ") {
 			return meaning.Key, strings.TrimSpace(word[len(meaning.Label):])
 		}
@@ -84,7 +84,7 @@ func parseLink(word string) (as, number string) {
 func (t *Table) linkTypeFor(column int, other linkTarget) string {
 	as, _ := vocabulary.LinkOf(t.Headings[column])
 	if kind, known := t.kinds.Kind(other.kind); as == "" && known {
-		return link.Usual(t.kind, kind)
+		return link.DefaultType(t.kind, kind)
 	}
 	return cmp.Or(as, link.RelatesTo)
 }
@@ -96,10 +96,10 @@ func (t *Table) findByNumber(number string) (linkTarget, error) {
 	if row, is := t.rowByNumber(number); is {
 		return row, nil
 	}
-	if err := t.options.Here.indexNumbers(); err != nil {
+	if err := t.options.Directory.indexNumbers(); err != nil {
 		return linkTarget{}, err
 	}
-	found := t.options.Here.numbers[number]
+	found := t.options.Directory.numbers[number]
 	if len(found) != 1 {
 		return linkTarget{}, nil
 	}

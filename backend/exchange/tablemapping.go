@@ -41,7 +41,7 @@ type Answers struct {
 }
 
 // SetAnswer stores the answer to the named question, and reports whether there is such a question.
-func (a *Answers) Give(about, answer string) bool {
+func (a *Answers) SetAnswer(about, answer string) bool {
 	places := map[string]*string{
 		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas, "inactive": &a.Inactive,
 		"edited": &a.Edited,
@@ -107,7 +107,7 @@ func (m *TableMapping) mapProblemColumn(kind *record.Kind) {
 // fieldForHeading returns the field that a heading names, or "". It tries tool-specific headings, the kind's own field names, and then
 // German labels and other synonyms.
 func fieldForHeading(kind *record.Kind, column, tool string) string {
-	if name := vocabulary.OwnHeading(tool, column); name != "" {
+	if name := vocabulary.ToolHeading(tool, column); name != "" {
 		return name
 	}
 	if name := fieldByNameOrLabel(kind, column); name != "" {
@@ -126,10 +126,10 @@ func fieldForHeading(kind *record.Kind, column, tool string) string {
 
 // fieldByNameOrLabel returns the importable field whose name, label or configuration key equals the heading, or "".
 func fieldByNameOrLabel(kind *record.Kind, column string) string {
-	plain := vocabulary.Plain(column)
+	plain := vocabulary.Normalise(column)
 	for _, field := range kind.Fields {
-		key := strings.TrimPrefix(field.Name, record.OwnPrefix)
-		if plain != "" && (plain == vocabulary.Plain(key) || plain == vocabulary.Plain(field.Name) || plain == vocabulary.Plain(field.Label)) &&
+		key := strings.TrimPrefix(field.Name, record.CustomFieldPrefix)
+		if plain != "" && (plain == vocabulary.Normalise(key) || plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label)) &&
 			canImportField(kind, field.Name) {
 			return field.Name
 		}
@@ -141,7 +141,7 @@ func fieldByNameOrLabel(kind *record.Kind, column string) string {
 func suggestKeyColumn(header []string, kind *record.Kind) string {
 	for _, wanted := range []string{"issue key", "number", "ticket number", "ticket id", "asset tag", "key", "id", "#"} {
 		for _, column := range header {
-			if vocabulary.Plain(column) == wanted {
+			if vocabulary.Normalise(column) == wanted {
 				return column
 			}
 		}
@@ -167,7 +167,7 @@ func isKnownByName(kind *record.Kind) bool {
 }
 
 // IsImportable reports whether a table can be imported as records of the kind, which holds for the kinds that people create.
-func IsImported(kind *record.Kind) bool {
+func IsImportable(kind *record.Kind) bool {
 	return !slices.Contains(clusterKinds, kind.Name) && kind.Title != ""
 }
 
@@ -181,9 +181,9 @@ func canImportField(kind *record.Kind, name string) bool {
 		_, has := kind.Field(trait.FieldCaller)
 		return has
 	case vocabulary.TicketKind:
-		return ticket.Is(kind.Name)
+		return ticket.IsTicket(kind.Name)
 	case trait.FieldReplies, trait.FieldNotes:
-		return kind.Has(trait.Discussed)
+		return kind.Has(trait.HasComments)
 	}
 	_, single := opForRule[field.Rule]
 	return ok && (single || field.Rule == record.RuleSet || isStock(kind, name)) && field.Type != record.TypeEntry

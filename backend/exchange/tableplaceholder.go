@@ -42,7 +42,7 @@ func (r *recordUpdate) clearPlaceholders(cells []string) []record.Mutation {
 // complete, and nobody can correct an inventory as they can a table, so the device is imported without the tag.
 func (t *Table) dropSharedTag(cells []string) error {
 	column := slices.Index(t.targets, asset.FieldTag)
-	if !t.options.Agent || column < 0 || cells[column] == "" {
+	if !t.options.FromAgent || column < 0 || cells[column] == "" {
 		return nil
 	}
 	id, err := t.recordMatcher().ownerOf(asset.FieldTag, cells[column])

@@ -102,7 +102,7 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 	words := []string{cell}
 	switch {
 	case field.Type == record.TypeRef && field.Target == identity.Person:
-		words = splitPeople(cell, func(name string) bool { return len(b.table.options.Here.Match(identity.Person, name)) > 0 })
+		words = splitPeople(cell, func(name string) bool { return len(b.table.options.Directory.Match(identity.Person, name)) > 0 })
 	case field.Rule == record.RuleSet:
 		words = splitTags(cell, b.table.Mapping.Commas != "belong")
 	}
@@ -151,10 +151,10 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 		return record.Ref(id), problem, err
 	case record.TypeChoice:
 		key, known := t.choiceKey(field.Name, word)
-		if !known && !Keeps(field.Name) {
+		if !known && !AcceptsUnknownWords(field.Name) {
 			t.warn(WarnUnreadable, column, word)
 		}
-		if known || !Keeps(field.Name) {
+		if known || !AcceptsUnknownWords(field.Name) {
 			return textOrNil(key), "", nil
 		}
 		return t.nameResolver().resolveCustomCategory(b.item, word)
@@ -171,7 +171,7 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 	if field.Name != identity.FieldSite {
 		return record.Text(joinLines(word)), "", nil
 	}
-	switch found := t.options.Here.Match(identity.Site, word); len(found) {
+	switch found := t.options.Directory.Match(identity.Site, word); len(found) {
 	case 0:
 		return record.Text(word), "", nil
 	case 1:
@@ -250,7 +250,7 @@ func (b *rowBuilder) addState() (problem string, err error) {
 }
 
 func (b *rowBuilder) phaseOf(state string) string {
-	if b.table.options.Phase == nil || !b.table.kind.Has(trait.Staged) {
+	if b.table.options.Phase == nil || !b.table.kind.Has(trait.HasWorkflow) {
 		return ""
 	}
 	return b.table.options.Phase(b.table.kind.Name, state)
@@ -360,7 +360,7 @@ func (b *rowBuilder) addSource() {
 		return
 	}
 	switch {
-	case !t.kind.Has(trait.Brought):
+	case !t.kind.Has(trait.Imported):
 		b.item.Number = number
 		return
 	case b.update != nil && (number == "" || b.update.existing.Shown(record.FieldNumber).AsText() == number), number == "" && b.changed.IsZero():

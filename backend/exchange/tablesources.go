@@ -16,12 +16,12 @@ import (
 
 // hasSeveralSources reports whether several tools may describe the same record. Each has its own words for a model or a room, so the
 // record remembers what each last reported and takes only values that have changed since.
-func (t *Table) hasSeveralSources() bool { return len(t.identifying) > 0 && t.kind.Has(trait.Brought) }
+func (t *Table) hasSeveralSources() bool { return len(t.identifying) > 0 && t.kind.Has(trait.Imported) }
 
 // checksumFactName returns the name of the source fact that holds this source's last values. Lists from unknown tools are distinguished
 // by their headings.
 func (t *Table) checksumFactName() string {
-	if t.options.Agent {
+	if t.options.FromAgent {
 		return "said:agent"
 	}
 	return "said:" + cmp.Or(t.Tool, checksum([]byte(normaliseRow(t.Headings))))
@@ -90,7 +90,7 @@ func (b *rowBuilder) addSourceChecksums() {
 // markReportedAfterRetirement returns a mutation that records the first inventory report of a device after its retirement, or nil.
 func (r *recordUpdate) markReportedAfterRetirement() []record.Mutation {
 	status := r.existing.Fields[asset.FieldStatus].Values
-	if !r.options.Agent || len(status) == 0 || r.options.Phase(r.kind.Name, status[0].Value.AsText()) != string(workflow.Closed) {
+	if !r.options.FromAgent || len(status) == 0 || r.options.Phase(r.kind.Name, status[0].Value.AsText()) != string(workflow.Closed) {
 		return nil
 	}
 	if r.existing.Shown(asset.FieldReportedAt).AsInstant() > status[0].When() {

@@ -16,7 +16,7 @@ func (t nameResolver) firstSpelling(kind, name string) string {
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
 func (t nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
-	switch found := t.options.Here.Match(ticket.Category, word); {
+	switch found := t.options.Directory.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
 		t.reportMatch(item, ticket.Category, word, found[0])
 		return record.Text(found[0].Title), "", nil

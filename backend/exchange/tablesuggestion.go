@@ -47,9 +47,9 @@ func (f kindFit) mapsAnyOf(fields ...string) bool {
 func rankKinds(header []string, kinds record.Catalogue) []kindFit {
 	var fits []kindFit
 	for i := range kinds {
-		if kind := &kinds[i]; IsImported(kind) {
+		if kind := &kinds[i]; IsImportable(kind) {
 			fit := kindFit{kind: kind.Name, fields: SuggestTable(header, kind).Fields}
-			fit.hasName = fit.mapsAnyOf(kind.Title) || ticket.Is(kind.Name) && fit.mapsAnyOf(trait.FieldDescription)
+			fit.hasName = fit.mapsAnyOf(kind.Title) || ticket.IsTicket(kind.Name) && fit.mapsAnyOf(trait.FieldDescription)
 			fits = append(fits, fit)
 		}
 	}
@@ -113,7 +113,7 @@ func evidentKind(fits, named []kindFit) string {
 	case person.hasName && person.mapsAnyOf(identity.FieldLogin):
 		return person.kind
 	case person.hasName && person.mapsAnyOf(identity.FieldEmail, identity.FieldPhone, identity.FieldRoles) && !incident.hasName:
-		if !fitOf(fits, supplier.Supplier).mapsAnyOf(supplier.FieldWebsite, supplier.FieldCustomer, supplier.FieldContacts) {
+		if !fitOf(fits, supplier.Supplier).mapsAnyOf(supplier.FieldWebsite, supplier.FieldCustomerNumber, supplier.FieldContacts) {
 			return person.kind
 		}
 	case incident.hasName && !person.hasName:

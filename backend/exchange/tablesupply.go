@@ -15,9 +15,9 @@ func (t recordMatcher) findSupply(cells []string) (existing *record.State, probl
 	if existing, err = t.assignID(&Item{}, cells); existing != nil || err != nil {
 		return existing, "", err
 	}
-	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldStore)
+	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldLocation)
 	var found []*record.State
-	for _, known := range t.options.Here.Match(t.kind.Name, name) {
+	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
 		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, "", err
@@ -25,7 +25,7 @@ func (t recordMatcher) findSupply(cells []string) (existing *record.State, probl
 		if state == nil {
 			continue
 		}
-		if stored := state.Shown(supply.FieldStore).AsText(); location == "" || stored == "" || IsSameName(stored, location) {
+		if stored := state.Shown(supply.FieldLocation).AsText(); location == "" || stored == "" || IsSameName(stored, location) {
 			found = append(found, state)
 		}
 	}

@@ -157,7 +157,7 @@ func (r *recordUpdate) isSameMinute(m *record.Mutation, shown record.Value) bool
 	field, _ := r.kind.Field(m.Field)
 	here, there := shown.AsInstant().Time(), m.Value.AsInstant().Time()
 	if field.Day { // the same date may have been written in another zone
-		here, there = sla.DateMeant(here, time.UTC).Midnight(time.UTC), sla.DateMeant(there, time.UTC).Midnight(time.UTC)
+		here, there = sla.DateFromStored(here, time.UTC).Midnight(time.UTC), sla.DateFromStored(there, time.UTC).Midnight(time.UTC)
 	}
 	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 && here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
 }

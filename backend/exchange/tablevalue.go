@@ -77,7 +77,7 @@ func (t *Table) parseScalar(field record.Definition, column int, word string) (v
 			return record.Integer(cents), "", nil
 		}
 	case record.TypeFlag:
-		if yes, known := vocabulary.IsTrue(word); known {
+		if yes, known := vocabulary.ParseBool(word); known {
 			return record.Flag(yes), "", nil
 		}
 	}

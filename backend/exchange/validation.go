@@ -14,7 +14,7 @@ type validatingSource struct {
 
 // WithValidation wraps a source so that an item becomes a problem if reason returns a message for it. Its continuation items are
 // dropped.
-func Refusing(source Source, reason func(*Item) (string, error)) Source {
+func WithValidation(source Source, reason func(*Item) (string, error)) Source {
 	return &validatingSource{Source: source, reason: reason}
 }
 

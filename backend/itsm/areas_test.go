@@ -32,7 +32,7 @@ func TestTheAreasAreWhole(t *testing.T) {
 		if _, has := kind.Field(record.FieldLinks); has != kind.Has(trait.Linked) {
 			t.Errorf("%s is linked by its traits or by its fields, not by both", kind.Name)
 		}
-		if _, has := kind.Field(trait.FieldWatchers); kind.Has(trait.Discussed) && !has {
+		if _, has := kind.Field(trait.FieldWatchers); kind.Has(trait.HasComments) && !has {
 			t.Errorf("nobody can watch what is said of a %s", kind.Name)
 		}
 	}

@@ -18,8 +18,8 @@ func TestWhatRecordsMostlyAreToEachOther(t *testing.T) {
 				t.Errorf("%s: %s %s", kind.Name, as, other)
 				continue
 			}
-			if link.Usual(&kind, to) != as || link.Usual(to, &kind) != meaning.Inverse {
-				t.Errorf("%s and %s: %s, %s", kind.Name, other, link.Usual(&kind, to), link.Usual(to, &kind))
+			if link.DefaultType(&kind, to) != as || link.DefaultType(to, &kind) != meaning.Inverse {
+				t.Errorf("%s and %s: %s, %s", kind.Name, other, link.DefaultType(&kind, to), link.DefaultType(to, &kind))
 			}
 		}
 	}
@@ -29,7 +29,7 @@ func TestWhatRecordsMostlyAreToEachOther(t *testing.T) {
 	} {
 		one, _ := kinds.Kind(c[0])
 		other, _ := kinds.Kind(c[1])
-		if got := link.Usual(one, other); got != c[2] {
+		if got := link.DefaultType(one, other); got != c[2] {
 			t.Errorf("%s to %s: %s, want %s", c[0], c[1], got, c[2])
 		}
 	}

@@ -27,7 +27,7 @@ import (
 )
 
 // Header describes what a backup contains.
-type Head struct {
+type Header struct {
 	Format      uint64            `cbor:"1,keyasint"`
 	Cluster     string            `cbor:"2,keyasint"`
 	ClusterName string            `cbor:"3,keyasint"`
@@ -54,9 +54,9 @@ const (
 )
 
 // Request describes the backup to create.
-type Making struct {
+type Request struct {
 	Store     *store.Store
-	Head      Head              // Format, Frontiers and Pending are filled in
+	Head      Header            // Format, Frontiers and Pending are filled in
 	Recipient ed25519.PublicKey // of the recovery key
 	File      string            // must not exist
 	Scratch   string            // a folder for the trial restore; it is removed again
@@ -64,7 +64,7 @@ type Making struct {
 
 // Result describes a created backup.
 type Result struct {
-	Head  Head
+	Head  Header
 	Bytes int64
 	Blobs int
 	// Damaged counts the attachments that are left out because this device's copy is damaged.
@@ -74,7 +74,7 @@ type Result struct {
 // Create writes a backup and verifies it by restoring it into Scratch. The file gets its final name only if every space has the same
 // digest as here. Errors: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly, fault.Corrupt (the trial restore failed, so
 // the store or the disk is damaged).
-func Make(ctx context.Context, m Making) (Result, error) {
+func Create(ctx context.Context, m Request) (Result, error) {
 	const op = "backup.Make"
 	if info, err := os.Stat(m.File); err == nil && info.IsDir() {
 		return Result{}, fault.New(fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".")
@@ -119,7 +119,7 @@ func fileError(err error, op, file string) error {
 }
 
 // writeFile writes the backup to the path part, encrypted to both the recovery key and the trial key.
-func (m *Making) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
+func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
 	public, err := ssh.NewPublicKey(m.Recipient)
 	if err != nil {
 		return result, err
@@ -152,8 +152,8 @@ func (m *Making) writeFile(ctx context.Context, part string, trial age.Recipient
 }
 
 // writeContent writes the header, the store's snapshot, the attached files and the end marker.
-func (m *Making) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
-	snapshot, err := m.Store.WholeSnapshot(ctx)
+func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
+	snapshot, err := m.Store.FullSnapshot(ctx)
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (m *Making) writeContent(ctx context.Context, out *pieceWriter, result *Res
 	return out.writePiece(pieceEnd, nil)
 }
 
-func (m *Making) writeBlob(hash record.Hash, out *pieceWriter) error {
+func (m *Request) writeBlob(hash record.Hash, out *pieceWriter) error {
 	file, err := m.Store.Blobs().Open(hash)
 	if err != nil {
 		return err

@@ -87,18 +87,18 @@ func TestABackupHoldsEverything(t *testing.T) {
 	from, hash := populatedStore(t)
 	public, identity := keyAndIdentity(t)
 	folder := t.TempDir()
-	making := backup.Making{
+	making := backup.Request{
 		Store: from, Recipient: public, File: filepath.Join(folder, "one.age"), Scratch: filepath.Join(folder, "trial"),
-		Head: backup.Head{Cluster: "acme", Site: "LYO", Made: 7},
+		Head: backup.Header{Cluster: "acme", Site: "LYO", Made: 7},
 	}
-	made, err := backup.Make(t.Context(), making)
+	made, err := backup.Create(t.Context(), making)
 	if err != nil || made.Blobs != 1 || made.Head.Pending != 1 || made.Bytes < 1000 {
 		t.Fatalf("%+v, %v", made, err)
 	}
 	if left, err := os.ReadDir(folder); err != nil || len(left) != 1 {
 		t.Errorf("beside the backup there is %v, %v", left, err)
 	}
-	if _, err := backup.Make(t.Context(), making); !fault.Is(err, fault.Conflict) {
+	if _, err := backup.Create(t.Context(), making); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a second one under its name: %v", err)
 	}
 	to := openStore(t)
@@ -119,12 +119,12 @@ func TestABackupHoldsEverything(t *testing.T) {
 	}
 }
 
-func TestABackupThatIsNotWholeIsRefused(t *testing.T) {
+func TestIncompleteBackupIsRefused(t *testing.T) {
 	from, _ := populatedStore(t)
 	public, identity := keyAndIdentity(t)
 	folder := t.TempDir()
 	file := filepath.Join(folder, "one.age")
-	if _, err := backup.Make(t.Context(), backup.Making{Store: from, Recipient: public, File: file, Scratch: filepath.Join(folder, "trial"), Head: backup.Head{Cluster: "acme"}}); err != nil {
+	if _, err := backup.Create(t.Context(), backup.Request{Store: from, Recipient: public, File: file, Scratch: filepath.Join(folder, "trial"), Head: backup.Header{Cluster: "acme"}}); err != nil {
 		t.Fatal(err)
 	}
 	raw, err := os.ReadFile(file)

@@ -24,20 +24,20 @@ const WrongKey fault.Code = "backup_key_wrong"
 
 // Restore reads a backup into an empty store and checks that every space has its original digest. Errors: WrongKey, fault.Corrupt,
 // fault.NewerFormat, and those of the store.
-func Restore(ctx context.Context, file string, key age.Identity, into *store.Store) (Head, error) {
+func Restore(ctx context.Context, file string, key age.Identity, into *store.Store) (Header, error) {
 	const op = "backup.Restore"
 	source, err := os.Open(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		return Head{}, fault.Wrap(err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.")
+		return Header{}, fault.Wrap(err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.")
 	}
 	if err != nil {
-		return Head{}, fileError(err, op, file)
+		return Header{}, fileError(err, op, file)
 	}
 	defer source.Close()
 	plain, err := age.Decrypt(bufio.NewReaderSize(source, chunkBytes), key)
 	var none *age.NoIdentityMatchError
 	if errors.As(err, &none) {
-		return Head{}, fault.Wrap(
+		return Header{}, fault.Wrap(
 			err,
 			WrongKey,
 			op,
@@ -45,7 +45,7 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 		)
 	}
 	if err != nil {
-		return Head{}, damagedError(err)
+		return Header{}, damagedError(err)
 	}
 	r := &restorer{in: bufio.NewReaderSize(plain, chunkBytes), into: into}
 	return r.run(ctx)
@@ -76,7 +76,7 @@ func (r *restorer) next() error {
 	return nil
 }
 
-func (r *restorer) run(ctx context.Context) (head Head, err error) {
+func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
@@ -147,7 +147,7 @@ func (p *pieceStreamReader) Read(into []byte) (int, error) {
 }
 
 // verifyFrontiers checks that a store has exactly the frontiers in a backup's header.
-func verifyFrontiers(head *Head, s *store.Store) error {
+func verifyFrontiers(head *Header, s *store.Store) error {
 	have := map[record.Space]record.Frontier{}
 	for _, f := range s.Frontiers() {
 		have[f.Space] = f

@@ -48,15 +48,15 @@ func (i ID) String() string { return hex.EncodeToString(i[:]) }
 // Store is the replica with its named values. *store.Store implements it.
 type Store interface {
 	session.Replica
-	peerprogress.Values
+	peerprogress.MetaStore
 	Spaces() []record.Space
 }
 
 // Blobs stores the attached files. *store.Blobs implements it.
 type Blobs interface {
 	session.Blobs
-	// NamedIn returns the files that a space's commits refer to, stored here or not, sorted by hash.
-	NamedIn(space record.Space) ([]record.Hash, error)
+	// ReferencedIn returns the files that a space's commits refer to, stored here or not, sorted by hash.
+	ReferencedIn(space record.Space) ([]record.Hash, error)
 }
 
 // Config is what writing and reading bundles need.

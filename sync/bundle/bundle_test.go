@@ -17,12 +17,12 @@ import (
 
 const org = record.Organisation
 
-func TestWorkCrossesTwiceWithoutHarm(t *testing.T) {
+func TestImportingTwiceIsHarmless(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	a.write(org, "one")
 	a.write("site/LYO", "two")
-	files, written := a.export(bundle.Wish{})
+	files, written := a.export(bundle.ExportRequest{})
 	if len(files) != 1 || len(written.Parts) != 1 || written.Readers != 1 {
 		t.Fatalf("%+v", written)
 	}
@@ -43,69 +43,69 @@ func TestWorkCrossesTwiceWithoutHarm(t *testing.T) {
 	}
 }
 
-func TestAgreedChangesGoBackAboveWhatTheOtherHolds(t *testing.T) {
+func TestExportStartsAfterReadersFrontier(t *testing.T) {
 	w := newWorld(t)
 	a, n := w.add("Ana", enrol.Desktop, "LYO"), w.add("node", enrol.Node, "LYO")
 	for i := range 5 {
 		a.write(org, fmt.Sprint(i))
 	}
-	out, _ := a.export(bundle.Wish{})
-	if got := n.read(out...); got.Taken[0].NewEdits != 5 {
-		t.Fatalf("%+v", got.Taken)
+	out, _ := a.export(bundle.ExportRequest{})
+	if got := n.read(out...); got.Results[0].NewEdits != 5 {
+		t.Fatalf("%+v", got.Results)
 	}
 	n.decide(org)
-	if _, any := n.export(bundle.Wish{}); any.Spaces[0].Commits != 5 {
+	if _, any := n.export(bundle.ExportRequest{}); any.Spaces[0].Commits != 5 {
 		t.Fatalf("Ana said that she has nothing agreed, but a bundle for any device holds %+v", any.Content)
 	}
-	back, written := n.export(bundle.Wish{For: a.id()})
+	back, written := n.export(bundle.ExportRequest{For: a.id()})
 	if written.Spaces[0].Commits != 5 {
 		t.Fatalf("%+v", written.Content)
 	}
-	if got := a.read(back...); got.Taken[0].NewCommits != 5 || got.Taken[0].LeftCommits != 0 {
-		t.Fatalf("%+v", got.Taken)
+	if got := a.read(back...); got.Results[0].NewCommits != 5 || got.Results[0].SkippedCommits != 0 {
+		t.Fatalf("%+v", got.Results)
 	}
 	assertSameSpace(t, org, a, n)
-	if again := a.read(back...); again.Changed() || again.Taken[0].KnownCommits != 5 {
-		t.Fatalf("%+v", again.Taken)
+	if again := a.read(back...); again.Changed() || again.Results[0].KnownCommits != 5 {
+		t.Fatalf("%+v", again.Results)
 	}
 	a.write(org, "later")
-	out, _ = a.export(bundle.Wish{})
+	out, _ = a.export(bundle.ExportRequest{})
 	n.read(out...) // it reports Ana's frontier
 	n.decide(org)
-	back, written = n.export(bundle.Wish{For: a.id()})
+	back, written = n.export(bundle.ExportRequest{For: a.id()})
 	if got := written.Spaces[0]; got.Commits != 1 || got.From != 6 || got.To != 6 {
 		t.Fatalf("what Ana is known to hold was written again: %+v", got)
 	}
 	a.read(back...)
 	assertSameSpace(t, org, a, n)
-	_, all := n.export(bundle.Wish{For: a.id(), Commits: bundle.All})
-	_, none := n.export(bundle.Wish{For: a.id(), Commits: bundle.None})
+	_, all := n.export(bundle.ExportRequest{For: a.id(), Commits: bundle.All})
+	_, none := n.export(bundle.ExportRequest{For: a.id(), Commits: bundle.None})
 	if all.Spaces[0].Commits != 6 || none.Spaces[0].Commits != 0 {
 		t.Fatalf("%+v, %+v", all.Content, none.Content)
 	}
 }
 
 // A device that lacks what a bundle builds on imports what it can, reports why the rest was skipped, and loses nothing.
-func TestWhatBuildsOnAbsentChangesIsLeftWithAReason(t *testing.T) {
+func TestDataAfterMissingCommitsIsSkippedWithReason(t *testing.T) {
 	w := newWorld(t)
 	a, n, c := w.add("Ana", enrol.Desktop, "LYO"), w.add("node", enrol.Node, "LYO"), w.add("Cem", enrol.Desktop, "LYO")
 	a.write(org, "one")
-	out, _ := a.export(bundle.Wish{})
+	out, _ := a.export(bundle.ExportRequest{})
 	n.read(out...)
 	n.decide(org)
-	back, _ := n.export(bundle.Wish{For: a.id()})
+	back, _ := n.export(bundle.ExportRequest{For: a.id()})
 	a.read(back...)
 	a.write(org, "two")
-	out, _ = a.export(bundle.Wish{})
+	out, _ = a.export(bundle.ExportRequest{})
 	n.read(out...)
 	n.decide(org)
 	n.write(org, "three")
-	files, _ := n.export(bundle.Wish{For: a.id()})
-	got := c.read(files...).Taken[0]
-	if got.LeftCommits != 1 || got.NewEdits != 1 || len(got.Why) != 1 || got.Why[0].Code != bundle.MissingCommits {
+	files, _ := n.export(bundle.ExportRequest{For: a.id()})
+	got := c.read(files...).Results[0]
+	if got.SkippedCommits != 1 || got.NewEdits != 1 || len(got.Reasons) != 1 || got.Reasons[0].Code != bundle.MissingCommits {
 		t.Fatalf("%+v", got)
 	}
-	files, _ = n.export(bundle.Wish{Commits: bundle.All})
+	files, _ = n.export(bundle.ExportRequest{Commits: bundle.All})
 	c.read(files...)
 	assertSameSpace(t, org, c, n)
 }
@@ -115,15 +115,15 @@ func TestASpaceReachesOnlyWhoMayReadIt(t *testing.T) {
 	a, far, n := w.add("Anastasia", enrol.Desktop, "LYO"), w.add("Far", enrol.Desktop, "BER"), w.add("node", enrol.Node, "LYO")
 	a.write("site/LYO", "secret of Lyon")
 	a.write(org, "for all")
-	files, written := a.export(bundle.Wish{})
+	files, written := a.export(bundle.ExportRequest{})
 	if written.Readers != 2 {
 		t.Fatalf("%d readers", written.Readers)
 	}
 	got := far.read(files...)
-	if got.Closed != 1 || len(got.Taken) != 1 || got.Taken[0].NewEdits != 1 || len(far.store.Spaces()) != 1 {
+	if got.Closed != 1 || len(got.Results) != 1 || got.Results[0].NewEdits != 1 || len(far.store.Spaces()) != 1 {
 		t.Fatalf("%+v", got)
 	}
-	if got := n.read(files...); got.Closed != 0 || len(got.Taken) != 2 {
+	if got := n.read(files...); got.Closed != 0 || len(got.Results) != 2 {
 		t.Fatalf("%+v", got)
 	}
 	stranger := newWorld(t).add("Mallory", enrol.Desktop, "LYO")
@@ -146,37 +146,37 @@ func TestASpaceReachesOnlyWhoMayReadIt(t *testing.T) {
 	}
 }
 
-func TestWhoeverIsShutOutBringsChangesOnly(t *testing.T) {
+func TestRevokedWriterProvidesOnlyEdits(t *testing.T) {
 	w := newWorld(t)
 	n, a, b := w.add("node", enrol.Node, "LYO"), w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	n.write(org, "agreed")
 	n.decide(org)
-	files, _ := n.export(bundle.Wish{})
+	files, _ := n.export(bundle.ExportRequest{})
 	a.read(files...)
 	a.write(org, "waits")
-	files, _ = a.export(bundle.Wish{Commits: bundle.All})
+	files, _ = a.export(bundle.ExportRequest{Commits: bundle.All})
 	w.revoked[a.id()] = true
 	got := b.read(files...)
-	if got.Author.Trust != bundle.Revoked || got.Taken[0].NewEdits != 1 || got.Taken[0].NewCommits != 0 || got.Taken[0].LeftCommits != 1 ||
-		got.Taken[0].Why[0].Code != "author_revoked" {
-		t.Fatalf("%+v %+v", got.Author, got.Taken)
+	if got.Author.Trust != bundle.Revoked || got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 || got.Results[0].SkippedCommits != 1 ||
+		got.Results[0].Reasons[0].Code != "author_revoked" {
+		t.Fatalf("%+v %+v", got.Author, got.Results)
 	}
-	files, _ = n.export(bundle.Wish{})
+	files, _ = n.export(bundle.ExportRequest{})
 	id, _ := a.addToInbox(files...)
 	if _, err := bundle.Read(t.Context(), a.config(), a.inbox, id, nil); !fault.Is(err, bundle.NotForThisDevice) {
 		t.Fatal("a device that is shut out can read what was written since", err)
 	}
 	w.revoked[a.id()] = false
-	a.now = a.now.Add(2 * enrol.CertificateTime)
-	files, _ = a.export(bundle.Wish{Commits: bundle.All})
-	if got := b.read(files...); got.Author.Trust != bundle.Expired || got.Taken[0].NewCommits != 0 {
-		t.Fatalf("%+v %+v", got.Author, got.Taken)
+	a.now = a.now.Add(2 * enrol.CertificateValidity)
+	files, _ = a.export(bundle.ExportRequest{Commits: bundle.All})
+	if got := b.read(files...); got.Author.Trust != bundle.Expired || got.Results[0].NewCommits != 0 {
+		t.Fatalf("%+v %+v", got.Author, got.Results)
 	}
-	a.now = a.now.Add(-2 * enrol.CertificateTime)
-	b.now = b.now.Add(2 * enrol.CertificateTime)
-	files, _ = a.export(bundle.Wish{Commits: bundle.All})
-	if got := b.read(files...); got.Author.Trust != bundle.Trusted || got.Taken[0].NewCommits != 1 {
-		t.Fatalf("a stick that lay in a drawer for long is not taken: %+v %+v", got.Author, got.Taken)
+	a.now = a.now.Add(-2 * enrol.CertificateValidity)
+	b.now = b.now.Add(2 * enrol.CertificateValidity)
+	files, _ = a.export(bundle.ExportRequest{Commits: bundle.All})
+	if got := b.read(files...); got.Author.Trust != bundle.Trusted || got.Results[0].NewCommits != 1 {
+		t.Fatalf("a stick that lay in a drawer for long is not taken: %+v %+v", got.Author, got.Results)
 	}
 }
 
@@ -198,12 +198,12 @@ func TestAttachedFilesTravel(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.write(org, "with nothing in it", empty)
-	without, written := a.export(bundle.Wish{})
+	without, written := a.export(bundle.ExportRequest{})
 	if written.Files != 0 {
 		t.Fatalf("%+v", written)
 	}
 	b.read(without...)
-	files, written := a.export(bundle.Wish{Files: true, PartBytes: 1 << 20})
+	files, written := a.export(bundle.ExportRequest{Files: true, PartBytes: 1 << 20})
 	if written.Files != 2 || written.FilesAbsent != 1 || len(files) < 4 {
 		t.Fatalf("%+v in %d parts", written, len(files))
 	}
@@ -237,7 +237,7 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	writeManyEdits(a, 500)
 	const size = 600 << 10
-	files, written := a.export(bundle.Wish{PartBytes: size})
+	files, written := a.export(bundle.ExportRequest{PartBytes: size})
 	if len(files) < 3 {
 		t.Fatalf("%d parts", len(files))
 	}
@@ -249,10 +249,10 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	}
 	last := len(files) - 1
 	if got := b.read(files[last]); got.Changed() || len(got.Here) != 1 || len(got.Missing) != last {
-		t.Fatalf("%+v", got.Waiting)
+		t.Fatalf("%+v", got.PendingBundle)
 	}
 	if got := b.read(files[0]); !got.Changed() || !slices.Equal(got.ReadNow, []int{1}) || len(got.Missing) != last-1 {
-		t.Fatalf("%+v", got.Waiting)
+		t.Fatalf("%+v", got.PendingBundle)
 	}
 	damaged, err := os.ReadFile(files[1])
 	if err != nil {
@@ -264,13 +264,13 @@ func TestPartsComeInAnyOrderAndOneByOne(t *testing.T) {
 	}
 	again := b.read(files[0])
 	if again.Changed() || !slices.Equal(again.Missing[:1], []int{2}) {
-		t.Fatalf("%+v", again.Waiting)
+		t.Fatalf("%+v", again.PendingBundle)
 	}
 	if got := b.read(files[1:]...); !got.IsComplete() || len(got.ReadNow) != last {
-		t.Fatalf("%+v", got.Waiting)
+		t.Fatalf("%+v", got.PendingBundle)
 	}
 	assertSameSpace(t, org, a, b)
-	if waiting, err := b.inbox.Waiting(); err != nil || len(waiting) != 0 {
+	if waiting, err := b.inbox.Pending(); err != nil || len(waiting) != 0 {
 		t.Fatal(waiting, err)
 	}
 }
@@ -281,21 +281,21 @@ func TestPartsThatAreTooSmallAreRefused(t *testing.T) {
 	w.add("Ben", enrol.Desktop, "LYO")
 	writeManyEdits(a, 200)
 	folder := t.TempDir()
-	if _, err := bundle.Export(t.Context(), a.config(), folder, bundle.Wish{PartBytes: 100 << 10}); !fault.Is(err, fault.Invalid) {
+	if _, err := bundle.Export(t.Context(), a.config(), folder, bundle.ExportRequest{PartBytes: 100 << 10}); !fault.Is(err, fault.Invalid) {
 		t.Fatal(err)
 	}
 	if left := partsIn(t, folder); len(left) > 0 {
 		t.Fatal(left)
 	}
 	lonely := newWorld(t).add("Alone", enrol.Desktop, "LYO")
-	if _, err := bundle.Export(t.Context(), lonely.config(), t.TempDir(), bundle.Wish{}); !fault.Is(err, bundle.NoReaders) {
+	if _, err := bundle.Export(t.Context(), lonely.config(), t.TempDir(), bundle.ExportRequest{}); !fault.Is(err, bundle.NoReaders) {
 		t.Fatal(err)
 	}
 }
 
 // A trimmed log cannot be exported commit by commit, so a fresh device imports a snapshot, here over several parts and with a crash in
 // between.
-func TestAFreshDeviceTakesTheStateAsAWhole(t *testing.T) {
+func TestFreshDeviceImportsSnapshot(t *testing.T) {
 	w := newWorld(t)
 	n, b := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	writeManyEdits(n, 600)
@@ -304,28 +304,28 @@ func TestAFreshDeviceTakesTheStateAsAWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.write(org, "waits")
-	files, written := n.export(bundle.Wish{PartBytes: 700 << 10})
+	files, written := n.export(bundle.ExportRequest{PartBytes: 700 << 10})
 	if !written.Spaces[0].Snapshot || len(files) < 3 {
 		t.Fatalf("%+v in %d parts", written.Content, len(files))
 	}
 	b.write(org, "mine")
 	if got := b.read(files[:2]...); got.Changed() {
-		t.Fatalf("%+v", got.Taken)
+		t.Fatalf("%+v", got.Results)
 	}
 	got := b.read(files...)
-	if !got.IsComplete() || !got.Taken[0].Snapshot || got.Taken[0].NewEdits != 1 {
-		t.Fatalf("%+v", got.Taken)
+	if !got.IsComplete() || !got.Results[0].Snapshot || got.Results[0].NewEdits != 1 {
+		t.Fatalf("%+v", got.Results)
 	}
 	if x, y := n.store.Frontier(org), b.store.Frontier(org); x != y || b.store.PendingCount() != 2 {
 		t.Fatalf("%+v %+v, %d waiting", x, y, b.store.PendingCount())
 	}
 	if again := b.read(files...); again.Changed() {
-		t.Fatalf("%+v", again.Taken)
+		t.Fatalf("%+v", again.Results)
 	}
 }
 
 // After an erasure or a trimmed log, the state is exported as a snapshot, together with all its files.
-func TestFilesTravelWithTheStateAsAWhole(t *testing.T) {
+func TestSnapshotIncludesFiles(t *testing.T) {
 	w := newWorld(t)
 	n, b := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	hash, _, err := n.store.Blobs().Put(t.Context(), strings.NewReader("a picture"))
@@ -338,7 +338,7 @@ func TestFilesTravelWithTheStateAsAWhole(t *testing.T) {
 	if err := n.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
 	}
-	files, written := n.export(bundle.Wish{Files: true})
+	files, written := n.export(bundle.ExportRequest{Files: true})
 	if !written.Spaces[0].Snapshot || written.Files != 1 {
 		t.Fatalf("%+v", written)
 	}
@@ -352,7 +352,7 @@ func TestInspectChangesNothing(t *testing.T) {
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	a.write(org, "one")
 	a.write("site/LYO", "two")
-	files, _ := a.export(bundle.Wish{})
+	files, _ := a.export(bundle.ExportRequest{})
 	before := b.describeSpace(org)
 	file, err := os.Open(files[0])
 	if err != nil {
@@ -374,19 +374,19 @@ func TestInspectChangesNothing(t *testing.T) {
 	}
 }
 
-func TestTheInboxHasAnEnd(t *testing.T) {
+func TestInboxIsBounded(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	writeManyEdits(a, 200)
 	for range bundle.BundlesKeptMax + 3 {
-		files, _ := a.export(bundle.Wish{PartBytes: 600 << 10})
+		files, _ := a.export(bundle.ExportRequest{PartBytes: 600 << 10})
 		b.addToInbox(files[1])
 	}
-	waiting, err := b.inbox.Waiting()
+	waiting, err := b.inbox.Pending()
 	if err != nil || len(waiting) != bundle.BundlesKeptMax {
 		t.Fatal(len(waiting), err)
 	}
-	if err := b.inbox.Forget(waiting[0].Bundle); err != nil {
+	if err := b.inbox.Discard(waiting[0].Bundle); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := b.inbox.Find(waiting[0].Bundle); !fault.Is(err, fault.NotFound) {
@@ -397,7 +397,7 @@ func TestTheInboxHasAnEnd(t *testing.T) {
 func TestPartNames(t *testing.T) {
 	for want, got := range map[string]string{
 		"work": bundle.PartName("work", 1, 1), "work.001": bundle.PartName("work", 1, 2), "work.1000": bundle.PartName("work", 1000, 1000),
-		"2": bundle.Numbers([]int{2}), "2 and 5": bundle.Numbers([]int{2, 5}), "2, 4 and 7": bundle.Numbers([]int{2, 4, 7}), "": bundle.Numbers(nil),
+		"2": bundle.FormatPartNumbers([]int{2}), "2 and 5": bundle.FormatPartNumbers([]int{2, 5}), "2, 4 and 7": bundle.FormatPartNumbers([]int{2, 4, 7}), "": bundle.FormatPartNumbers(nil),
 	} {
 		if want != got {
 			t.Errorf("%q, want %q", got, want)
@@ -411,7 +411,7 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	n, b, peer := w.add("node", enrol.Node, "LYO"), w.add("Ben", enrol.Desktop, "LYO"), w.add("Peer", enrol.Desktop, "LYO")
 	writeManyEdits(n, 20)
 	n.decide(org)
-	files, _ := n.export(bundle.Wish{})
+	files, _ := n.export(bundle.ExportRequest{})
 	b.read(files...)
 	b.write(org, "typed while away")
 	writeManyEdits(n, 20)
@@ -419,9 +419,9 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	if err := n.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
 	}
-	out, _ := b.export(bundle.Wish{Commits: bundle.None})
+	out, _ := b.export(bundle.ExportRequest{Commits: bundle.None})
 	n.read(out...)
-	files, written := n.export(bundle.Wish{For: b.id()})
+	files, written := n.export(bundle.ExportRequest{For: b.id()})
 	if !written.Spaces[0].Snapshot {
 		t.Fatalf("%+v", written.Content)
 	}
@@ -429,11 +429,11 @@ func TestALongAbsenceEndsWithANodesBundle(t *testing.T) {
 	if err := peer.store.TrimLog(t.Context(), org, 30); err != nil {
 		t.Fatal(err)
 	}
-	fromPeer, _ := peer.export(bundle.Wish{Commits: bundle.All})
-	if got := b.read(fromPeer...).Taken[0]; got.Snapshot || len(got.Why) == 0 || got.Why[0].Code != bundle.MissingCommits {
+	fromPeer, _ := peer.export(bundle.ExportRequest{Commits: bundle.All})
+	if got := b.read(fromPeer...).Results[0]; got.Snapshot || len(got.Reasons) == 0 || got.Reasons[0].Code != bundle.MissingCommits {
 		t.Fatalf("%+v", got)
 	}
-	if got := b.read(files...).Taken[0]; !got.Snapshot {
+	if got := b.read(files...).Results[0]; !got.Snapshot {
 		t.Fatalf("%+v", got)
 	}
 	assertSameSpace(t, org, b, n)

@@ -38,7 +38,7 @@ func (d *device) evaluate(space record.Space) {
 			t.Fatalf("%+v, %v", outcome, err)
 		}
 		if outcome.Redacts != nil {
-			if err := d.store.Redactable(t.Context(), space, outcome.Redacts); err != nil {
+			if err := d.store.PlanRedaction(t.Context(), space, outcome.Redacts); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -78,7 +78,7 @@ func (d *device) eraseTitle(space record.Space) {
 }
 
 // An erased edit cannot be exported, and neither can the commits after it individually. Their files are still included.
-func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
+func TestFilesAreExportedAfterErasure(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		writer enrol.Role
@@ -95,9 +95,9 @@ func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
 			a.write(org, "Before")
 			a.evaluate(org)
 			if c.known {
-				files, _ := a.export(bundle.Wish{Commits: bundle.All})
+				files, _ := a.export(bundle.ExportRequest{Commits: bundle.All})
 				b.read(files...)
-				files, _ = b.export(bundle.Wish{})
+				files, _ = b.export(bundle.ExportRequest{})
 				a.read(files...) // so that it knows the reader's frontier
 			}
 			hash, _, err := a.store.Blobs().Put(t.Context(), strings.NewReader("a picture"))
@@ -106,12 +106,12 @@ func TestFilesTravelAfterSomethingWasRemovedForGood(t *testing.T) {
 			}
 			a.write(org, "With a picture", hash)
 			if c.known {
-				files, _ := a.export(bundle.Wish{})
+				files, _ := a.export(bundle.ExportRequest{})
 				b.read(files...)
 			}
 			a.evaluate(org)
 			a.eraseTitle(org)
-			files, written := a.export(bundle.Wish{For: b.id(), Files: true})
+			files, written := a.export(bundle.ExportRequest{For: b.id(), Files: true})
 			got := b.read(files...)
 			if written.Files != 1 || got.Files != 1 || !b.store.Blobs().Has(hash) {
 				t.Errorf("written %+v, read %+v", written, got)

@@ -13,19 +13,19 @@ import (
 )
 
 // CommitSelection chooses the commits that a bundle carries.
-type Commits string
+type CommitSelection string
 
 // The choices.
 const (
-	MissingOnly Commits = "lacking" // those beyond what its readers are known to hold, or all in the log if nothing is known
-	All         Commits = "all"     // all in the log, or a snapshot if the log was trimmed
-	None        Commits = "none"
+	MissingOnly CommitSelection = "lacking" // those beyond what its readers are known to hold, or all in the log if nothing is known
+	All         CommitSelection = "all"     // all in the log, or a snapshot if the log was trimmed
+	None        CommitSelection = "none"
 )
 
 // ExportRequest describes the bundle to write. Tentative edits are always included, whoever their author is.
-type Wish struct {
+type ExportRequest struct {
 	For     record.DeviceID // the intended reader; zero for any device
-	Commits Commits         // MissingOnly if empty
+	Commits CommitSelection // MissingOnly if empty
 	Files   bool            // attached files too
 	// PartBytes is the maximum size of a part. Zero means a single part of any size.
 	PartBytes int64
@@ -34,7 +34,7 @@ type Wish struct {
 }
 
 // ExportResult describes a written bundle.
-type Written struct {
+type ExportResult struct {
 	Bundle  ID
 	Parts   []int64 // their sizes in bytes
 	Readers int     // other devices that can read at least some of it
@@ -44,18 +44,18 @@ type Written struct {
 
 // Export writes a bundle into an existing, empty folder, as one numbered file per part (see PartName). On failure it leaves nothing
 // that could be mistaken for a bundle.
-func Export(ctx context.Context, cfg Config, folder string, request Wish) (Written, error) {
+func Export(ctx context.Context, cfg Config, folder string, request ExportRequest) (ExportResult, error) {
 	x := &exporter{cfg: &cfg, request: request, readers: map[record.Space]recipients{}}
 	if _, err := io.ReadFull(cfg.Random, x.result.Bundle[:]); err != nil {
-		return Written{}, fault.Wrap(err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.")
+		return ExportResult{}, fault.Wrap(err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.")
 	}
 	var err error
 	if x.framing, err = newFraming(); err != nil {
-		return Written{}, err
+		return ExportResult{}, err
 	}
 	spaces, err := x.selectSpaces()
 	if err != nil {
-		return Written{}, err
+		return ExportResult{}, err
 	}
 	x.volume = &partSet{folder: folder, head: head{
 		Bundle: x.result.Bundle, Cluster: cfg.cluster(), Key: cfg.Credentials.Device().PublicKey(), Made: cfg.Wall().UnixMilli(),
@@ -63,7 +63,7 @@ func Export(ctx context.Context, cfg Config, folder string, request Wish) (Writt
 	defer x.volume.removeIfIncomplete()
 	for _, space := range spaces {
 		if err := x.writeSpace(ctx, space); err != nil {
-			return Written{}, err
+			return ExportResult{}, err
 		}
 	}
 	x.result.Parts, err = x.volume.finish(cfg.Credentials.Device().Sign)
@@ -73,11 +73,11 @@ func Export(ctx context.Context, cfg Config, folder string, request Wish) (Writt
 // exporter writes one bundle.
 type exporter struct {
 	cfg     *Config
-	request Wish
+	request ExportRequest
 	framing *framing
 	readers map[record.Space]recipients
 	volume  *partSet
-	result  Written
+	result  ExportResult
 
 	// The state of the space being written.
 	space        record.Space
@@ -141,7 +141,7 @@ func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 		if device == x.cfg.self() || x.cfg.Credentials.Revoked(device) || !x.cfg.MayRead(device, space) {
 			continue
 		}
-		frontiers, err := peerprogress.Of(x.cfg.Store, device)
+		frontiers, err := peerprogress.Load(x.cfg.Store, device)
 		if err != nil {
 			return none, err
 		}
@@ -190,7 +190,7 @@ func (x *exporter) writeSpace(ctx context.Context, space record.Space) error {
 	reader := &session.Hello{
 		Protocol: x.hello.Protocol, Format: x.hello.Format, Cluster: cfg.Cluster, Role: session.RoleDesktop,
 		Positions: []session.Position{{Frontier: base}}, OwnCommits: x.request.Commits == None,
-		Replaces: x.cfg.Credentials.Identity().Role == enrol.Node,
+		AcceptsReplacement: x.cfg.Credentials.Identity().Role == enrol.Node,
 	}
 	received := uint64(0)
 	if err := x.exchange(ctx, s, reader, &received); err != nil {
@@ -228,7 +228,7 @@ func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.M
 			}
 		}
 		if m == nil && *received > before {
-			m = &session.Progress{Taken: *received}
+			m = &session.Progress{Received: *received}
 		}
 	}
 	return nil
@@ -303,7 +303,7 @@ func (x *exporter) addAllFilesIfNeeded() error {
 	if !counts.Snapshot && !counts.Incomplete || !x.request.Files || x.cfg.Blobs == nil {
 		return nil
 	}
-	named, err := x.cfg.Blobs.NamedIn(x.space)
+	named, err := x.cfg.Blobs.ReferencedIn(x.space)
 	for _, hash := range named {
 		x.files[hash] = true
 	}

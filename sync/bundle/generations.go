@@ -22,7 +22,7 @@ const (
 // change the replica.
 type readOnlyGenerations struct{ session.Generations }
 
-func (readOnlyGenerations) Next(record.Frontier) uint64           { return 0 }
+func (readOnlyGenerations) NextGeneration(record.Frontier) uint64 { return 0 }
 func (readOnlyGenerations) Learn(context.Context, [][]byte) error { return nil }
 
 // generationsForExport returns the read-only view of recoveries for an exporting session, or nil.
@@ -49,7 +49,7 @@ func (c *Config) learnRecoveries(ctx context.Context, statements [][]byte) error
 }
 
 func (c *Config) isAbandoned(front record.Frontier) bool {
-	return c.Generations != nil && c.Generations.Left(front)
+	return c.Generations != nil && c.Generations.IsAbandoned(front)
 }
 
 // areGenerationsExplained reports whether the known recoveries explain how two frontiers of different generations relate.
@@ -77,7 +77,7 @@ const unsignedEditsMax = 4 * limit.BatchEdits
 // importCommitsAsEdits imports the commits of an abandoned branch as tentative edits, to be decided again.
 func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits) error {
 	for i := range m.Rows {
-		place, err := record.DecodeOutcomePlace(m.Rows[i].Outcome)
+		place, err := record.DecodeOutcomeHeader(m.Rows[i].Outcome)
 		if err != nil {
 			return invalidContentError(err)
 		}
@@ -102,6 +102,6 @@ func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits)
 
 // skipCommitsOnAbandonedBranch counts commits that cannot be applied because this device is itself on an abandoned branch.
 func (t *importer) skipCommitsOnAbandonedBranch(rows int) {
-	t.out.LeftCommits += rows
+	t.out.SkippedCommits += rows
 	t.out.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
 }

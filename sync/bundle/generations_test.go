@@ -51,12 +51,12 @@ func (d *device) receiveTentative(title string) {
 	d.world.t.Helper()
 	other := d.world.add("other", enrol.Desktop, "LYO")
 	other.write(org, title)
-	files, _ := other.export(bundle.Wish{})
+	files, _ := other.export(bundle.ExportRequest{})
 	d.read(files...)
 }
 
-func hasReason(r bundle.Reading, code fault.Code) bool {
-	return len(r.Taken) > 0 && slices.ContainsFunc(r.Taken[0].Why, func(f *fault.Fault) bool { return f.Code == code })
+func hasReason(r bundle.ImportResult, code fault.Code) bool {
+	return len(r.Results) > 0 && slices.ContainsFunc(r.Results[0].Reasons, func(f *fault.Fault) bool { return f.Code == code })
 }
 
 // recoveredCluster returns a node that a recovery abandoned at commit 5, and the node that recovered the cluster at commit 3 and is now
@@ -66,10 +66,10 @@ func recoveredCluster(t *testing.T) (w *world, old, next *device, atThree, atFiv
 	w = newWorld(t)
 	old, next = w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
 	old.commitEdits(3)
-	atThree, _ = old.export(bundle.Wish{Commits: bundle.All})
+	atThree, _ = old.export(bundle.ExportRequest{Commits: bundle.All})
 	old.commitEdits(2)
 	old.write(org, "waits")
-	atFive, _ = old.export(bundle.Wish{Commits: bundle.All})
+	atFive, _ = old.export(bundle.ExportRequest{Commits: bundle.All})
 	next.raft = false // it accepts commits like a device outside the Raft cluster
 	next.read(atThree...)
 	next.recoverCluster()
@@ -83,7 +83,7 @@ func TestABundleFromBeforeARecovery(t *testing.T) {
 	w, _, next, atThree, atFive := recoveredCluster(t)
 	reader := w.add("reader", enrol.Desktop, "LYO")
 	w.add("late", enrol.Desktop, "LYO")
-	out, _ := next.export(bundle.Wish{Commits: bundle.All})
+	out, _ := next.export(bundle.ExportRequest{Commits: bundle.All})
 	reader.read(out...)
 	assertSameSpace(t, org, reader, next)
 	before := reader.describeSpace(org)
@@ -95,9 +95,9 @@ func TestABundleFromBeforeARecovery(t *testing.T) {
 		}
 	}
 	got := next.read(atFive...)
-	if got.Taken[0].NewEdits != 3 || next.store.PendingCount() != 3 || got.Taken[0].NewCommits != 0 || got.Taken[0].LeftCommits != 5 ||
+	if got.Results[0].NewEdits != 3 || next.store.PendingCount() != 3 || got.Results[0].NewCommits != 0 || got.Results[0].SkippedCommits != 5 ||
 		!hasReason(got, session.CodeGenerationBehind) {
-		t.Fatalf("%+v", got.Taken)
+		t.Fatalf("%+v", got.Results)
 	}
 	if front := next.store.Frontier(org); front.Commit != 4 || front.Generation != next.generation {
 		t.Fatalf("it stands at %+v", front)
@@ -114,9 +114,9 @@ func TestABundleFromAfterARecovery(t *testing.T) {
 	old, next := w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
 	at, before := w.add("at", enrol.Desktop, "LYO"), w.add("before", enrol.Desktop, "LYO")
 	old.commitEdits(1)
-	one, _ := old.export(bundle.Wish{Commits: bundle.All})
+	one, _ := old.export(bundle.ExportRequest{Commits: bundle.All})
 	old.commitEdits(2)
-	three, _ := old.export(bundle.Wish{Commits: bundle.All})
+	three, _ := old.export(bundle.ExportRequest{Commits: bundle.All})
 	next.raft = false
 	next.read(three...)
 	at.read(three...)
@@ -124,15 +124,15 @@ func TestABundleFromAfterARecovery(t *testing.T) {
 	next.recoverCluster()
 	next.commitEdits(1)
 	next.write(org, "waits")
-	out, _ := next.export(bundle.Wish{Commits: bundle.All})
+	out, _ := next.export(bundle.ExportRequest{Commits: bundle.All})
 	for _, d := range []*device{at, before} {
 		got := d.read(out...)
-		if len(got.Taken[0].Why) > 0 || d.book.Generation() != next.generation {
-			t.Fatalf("%+v", got.Taken)
+		if len(got.Results[0].Reasons) > 0 || d.book.Generation() != next.generation {
+			t.Fatalf("%+v", got.Results)
 		}
 		assertSameSpace(t, org, d, next)
-		if again := d.read(out...); again.Changed() || len(again.Taken[0].Why) > 0 {
-			t.Fatalf("again: %+v", again.Taken)
+		if again := d.read(out...); again.Changed() || len(again.Results[0].Reasons) > 0 {
+			t.Fatalf("again: %+v", again.Results)
 		}
 	}
 }
@@ -144,35 +144,35 @@ func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 	old, next := w.add("old", enrol.Node, "LYO"), w.add("next", enrol.Node, "LYO")
 	ahead := w.add("ahead", enrol.Desktop, "LYO")
 	old.commitEdits(3)
-	three, _ := old.export(bundle.Wish{Commits: bundle.All})
+	three, _ := old.export(bundle.ExportRequest{Commits: bundle.All})
 	old.commitEdits(2)
-	five, _ := old.export(bundle.Wish{Commits: bundle.All})
+	five, _ := old.export(bundle.ExportRequest{Commits: bundle.All})
 	next.raft = false
 	next.read(three...)
 	ahead.read(five...)
 	next.recoverCluster()
 	next.commitEdits(1)
 	next.receiveTentative("waits")
-	out, _ := next.export(bundle.Wish{Commits: bundle.All})
+	out, _ := next.export(bundle.ExportRequest{Commits: bundle.All})
 	was := ahead.store.Frontier(org)
 	got := ahead.read(out...)
-	if got.Taken[0].NewEdits != 1 || got.Taken[0].NewCommits != 0 || !hasReason(got, session.CodeGenerationBehind) || ahead.store.Frontier(org) != was {
-		t.Fatalf("%+v", got.Taken)
+	if got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 || !hasReason(got, session.CodeGenerationBehind) || ahead.store.Frontier(org) != was {
+		t.Fatalf("%+v", got.Results)
 	}
-	word, _ := ahead.export(bundle.Wish{})
+	word, _ := ahead.export(bundle.ExportRequest{})
 	next.read(word...) // now it knows the other's frontier
-	out, written := next.export(bundle.Wish{For: ahead.id()})
+	out, written := next.export(bundle.ExportRequest{For: ahead.id()})
 	if !written.Spaces[0].Snapshot {
 		t.Fatalf("%+v", written.Content)
 	}
 	got = ahead.read(out...)
 	front := ahead.store.Frontier(org)
-	if !got.Taken[0].Snapshot || front.Commit != 4 || front.Generation != next.generation || ahead.store.PendingCount() != 3 {
-		t.Fatalf("%+v at %+v with %d waiting", got.Taken, front, ahead.store.PendingCount())
+	if !got.Results[0].Snapshot || front.Commit != 4 || front.Generation != next.generation || ahead.store.PendingCount() != 3 {
+		t.Fatalf("%+v at %+v with %d waiting", got.Results, front, ahead.store.PendingCount())
 	}
-	back, _ := ahead.export(bundle.Wish{})
-	if got := next.read(back...); got.Taken[0].NewEdits != 2 || next.store.PendingCount() != 3 {
-		t.Fatalf("%+v with %d waiting", got.Taken, next.store.PendingCount())
+	back, _ := ahead.export(bundle.ExportRequest{})
+	if got := next.read(back...); got.Results[0].NewEdits != 2 || next.store.PendingCount() != 3 {
+		t.Fatalf("%+v with %d waiting", got.Results, next.store.PendingCount())
 	}
 }
 
@@ -181,7 +181,7 @@ func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 	_, old, next, _, _ := recoveredCluster(t)
 	next.receiveTentative("waits")
-	out, _ := next.export(bundle.Wish{Commits: bundle.All})
+	out, _ := next.export(bundle.ExportRequest{Commits: bundle.All})
 	id, faults := old.addToInbox(out...)
 	if faults[0] != nil {
 		t.Fatal(faults)
@@ -193,13 +193,13 @@ func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 	}
 	old.raft = false
 	result, err = bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if err != nil || !result.IsComplete() || result.Taken[0].NewEdits != 1 {
+	if err != nil || !result.IsComplete() || result.Results[0].NewEdits != 1 {
 		t.Fatalf("%+v, %v", result, err)
 	}
 }
 
 // A recovery that the cluster's authority has not signed is rejected, whoever signed the bundle.
-func TestABundleThatMakesARecoveryUp(t *testing.T) {
+func TestBundleWithForgedRecovery(t *testing.T) {
 	w := newWorld(t)
 	liar, reader := w.add("liar", enrol.Desktop, "LYO"), w.add("reader", enrol.Desktop, "LYO")
 	liar.write(org, "a change")
@@ -216,7 +216,7 @@ func TestABundleThatMakesARecoveryUp(t *testing.T) {
 	cfg := liar.config()
 	cfg.Generations = forgedGenerations{liar.book, lie}
 	folder := t.TempDir()
-	if _, err := bundle.Export(context.Background(), cfg, folder, bundle.Wish{}); err != nil {
+	if _, err := bundle.Export(context.Background(), cfg, folder, bundle.ExportRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	id, faults := reader.addToInbox(partsIn(t, folder)...)

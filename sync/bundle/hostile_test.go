@@ -24,7 +24,7 @@ func smallBundle(t testing.TB) (raw []byte, a, b *device) {
 	w := newWorld(t)
 	a, b = w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
 	a.write(org, "one")
-	files, _ := a.export(bundle.Wish{})
+	files, _ := a.export(bundle.ExportRequest{})
 	raw, err := os.ReadFile(files[0])
 	if err != nil {
 		t.Fatal(err)
@@ -57,12 +57,12 @@ func TestFlippedBitsInEveryByteAndEveryCutAreRefused(t *testing.T) {
 	}
 	refused("a byte more", append(slices.Clone(raw), 0))
 	refused("twice", append(slices.Clone(raw), raw...))
-	if waiting, err := b.inbox.Waiting(); err != nil || len(waiting) > 0 {
+	if waiting, err := b.inbox.Pending(); err != nil || len(waiting) > 0 {
 		t.Fatal(waiting, err)
 	}
 }
 
-func TestWhoFindsAStickCannotSignItAnew(t *testing.T) {
+func TestResignedBundleIsRejected(t *testing.T) {
 	raw, _, b := smallBundle(t)
 	before := b.describeSpace(org)
 	for _, thief := range []*device{b.world.add("insider", enrol.Desktop, "LYO"), newWorld(t).add("outsider", enrol.Desktop, "LYO")} {
@@ -74,7 +74,7 @@ func TestWhoFindsAStickCannotSignItAnew(t *testing.T) {
 		if !fault.Is(err, bundle.Altered) || b.describeSpace(org) != before {
 			t.Error(err)
 		}
-		if err := b.inbox.Forget(part.Bundle); err != nil {
+		if err := b.inbox.Discard(part.Bundle); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -162,7 +162,7 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 		if !fault.Is(err, c.code) || b.describeSpace(org) != before {
 			t.Errorf("%s: %v", name, err)
 		}
-		if err := b.inbox.Forget(part.Bundle); err != nil {
+		if err := b.inbox.Discard(part.Bundle); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -170,7 +170,7 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := bundle.Read(t.Context(), b.config(), b.inbox, part.Bundle, nil); err != nil || got.Taken[0].NewEdits != 1 {
+	if got, err := bundle.Read(t.Context(), b.config(), b.inbox, part.Bundle, nil); err != nil || got.Results[0].NewEdits != 1 {
 		t.Fatal("what is honest is refused too, so the test shows nothing", err)
 	}
 }
@@ -189,7 +189,7 @@ func TestASpaceForOthersIsNotTakenEvenWhenItCanBeRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, err := bundle.Read(t.Context(), far.config(), far.inbox, part.Bundle, nil)
-	if err != nil || len(got.Taken) > 0 || len(far.store.Spaces()) > 0 {
+	if err != nil || len(got.Results) > 0 || len(far.store.Spaces()) > 0 {
 		t.Fatalf("%+v %v", got, err)
 	}
 }
@@ -230,7 +230,7 @@ func FuzzInside(f *testing.F) {
 		if err != nil && fault.CodeOf(err) == fault.Internal {
 			t.Fatal(err)
 		}
-		if err := b.inbox.Forget(part.Bundle); err != nil {
+		if err := b.inbox.Discard(part.Bundle); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -261,7 +261,7 @@ func TestMemoryDoesNotGrowWithTheBundle(t *testing.T) {
 	}
 	folder := t.TempDir()
 	calls := 0
-	written, err := bundle.Export(t.Context(), a.config(), folder, bundle.Wish{Files: true, Progress: func(int64) {
+	written, err := bundle.Export(t.Context(), a.config(), folder, bundle.ExportRequest{Files: true, Progress: func(int64) {
 		if calls++; calls%64 == 0 {
 			watch()
 		}

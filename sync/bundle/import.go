@@ -18,33 +18,33 @@ import (
 
 // SpaceResult is the result of importing one space.
 type SpaceResult struct {
-	Space        record.Space
-	NewEdits     int // edits that were new to this device
-	KnownEdits   int
-	Aside        int // edits set aside for review, because another edit here has the same ID
-	LeftEdits    int // edits that could not be imported
-	NewCommits   int // commits that were new to this device
-	KnownCommits int
-	LeftCommits  int
-	Snapshot     bool // the committed state was imported as a snapshot
+	Space          record.Space
+	NewEdits       int // edits that were new to this device
+	KnownEdits     int
+	Quarantined    int // edits set aside for review, because another edit here has the same ID
+	SkippedEdits   int // edits that could not be imported
+	NewCommits     int // commits that were new to this device
+	KnownCommits   int
+	SkippedCommits int
+	Snapshot       bool // the committed state was imported as a snapshot
 	// Reasons says why data was skipped, with one error for each code.
-	Why []*fault.Fault
+	Reasons []*fault.Fault
 }
 
 func (t *SpaceResult) addReason(why *fault.Fault) {
-	if !slices.ContainsFunc(t.Why, func(f *fault.Fault) bool { return f.Code == why.Code }) {
-		t.Why = append(t.Why, why)
+	if !slices.ContainsFunc(t.Reasons, func(f *fault.Fault) bool { return f.Code == why.Code }) {
+		t.Reasons = append(t.Reasons, why)
 	}
 }
 
-func (r *Reading) resultFor(space record.Space) *SpaceResult {
-	for i := range r.Taken {
-		if r.Taken[i].Space == space {
-			return &r.Taken[i]
+func (r *ImportResult) resultFor(space record.Space) *SpaceResult {
+	for i := range r.Results {
+		if r.Results[i].Space == space {
+			return &r.Results[i]
 		}
 	}
-	r.Taken = append(r.Taken, SpaceResult{Space: space})
-	return &r.Taken[len(r.Taken)-1]
+	r.Results = append(r.Results, SpaceResult{Space: space})
+	return &r.Results[len(r.Results)-1]
 }
 
 // countingReplica wraps the replica and counts what a session writes to it.
@@ -78,7 +78,7 @@ func (t *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, 
 // importer plays the receiving side of the session that a section recorded.
 type importer struct {
 	cfg     *Config
-	result  *Reading
+	result  *ImportResult
 	out     *SpaceResult
 	space   record.Space
 	theirs  record.Frontier // the writer's frontier
@@ -99,7 +99,7 @@ type importer struct {
 }
 
 // importSection imports one decrypted section.
-func importSection(ctx context.Context, cfg *Config, o *openSection, author Author, result *Reading) error {
+func importSection(ctx context.Context, cfg *Config, o *openSection, author Author, result *ImportResult) error {
 	first, err := o.next()
 	if err != nil {
 		return invalidContentError(err)
@@ -123,14 +123,14 @@ func importSection(ctx context.Context, cfg *Config, o *openSection, author Auth
 		t.session.End()
 		t.out.NewEdits += t.counter.accepted
 		t.out.KnownEdits += t.counter.known
-		t.out.Aside += t.counter.quarantined
+		t.out.Quarantined += t.counter.quarantined
 		t.out.NewCommits += t.counter.applied
 	}()
 	if err := t.importMessages(ctx, hello, o); err != nil {
 		return err
 	}
 	if author.Trust == Trusted && author.Device != cfg.self() {
-		return peerprogress.Note(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
+		return peerprogress.Save(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
 	}
 	return nil
 }
@@ -176,7 +176,7 @@ func (t *importer) startSession(hello *session.Hello, author Author) {
 	cfg := session.Config{
 		Self: t.cfg.self(), Role: session.RoleDesktop, Cluster: t.cfg.cluster(), Spaces: []record.Space{t.space},
 		CommitsFromRaft: t.cfg.CommitsFromRaft, Generation: t.cfg.Generation, Generations: t.cfg.Generations, Devices: t.cfg.Devices, Snapshots: t.cfg.Snapshots, Claims: t.cfg.Claims,
-		Trusted: t.trusted, TakesOnly: true, Log: t.cfg.Log,
+		Trusted: t.trusted, ReceiveOnly: true, Log: t.cfg.Log,
 	}
 	if t.cfg.Blobs != nil {
 		t.files = &sectionBlobs{Blobs: t.cfg.Blobs}
@@ -252,7 +252,7 @@ const missingCommitsMessage = "Some of the bundle builds on agreed changes that 
 func (t *importer) importEdits(ctx context.Context, m *session.Edits) error {
 	before := t.counter.accepted + t.counter.known + t.counter.quarantined
 	err := t.step(ctx, m)
-	t.out.LeftEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
+	t.out.SkippedEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
 	return err
 }
 
@@ -262,7 +262,7 @@ func (t *importer) importCommits(ctx context.Context, m *session.Commits) error 
 	case t.skipCommits && t.skipSilently:
 		return nil
 	case t.skipCommits:
-		t.out.LeftCommits += len(m.Rows)
+		t.out.SkippedCommits += len(m.Rows)
 		if t.unsignedEdits != nil {
 			return t.importCommitsAsEdits(ctx, m)
 		}
@@ -271,7 +271,7 @@ func (t *importer) importCommits(ctx context.Context, m *session.Commits) error 
 		t.skipCommitsOnAbandonedBranch(len(m.Rows))
 		return nil
 	case m.From > frontier.Commit+1:
-		t.out.LeftCommits += len(m.Rows)
+		t.out.SkippedCommits += len(m.Rows)
 		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	}
@@ -282,7 +282,7 @@ func (t *importer) importCommits(ctx context.Context, m *session.Commits) error 
 	before := t.counter.applied
 	err := t.step(ctx, m)
 	t.out.KnownCommits += known
-	t.out.LeftCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
+	t.out.SkippedCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
 	return err
 }
 

@@ -27,7 +27,7 @@ type Inbox struct {
 }
 
 // PendingBundle is a bundle that has not been read completely.
-type Waiting struct {
+type PendingBundle struct {
 	Part               // common to all parts; Number and Bytes are zero
 	Read         []int // parts that were read
 	Here         []int // parts that are here and wait for others
@@ -72,7 +72,7 @@ func encodeManifest(p *Part) ([]byte, error) {
 // Add verifies a part's file and moves it into the inbox. path must be on the same file system and owned by the caller, and is gone
 // afterwards. fresh is false if the part is already here or was read. An error says why the part is rejected; other parts are
 // unaffected.
-func (b *Inbox) Take(ctx context.Context, path, cluster string) (part Part, fresh bool, err error) {
+func (b *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh bool, err error) {
 	defer os.Remove(path) // moved, or of no more use
 	if part, err = checkFile(ctx, path); err != nil {
 		return part, false, err
@@ -140,7 +140,7 @@ func (b *Inbox) createBundleFolder(folder string, about []byte) error {
 		return err
 	}
 	if len(waiting) >= BundlesKeptMax {
-		oldest := slices.MinFunc(waiting, func(x, y Waiting) int { return int(x.lastModified - y.lastModified) })
+		oldest := slices.MinFunc(waiting, func(x, y PendingBundle) int { return int(x.lastModified - y.lastModified) })
 		if err := os.RemoveAll(filepath.Join(b.folder, oldest.Bundle.String())); err != nil {
 			return err
 		}
@@ -152,7 +152,7 @@ func (b *Inbox) createBundleFolder(folder string, about []byte) error {
 }
 
 // Pending returns the incomplete bundles, in order of their IDs.
-func (b *Inbox) Waiting() ([]Waiting, error) {
+func (b *Inbox) Pending() ([]PendingBundle, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	waiting, err := b.listPending()
@@ -160,7 +160,7 @@ func (b *Inbox) Waiting() ([]Waiting, error) {
 }
 
 // Find returns one bundle, or fault.NotFound if nothing of it is here.
-func (b *Inbox) Find(id ID) (Waiting, error) {
+func (b *Inbox) Find(id ID) (PendingBundle, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	w, err := b.loadBundle(id)
@@ -170,12 +170,12 @@ func (b *Inbox) Find(id ID) (Waiting, error) {
 	return w, inboxError(err)
 }
 
-func (b *Inbox) listPending() ([]Waiting, error) {
+func (b *Inbox) listPending() ([]PendingBundle, error) {
 	entries, err := os.ReadDir(b.folder)
 	if err != nil {
 		return nil, err
 	}
-	var all []Waiting
+	var all []PendingBundle
 	for _, entry := range entries {
 		raw, err := hex.DecodeString(entry.Name())
 		if err != nil || len(raw) != len(ID{}) {
@@ -194,17 +194,17 @@ func (b *Inbox) listPending() ([]Waiting, error) {
 }
 
 // loadBundle reads from a bundle's folder which parts are read, waiting or missing.
-func (b *Inbox) loadBundle(id ID) (Waiting, error) {
+func (b *Inbox) loadBundle(id ID) (PendingBundle, error) {
 	folder := filepath.Join(b.folder, id.String())
 	raw, err := os.ReadFile(filepath.Join(folder, manifestFile))
 	if err != nil {
-		return Waiting{}, err
+		return PendingBundle{}, err
 	}
 	var of manifest
 	if err := record.Decode(raw, &of); err != nil || of.Parts == 0 || of.Parts > PartsMax || len(of.Device) != len(record.DeviceID{}) {
-		return Waiting{}, fault.Newf(fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder)
+		return PendingBundle{}, fault.Newf(fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder)
 	}
-	w := Waiting{Part: Part{Bundle: id, Parts: int(of.Parts), Cluster: of.Cluster, Device: record.DeviceID(of.Device), Made: timeOf(of.Made)}}
+	w := PendingBundle{Part: Part{Bundle: id, Parts: int(of.Parts), Cluster: of.Cluster, Device: record.DeviceID(of.Device), Made: timeOf(of.Made)}}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return w, err
@@ -266,14 +266,14 @@ func (b *Inbox) dropPart(id ID, number int) error {
 }
 
 // Discard deletes an incomplete bundle. What was already imported stays.
-func (b *Inbox) Forget(id ID) error {
+func (b *Inbox) Discard(id ID) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return inboxError(os.RemoveAll(filepath.Join(b.folder, id.String())))
 }
 
 // FormatPartNumbers lists part numbers for users: "2", "2 and 5", "2, 4 and 7", "2, 3, 4 and 95 more".
-func Numbers(numbers []int) string {
+func FormatPartNumbers(numbers []int) string {
 	const shown = 12
 	var texts []string
 	for _, n := range numbers[:min(len(numbers), shown)] {

@@ -38,7 +38,7 @@ type Author struct {
 }
 
 // Inspection is what this device can read of a part.
-type Inside struct {
+type Inspection struct {
 	Author Author
 	Content
 	// Closed counts the sections that are encrypted only for other devices.
@@ -47,8 +47,8 @@ type Inside struct {
 
 // Inspect reads a part without importing anything. Content is counted from the messages, not taken from the writer's claims. If nothing
 // can be decrypted, it returns NotForThisDevice together with the Part.
-func Inspect(ctx context.Context, cfg Config, from io.ReadSeeker) (Part, Inside, error) {
-	var inspection Inside
+func Inspect(ctx context.Context, cfg Config, from io.ReadSeeker) (Part, Inspection, error) {
+	var inspection Inspection
 	part, err := Check(ctx, from)
 	if err != nil {
 		return part, inspection, err
@@ -152,34 +152,34 @@ func (v *sectionVisitor) verifyAuthor(o *openSection, key []byte, made time.Time
 }
 
 // ImportResult is the result of reading the available parts of one bundle.
-type Reading struct {
-	Waiting        // the current state; all parts are read when Missing and Here are empty
-	ReadNow []int  // the parts read by this call
-	Author  Author // zero if this call read no part
-	Content        // of the parts read by this call
-	Taken   []SpaceResult
-	Files   int // newly stored attached files
-	Closed  int
+type ImportResult struct {
+	PendingBundle        // the current state; all parts are read when Missing and Here are empty
+	ReadNow       []int  // the parts read by this call
+	Author        Author // zero if this call read no part
+	Content              // of the parts read by this call
+	Results       []SpaceResult
+	Files         int // newly stored attached files
+	Closed        int
 }
 
 // IsComplete reports whether all parts of the bundle have been read.
-func (r *Reading) IsComplete() bool { return len(r.Read) == r.Parts }
+func (r *ImportResult) IsComplete() bool { return len(r.Read) == r.Parts }
 
 // Changed reports whether the import brought anything new.
-func (r *Reading) Changed() bool {
-	return r.Files > 0 || slices.ContainsFunc(r.Taken, func(t SpaceResult) bool { return t.NewEdits+t.NewCommits+t.Aside > 0 || t.Snapshot })
+func (r *ImportResult) Changed() bool {
+	return r.Files > 0 || slices.ContainsFunc(r.Results, func(t SpaceResult) bool { return t.NewEdits+t.NewCommits+t.Quarantined > 0 || t.Snapshot })
 }
 
 // Read imports a bundle's parts from the inbox in order, up to the first missing one; later parts stay in the inbox. A part that fails
 // permanently is deleted and reported in the error, and what was imported before it stays. progress, if not nil, is called with the
 // number of each part read.
-func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(parts int)) (Reading, error) {
-	var result Reading
+func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(parts int)) (ImportResult, error) {
+	var result ImportResult
 	waiting, err := inbox.Find(id)
 	if err != nil {
 		return result, err
 	}
-	result.Waiting = waiting
+	result.PendingBundle = waiting
 	opened := 0
 	for number := 1; number <= waiting.Parts; number++ {
 		if slices.Contains(waiting.Read, number) {
@@ -204,7 +204,7 @@ func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(pa
 }
 
 // readPart imports one part and returns how many of its sections could be decrypted.
-func readPart(ctx context.Context, cfg *Config, inbox *Inbox, result *Reading, number int) (int, error) {
+func readPart(ctx context.Context, cfg *Config, inbox *Inbox, result *ImportResult, number int) (int, error) {
 	file, err := inbox.openPart(result.Bundle, number)
 	if err != nil {
 		return 0, err

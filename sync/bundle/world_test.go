@@ -38,7 +38,7 @@ type device struct {
 	inbox       *bundle.Inbox
 	known       map[record.DeviceID]session.Device
 	raft        bool
-	book        *generation.Book
+	book        *generation.History
 	generation  uint64 // of the Raft cluster that it is a member of
 	now         time.Time
 }
@@ -55,11 +55,11 @@ func (w *world) add(name string, role enrol.Role, sites ...string) *device {
 		identity.Person = uuid.Must(uuid.NewV7())
 	}
 	d := &device{world: w, raft: role == enrol.Node, known: map[record.DeviceID]session.Device{}, now: time.Now()}
-	d.credentials = w.cluster.Member(w.t, identity, func(id record.DeviceID) enrol.Standing {
+	d.credentials = w.cluster.Member(w.t, identity, func(id record.DeviceID) enrol.DeviceStatus {
 		if w.revoked[id] {
-			return enrol.ShutOut
+			return enrol.Revoked
 		}
-		return enrol.Welcome
+		return enrol.Active
 	})
 	d.open()
 	w.devices = append(w.devices, d)
@@ -81,7 +81,7 @@ func (d *device) open() {
 	if d.inbox, err = bundle.OpenInbox(filepath.Join(t.TempDir(), "inbox")); err != nil {
 		t.Fatal(err)
 	}
-	if d.book, err = generation.OpenBook(d.store, d.credentials.Identity().Cluster.String(), d.credentials.VerifyStatement, nil); err != nil {
+	if d.book, err = generation.OpenHistory(d.store, d.credentials.Identity().Cluster.String(), d.credentials.VerifyStatement, nil); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
@@ -136,7 +136,7 @@ func (d *device) config() bundle.Config {
 }
 
 // export returns the files of a bundle in their order.
-func (d *device) export(request bundle.Wish) ([]string, bundle.Written) {
+func (d *device) export(request bundle.ExportRequest) ([]string, bundle.ExportResult) {
 	t := d.world.t
 	t.Helper()
 	folder := t.TempDir()
@@ -182,12 +182,12 @@ func (d *device) addBytesToInbox(raw []byte) (bundle.Part, error) {
 	if err := os.WriteFile(copied, raw, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	part, _, err := d.inbox.Take(context.Background(), copied, d.credentials.Identity().Cluster.String())
+	part, _, err := d.inbox.Add(context.Background(), copied, d.credentials.Identity().Cluster.String())
 	return part, err
 }
 
 // read adds all files to the inbox and imports them. Any error fails the test.
-func (d *device) read(files ...string) bundle.Reading {
+func (d *device) read(files ...string) bundle.ImportResult {
 	t := d.world.t
 	t.Helper()
 	id, faults := d.addToInbox(files...)

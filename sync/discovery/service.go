@@ -33,7 +33,7 @@ type Config struct {
 }
 
 // Service announces this device, answers queries, and sends queries while searching is on. All methods are safe for concurrent use.
-type Nearby struct {
+type Service struct {
 	cfg     Config
 	secret  []byte
 	own     announcement
@@ -60,7 +60,7 @@ const (
 )
 
 // New starts announcing and listening until Close. If multicast is not allowed, it logs that once and retries periodically.
-func New(c Config) (*Nearby, error) {
+func New(c Config) (*Service, error) {
 	const op = "nearby.New"
 	if c.Interfaces == nil || c.Found == nil || c.Random == nil || c.Log == nil {
 		return nil, fault.New(fault.Invalid, op, "Looking for devices nearby needs interfaces and somebody to tell.")
@@ -69,7 +69,7 @@ func New(c Config) (*Nearby, error) {
 	if _, err := io.ReadFull(c.Random, random); err != nil {
 		return nil, fault.Wrap(err, fault.Internal, op, "This machine gave no random numbers, so devices nearby cannot be looked for.")
 	}
-	n := &Nearby{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
+	n := &Service{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
 	n.own = announcement{instance: hex.EncodeToString(random[saltBytes:]), salt: random[:saltBytes], port: c.Port}
 	n.own.tags = siteTags(n.secret, n.own.salt, c.Sites)
 	ctx, end := context.WithCancel(context.Background())
@@ -79,14 +79,14 @@ func New(c Config) (*Nearby, error) {
 }
 
 // Close stops the service and waits for its goroutines.
-func (n *Nearby) Close() error {
+func (n *Service) Close() error {
 	n.cancel()
 	n.running.Wait()
 	return nil
 }
 
 // SetSearching starts or stops sending queries. Devices that announce themselves are found either way.
-func (n *Nearby) Look(on bool) {
+func (n *Service) SetSearching(on bool) {
 	n.mu.Lock()
 	changed := n.searching != on
 	n.searching = on
@@ -99,14 +99,14 @@ func (n *Nearby) Look(on bool) {
 	}
 }
 
-func (n *Nearby) isSearching() bool {
+func (n *Service) isSearching() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.searching
 }
 
 // run keeps a socket open, and reopens it whenever the interfaces change.
-func (n *Nearby) run(ctx context.Context) {
+func (n *Service) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		interfaces, err := n.cfg.Interfaces()
 		if err != nil || len(interfaces) == 0 {
@@ -128,7 +128,7 @@ func (n *Nearby) run(ctx context.Context) {
 	}
 }
 
-func (n *Nearby) pause(ctx context.Context, length time.Duration) {
+func (n *Service) pause(ctx context.Context, length time.Duration) {
 	timer := time.NewTimer(length)
 	defer timer.Stop()
 	select {
@@ -138,7 +138,7 @@ func (n *Nearby) pause(ctx context.Context, length time.Duration) {
 }
 
 // sendLoop announces this device and sends queries while searching, until the interfaces change.
-func (n *Nearby) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
+func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
 	n.announce(s)
 	again := time.NewTimer(queryIntervalMin) // an announcement may be lost
 	defer again.Stop()
@@ -170,18 +170,18 @@ func (n *Nearby) sendLoop(ctx context.Context, s *socket, interfaces []Interface
 	}
 }
 
-func (n *Nearby) announce(s *socket) {
+func (n *Service) announce(s *socket) {
 	if n.cfg.Port != 0 {
 		n.logErrorOnce(s.send(n.own.pack))
 	}
 }
 
-func (n *Nearby) query(s *socket) {
+func (n *Service) query(s *socket) {
 	n.logErrorOnce(s.send(func(netip.Addr) ([]byte, error) { return packQuery() }))
 }
 
 // logErrorOnce logs why discovery does not work, unless the same error was logged last. Nil resets it.
-func (n *Nearby) logErrorOnce(err error) {
+func (n *Service) logErrorOnce(err error) {
 	message := ""
 	if err != nil && !errors.Is(err, net.ErrClosed) {
 		message = err.Error()
@@ -200,7 +200,7 @@ func (n *Nearby) logErrorOnce(err error) {
 }
 
 // receiveLoop reads packets until the socket is closed.
-func (n *Nearby) receiveLoop(s *socket) {
+func (n *Service) receiveLoop(s *socket) {
 	packet := make([]byte, packetBytesMax+1)
 	for failures := 0; failures < failuresMax; {
 		length, from, err := s.conn.ReadFromUDPAddrPort(packet)
@@ -219,7 +219,7 @@ func (n *Nearby) receiveLoop(s *socket) {
 }
 
 // handlePacket answers a query and reports the devices of the site. It uses the packet's source address, whatever the packet claims.
-func (n *Nearby) handlePacket(s *socket, packet []byte, from netip.Addr) {
+func (n *Service) handlePacket(s *socket, packet []byte, from netip.Addr) {
 	isQuery, answers := parse(packet)
 	if isQuery && n.takeAnswerSlot() {
 		n.announce(s)
@@ -232,7 +232,7 @@ func (n *Nearby) handlePacket(s *socket, packet []byte, from netip.Addr) {
 }
 
 // takeAnswerSlot reports whether answerPause has passed since the last answer, and if so records a new one.
-func (n *Nearby) takeAnswerSlot() bool {
+func (n *Service) takeAnswerSlot() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	now := time.Now()

@@ -45,7 +45,7 @@ func loopback() ([]Interface, error) {
 
 // testDevice is a device that announces itself on loopback and reports whom it found.
 type testDevice struct {
-	*Nearby
+	*Service
 	found chan string
 }
 
@@ -53,7 +53,7 @@ func announce(t *testing.T, authority string, port uint16, sites ...string) *tes
 	t.Helper()
 	s := &testDevice{found: make(chan string, 64)}
 	var err error
-	s.Nearby, err = New(Config{
+	s.Service, err = New(Config{
 		Authority: []byte(authority), Sites: sites, Port: port, Interfaces: loopback, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
 		Found: func(address string) {
 			select {
@@ -85,15 +85,15 @@ func TestDevicesOfASiteFindEachOther(t *testing.T) {
 	a := announce(t, acme, 4711, "LYO")
 	other, elsewhere := announce(t, another, 4712, "LYO"), announce(t, acme, 4713, "BER")
 	b := announce(t, acme, 4714, "PAR", "LYO")
-	b.Look(true)
+	b.SetSearching(true)
 	b.mustFind(t, "4711")
-	a.Look(true)
+	a.SetSearching(true)
 	a.mustFind(t, "4714")
 	// Each hears all of them, and finds only the one that is of its own cluster and site.
-	other.Look(true)
+	other.SetSearching(true)
 	announce(t, another, 4715, "LYO")
 	other.mustFind(t, "4715")
-	elsewhere.Look(true)
+	elsewhere.SetSearching(true)
 	announce(t, acme, 4716, "BER")
 	elsewhere.mustFind(t, "4716")
 }
@@ -197,7 +197,7 @@ func TestWhereMulticastIsRefused(t *testing.T) {
 	})
 	must(t, err)
 	<-asked
-	n.Look(true)
+	n.SetSearching(true)
 	must(t, n.Close())
 	if got := logged.String(); strings.Count(got, "multicast") != 1 {
 		t.Errorf("it said %q", got)

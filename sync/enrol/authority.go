@@ -24,8 +24,8 @@ const (
 	year = 365 * 24 * time.Hour
 	// CertificateValidity is the lifetime of a device's certificate. It is renewed after a third of that, so a device can be offline
 	// for eight months and still connect.
-	CertificateTime   = year
-	authorityValidity = 10 * year
+	CertificateValidity = year
+	authorityValidity   = 10 * year
 	// backdated is how long before its issue a certificate is already valid. A device whose clock is behind must get far enough to be
 	// told so.
 	backdated = 20 * year
@@ -111,7 +111,7 @@ func (a *Authority) Issue(identity Identity, key ed25519.PublicKey, hosts []stri
 		Subject:     pkix.Name{CommonName: identity.Device.String(), Organization: []string{a.cluster.String()}},
 		URIs:        []*url.URL{identity.uri()},
 		NotBefore:   now.Add(-backdated),
-		NotAfter:    now.Add(CertificateTime),
+		NotAfter:    now.Add(CertificateValidity),
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
 	}

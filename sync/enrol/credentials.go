@@ -56,17 +56,17 @@ func (t *Trust) Fingerprint() Fingerprint { return fingerprintOf(t.authority) }
 // uses what Replace installed. They are safe for concurrent use.
 type Credentials struct {
 	device   *Device
-	statusOf func(record.DeviceID) Standing
+	statusOf func(record.DeviceID) DeviceStatus
 	current  atomic.Pointer[credentialSet]
 }
 
 // DeviceStatus is the access that the cluster grants a device.
-type Standing int
+type DeviceStatus int
 
 // The device statuses.
 const (
-	Welcome Standing = iota
-	ShutOut
+	Active DeviceStatus = iota
+	Revoked
 	ToBeWiped // revoked, and its data is to be wiped at the next contact
 	Inactive  // the desktop of an inactive person: it receives nothing, and only nodes take its edits
 )
@@ -80,9 +80,9 @@ type credentialSet struct {
 
 // NewCredentials combines a device with its membership. statusOf returns the status of any device; it is called at every handshake,
 // from several goroutines. If it is nil, all devices are active.
-func NewCredentials(device *Device, membership *Membership, statusOf func(record.DeviceID) Standing) (*Credentials, error) {
+func NewCredentials(device *Device, membership *Membership, statusOf func(record.DeviceID) DeviceStatus) (*Credentials, error) {
 	if statusOf == nil {
-		statusOf = func(record.DeviceID) Standing { return Welcome }
+		statusOf = func(record.DeviceID) DeviceStatus { return Active }
 	}
 	c := &Credentials{device: device, statusOf: statusOf}
 	return c, c.Replace(membership)
@@ -142,14 +142,14 @@ func (c *Credentials) Pool() *x509.CertPool {
 func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Load().trust.Verify(der) }
 
 // StatusOf returns the access that the cluster grants a device.
-func (c *Credentials) Standing(device record.DeviceID) Standing { return c.statusOf(device) }
+func (c *Credentials) StatusOf(device record.DeviceID) DeviceStatus { return c.statusOf(device) }
 
 // Revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
-func (c *Credentials) Revoked(device record.DeviceID) bool { return c.statusOf(device) != Welcome }
+func (c *Credentials) Revoked(device record.DeviceID) bool { return c.statusOf(device) != Active }
 
-// RenewalDue reports whether it is time to renew this device's certificate.
-func (c *Credentials) RenewalDue(now time.Time) bool {
-	return c.Identity().Expires.Sub(now) < CertificateTime*2/3
+// IsRenewalDue reports whether it is time to renew this device's certificate.
+func (c *Credentials) IsRenewalDue(now time.Time) bool {
+	return c.Identity().Expires.Sub(now) < CertificateValidity*2/3
 }
 
 // PublicKeyIn returns the raw Ed25519 key of a certificate that Verify accepted: the key by which the device's edits are checked.

@@ -157,13 +157,13 @@ func TestSealedForOneDeviceAndPurpose(t *testing.T) {
 	}
 }
 
-func founding() enrol.Founding {
-	return enrol.Founding{ClusterName: "Loire hospitals", Founder: enrol.Identity{Role: enrol.Node, Name: "node 1", Sites: []string{"LYO"}}}
+func founding() enrol.ClusterSpec {
+	return enrol.ClusterSpec{ClusterName: "Loire hospitals", Founder: enrol.Identity{Role: enrol.Node, Name: "node 1", Sites: []string{"LYO"}}}
 }
 
 func TestFoundingIsStoredAndReadBack(t *testing.T) {
 	folder, device := t.TempDir(), newDevice(t)
-	authority, membership, err := enrol.Found(device, founding(), time.Now, rand.Reader)
+	authority, membership, err := enrol.CreateCluster(device, founding(), time.Now, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}

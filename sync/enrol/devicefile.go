@@ -37,7 +37,7 @@ func LoadOrCreateDevice(path string, folderKey []byte, random io.Reader) (*Devic
 	}
 	device, err := f.loadOrCreate()
 	if err == nil {
-		diskfile.KeepSpare(path, secretMode)
+		diskfile.UpdateBackup(path, secretMode)
 	}
 	return device, err
 }

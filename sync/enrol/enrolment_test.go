@@ -49,7 +49,7 @@ func startTestCluster(t testing.TB, change func(*enrol.IssuerConfig)) *testClust
 	t.Helper()
 	o := &testCluster{now: time.Date(2026, 11, 21, 8, 0, 0, 0, time.UTC)}
 	device := newDevice(t)
-	authority, membership, err := enrol.Found(device, founding(), o.wall, rand.Reader)
+	authority, membership, err := enrol.CreateCluster(device, founding(), o.wall, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,8 +58,8 @@ func startTestCluster(t testing.TB, change func(*enrol.IssuerConfig)) *testClust
 	}
 	config := enrol.IssuerConfig{
 		Authority: authority, Ledger: openLedger(t, filepath.Join(t.TempDir(), "invites")), Wall: o.wall, Random: rand.Reader,
-		Log:      slog.New(slog.DiscardHandler),
-		Admitted: func(_ context.Context, a enrol.Admission) error { o.admitted = append(o.admitted, a); return o.refuse },
+		Log:     slog.New(slog.DiscardHandler),
+		OnAdmit: func(_ context.Context, a enrol.Admission) error { o.admitted = append(o.admitted, a); return o.refuse },
 		Peers: func() []enrol.Peer {
 			return []enrol.Peer{{Device: device.ID(), Role: enrol.Node, Name: "node 1", Addresses: []string{o.address}}}
 		},
@@ -93,7 +93,7 @@ func serve(t testing.TB, issuer *enrol.Issuer, credentials *enrol.Credentials) (
 
 func (o *testCluster) invite(t testing.TB, role enrol.Role) enrol.Invite {
 	t.Helper()
-	invite, err := o.issuer.Invite(t.Context(), enrol.InviteWish{Site: "LYO", Role: role, Addresses: []string{o.address}})
+	invite, err := o.issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: role, Addresses: []string{o.address}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -168,7 +168,7 @@ func TestNodeJoinsAndAdmits(t *testing.T) {
 	})
 	invite, err := issuer.Invite(
 		t.Context(),
-		enrol.InviteWish{Site: "PAR", Role: enrol.Desktop, Addresses: []string{"127.0.0.1:1", serve(t, issuer, credentials)}},
+		enrol.InviteRequest{Site: "PAR", Role: enrol.Desktop, Addresses: []string{"127.0.0.1:1", serve(t, issuer, credentials)}},
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -235,14 +235,14 @@ func TestInvitesThatAreRefused(t *testing.T) {
 	}
 }
 
-func TestWhoeverIsInvitedIsNobodyElse(t *testing.T) {
+func TestInviteeCannotClaimAnotherPerson(t *testing.T) {
 	admin, own, invited := uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7())
 	o := startTestCluster(t, func(c *enrol.IssuerConfig) {
 		c.ClaimPerson = func(_ context.Context, person record.ID, _ record.DeviceID) bool { return person != admin }
 	})
 	join := func(claimed, named record.ID) record.ID {
 		t.Helper()
-		invite, err := o.issuer.Invite(t.Context(), enrol.InviteWish{Site: "LYO", Role: enrol.Desktop, Person: named, Addresses: []string{o.address}})
+		invite, err := o.issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: enrol.Desktop, Person: named, Addresses: []string{o.address}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -276,7 +276,7 @@ func TestWhoeverIsInvitedIsNobodyElse(t *testing.T) {
 	}
 }
 
-func TestAnAdmissionThatTheClusterCannotNoteIsNotLost(t *testing.T) {
+func TestFailedAdmissionCanBeRetried(t *testing.T) {
 	o := startTestCluster(t, nil)
 	invite, anna := o.invite(t, enrol.Desktop), o.applicant(t)
 	o.refuse = errors.New("no leader")
@@ -302,11 +302,11 @@ func TestRenewal(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := credentials.Identity()
-	if credentials.RenewalDue(o.wall()) {
+	if credentials.IsRenewalDue(o.wall()) {
 		t.Error("due at once")
 	}
-	o.advanceClock(2 * enrol.CertificateTime) // cut off for two years: expired, and still to be renewed
-	if !credentials.RenewalDue(o.wall()) {
+	o.advanceClock(2 * enrol.CertificateValidity) // cut off for two years: expired, and still to be renewed
+	if !credentials.IsRenewalDue(o.wall()) {
 		t.Error("never due")
 	}
 	renewed, err := anna.Renew(t.Context(), joined.Membership, []string{"127.0.0.1:1", o.address})

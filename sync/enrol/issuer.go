@@ -41,7 +41,7 @@ type IssuerConfig struct {
 	// the device's. Nil means never. Without this check any invitee could claim to be the administrator.
 	ClaimPerson func(context.Context, record.ID, record.DeviceID) bool
 	// SimilarNames returns the names of known people that resemble name, except the person but.
-	Alike func(name string, but record.ID) []string
+	SimilarNames func(name string, but record.ID) []string
 	// Sites returns the sites that the cluster now assigns to a device, its location first, for a renewed certificate. If it is nil or
 	// returns none, those of the old certificate are kept.
 	Sites func(record.DeviceID) []string
@@ -49,7 +49,7 @@ type IssuerConfig struct {
 	// may be called more than once for a device. An error stops the admission, and the device may retry with the same invite unless the
 	// error is InviteUsed. That means that the invite has admitted another device elsewhere, which can happen if a node's ledger was
 	// copied or restored.
-	Admitted func(context.Context, Admission) error
+	OnAdmit func(context.Context, Admission) error
 	// Timeout bounds a whole enrolment on the issuer's side. 0 means twice limit.HandshakeTime.
 	Timeout time.Duration
 	Wall    clock.Wall
@@ -87,14 +87,14 @@ func NewIssuer(c IssuerConfig) *Issuer {
 	if c.ClaimPerson == nil {
 		c.ClaimPerson = func(context.Context, record.ID, record.DeviceID) bool { return false }
 	}
-	if c.Admitted == nil {
-		c.Admitted = func(context.Context, Admission) error { return nil }
+	if c.OnAdmit == nil {
+		c.OnAdmit = func(context.Context, Admission) error { return nil }
 	}
 	return &Issuer{c}
 }
 
 // InviteRequest describes the invite to create.
-type InviteWish struct {
+type InviteRequest struct {
 	Site      string
 	Role      Role
 	Person    record.ID // zero: whoever joins
@@ -104,7 +104,7 @@ type InviteWish struct {
 }
 
 // Invite creates an invite and records it in the ledger.
-func (i *Issuer) Invite(ctx context.Context, req InviteWish) (Invite, error) {
+func (i *Issuer) Invite(ctx context.Context, req InviteRequest) (Invite, error) {
 	const op = "enrol.Issuer.Invite"
 	if req.ValidFor == 0 {
 		req.ValidFor = inviteValidity
@@ -255,10 +255,10 @@ func (i *Issuer) join(ctx context.Context, r *request, signed signedRequest, bin
 // checkSimilarNames returns PersonKnown if a known person has a similar name, so that a typing error does not separate users from their
 // own work. They must then confirm who they are.
 func (i *Issuer) checkSimilarNames(issued IssuedInvite, r *request, person record.ID) error {
-	if !r.CheckSimilarNames || issued.Person != uuid.Nil || strings.TrimSpace(r.PersonName) == "" || i.Alike == nil {
+	if !r.CheckSimilarNames || issued.Person != uuid.Nil || strings.TrimSpace(r.PersonName) == "" || i.SimilarNames == nil {
 		return nil
 	}
-	names := i.Alike(r.PersonName, person)
+	names := i.SimilarNames(r.PersonName, person)
 	if len(names) == 0 {
 		return nil
 	}
@@ -332,9 +332,9 @@ func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key
 	if err != nil {
 		return nil, err
 	}
-	identity.Cluster, identity.Device, identity.Expires = i.Authority.Cluster(), record.DeviceOf(key), i.Wall().Add(CertificateTime)
+	identity.Cluster, identity.Device, identity.Expires = i.Authority.Cluster(), record.DeviceOf(key), i.Wall().Add(CertificateValidity)
 	admission := Admission{Identity: identity, PublicKey: key, PersonName: r.PersonName, Addresses: r.Addresses, Renewal: invite == InviteID{}, Invite: invite}
-	if err := i.Admitted(ctx, admission); err != nil {
+	if err := i.OnAdmit(ctx, admission); err != nil {
 		if fault.Is(err, InviteUsed) {
 			return nil, err
 		}

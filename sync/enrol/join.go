@@ -21,15 +21,15 @@ const sentenceBytesMax = 512
 
 // Applicant is a device that wants to join, or to renew its certificate.
 type Applicant struct {
-	Device     *Device
-	Name       string    // of the device
-	Person     record.ID // the device's person so far, if the invite names none; the issuer may reject it
-	PersonName string
-	AskAlike   bool     // fail with PersonKnown, leaving the invite unused, if a known person has a similar name
-	Hosts      []string // as in Authority.Issue
-	Addresses  []string // where the device itself can be reached, if at all
-	Wall       clock.Wall
-	Random     io.Reader // safe for concurrent use
+	Device            *Device
+	Name              string    // of the device
+	Person            record.ID // the device's person so far, if the invite names none; the issuer may reject it
+	PersonName        string
+	CheckSimilarNames bool     // fail with PersonKnown, leaving the invite unused, if a known person has a similar name
+	Hosts             []string // as in Authority.Issue
+	Addresses         []string // where the device itself can be reached, if at all
+	Wall              clock.Wall
+	Random            io.Reader // safe for concurrent use
 	// Dial opens the connection below TLS. Nil means TCP.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
 }
@@ -46,7 +46,7 @@ type JoinResult struct {
 func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error) {
 	body, err := record.Encode(request{
 		Millis: a.Wall().UnixMilli(), Invite: invite.ID(), Key: a.Device.PublicKey(), Box: a.Device.BoxKey(),
-		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses, CheckSimilarNames: a.AskAlike,
+		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses, CheckSimilarNames: a.CheckSimilarNames,
 	})
 	if err != nil {
 		return nil, err

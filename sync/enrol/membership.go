@@ -38,14 +38,14 @@ type Peer struct {
 }
 
 // ClusterSpec describes a new cluster. The founder is its first device.
-type Founding struct {
+type ClusterSpec struct {
 	ClusterName string
 	Founder     Identity // Role, Name, Person and Sites
 	Hosts       []string // as in Authority.Issue
 }
 
 // CreateCluster creates a new cluster with the device as its first member and holder of the authority.
-func Found(device *Device, f Founding, wall clock.Wall, random io.Reader) (*Authority, *Membership, error) {
+func CreateCluster(device *Device, f ClusterSpec, wall clock.Wall, random io.Reader) (*Authority, *Membership, error) {
 	authority, err := NewAuthority(f.ClusterName, wall, random)
 	if err != nil {
 		return nil, nil, err
@@ -76,7 +76,7 @@ func SaveMembership(path string, m *Membership) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.ReplaceBoth(path, append(raw, '\n'), secretMode)
+	return diskfile.ReplaceWithBackup(path, append(raw, '\n'), secretMode)
 }
 
 // LoadMembership reads what SaveMembership wrote. It returns fault.NotFound if the device has not joined a cluster. A damaged file is
@@ -116,7 +116,7 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 	if err != nil {
 		return err
 	}
-	return diskfile.ReplaceBoth(path, sealed, secretMode)
+	return diskfile.ReplaceWithBackup(path, sealed, secretMode)
 }
 
 // LoadAuthority reads what SaveAuthority wrote. It returns fault.NotFound if this device does not hold the authority. A damaged file is

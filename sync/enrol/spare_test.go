@@ -14,7 +14,7 @@ import (
 )
 
 // The two files that make up a device's identity are damaged, and each is restored from its spare copy.
-func TestADamagedIdentityIsMended(t *testing.T) {
+func TestDamagedIdentityIsRepaired(t *testing.T) {
 	folder := t.TempDir()
 	key, membership := filepath.Join(folder, "key"), filepath.Join(folder, "membership.json")
 	secret := make([]byte, 32)
@@ -25,7 +25,7 @@ func TestADamagedIdentityIsMended(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, joined, err := enrol.Found(device, enrol.Founding{ClusterName: "Works", Founder: enrol.Identity{
+	_, joined, err := enrol.CreateCluster(device, enrol.ClusterSpec{ClusterName: "Works", Founder: enrol.Identity{
 		Role: enrol.Desktop, Name: "Laptop", Person: uuid.Must(uuid.NewV7()), Sites: []string{"LYO"},
 	}}, time.Now, rand.Reader)
 	if err == nil {

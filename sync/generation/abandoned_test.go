@@ -14,7 +14,7 @@ func TestAnAbandonedFrontierIsLeftBehindHoweverOld(t *testing.T) {
 	lineage := generation.Lineage{{
 		Generation: 2, Bases: []generation.Base{{Space: "org", Generation: 1, Commit: 9000}}, Abandoned: []record.Frontier{branch},
 	}}
-	if !lineage.Left(branch) || lineage.Left(trunk) {
-		t.Errorf("left behind: the branch %t, the trunk %t", lineage.Left(branch), lineage.Left(trunk))
+	if !lineage.IsAbandoned(branch) || lineage.IsAbandoned(trunk) {
+		t.Errorf("left behind: the branch %t, the trunk %t", lineage.IsAbandoned(branch), lineage.IsAbandoned(trunk))
 	}
 }

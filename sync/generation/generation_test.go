@@ -53,7 +53,7 @@ func lineage(t *testing.T, statements ...*generation.Statement) generation.Linea
 	return l
 }
 
-func TestOnlyWhatTheAuthoritySignedIsBelieved(t *testing.T) {
+func TestOnlySignedStatementsAreAccepted(t *testing.T) {
 	key := authority()
 	sign := func(message []byte) []byte { return ed25519.Sign(key, message) }
 	raw, err := generation.Statement{Cluster: cluster, Generation: generation.After(1, 7), Founder: record.DeviceID{1}}.Sign(sign)
@@ -116,21 +116,21 @@ func TestWhatARecoveryLeavesBehind(t *testing.T) {
 		"at the base of the third":              {two, frontierAt(rival, 120), false, third, 120},
 		"a generation that nobody has heard of": {two, frontierAt(third+1<<32, 5), false, 0, 0},
 	} {
-		if left := c.lineage.Left(c.at); left != c.left {
+		if left := c.lineage.IsAbandoned(c.at); left != c.left {
 			t.Errorf("%s: left behind is %v", name, left)
 		}
 		if next := c.lineage.NextGeneration(c.at); next != c.next {
 			t.Errorf("%s: next is %s, want %s", name, generation.Name(next), generation.Name(c.next))
 		}
-		if common := c.lineage.Common(c.at); c.lineage != nil && c.at.Commit > 0 && common != c.common {
+		if common := c.lineage.LastCommonCommit(c.at); c.lineage != nil && c.at.Commit > 0 && common != c.common {
 			t.Errorf("%s: common up to %d, want %d", name, common, c.common)
 		}
 	}
 }
 
-func TestASpaceThatNobodyHeldIsLeftWhole(t *testing.T) {
+func TestUnlistedSpaceIsAbandonedEntirely(t *testing.T) {
 	l := lineage(t, begin(t, generation.After(1, 5)))
-	if !l.Left(frontierAt(1, 3)) || l.Common(frontierAt(1, 3)) != 0 {
+	if !l.IsAbandoned(frontierAt(1, 3)) || l.LastCommonCommit(frontierAt(1, 3)) != 0 {
 		t.Fatal("a space that the recovery does not name counts as taken over")
 	}
 }
@@ -152,7 +152,7 @@ func FuzzOpen(f *testing.F) {
 }
 
 // Commits that only the founder's log held may conflict with what the rest of the cluster committed without it.
-func TestWhatTheFounderAloneHeldIsNotTakenForAgreed(t *testing.T) {
+func TestFoundersTailIsNotAssumedCommitted(t *testing.T) {
 	second := generation.After(1, 5)
 	with := base(1, 100)
 	with.Tail = []record.Hash{{1, 98}, {1, 99}, {1, 100}}
@@ -176,7 +176,7 @@ func TestWhatTheFounderAloneHeldIsNotTakenForAgreed(t *testing.T) {
 		"at its number, otherwise":  {odd(100), true, 0, 97},
 		"beyond, from who knows it": {odd(105), true, 0, 97},
 	} {
-		if left, next, common := l.Left(c.at), l.NextGeneration(c.at), l.Common(c.at); left != c.left || next != c.next || common != c.common {
+		if left, next, common := l.IsAbandoned(c.at), l.NextGeneration(c.at), l.LastCommonCommit(c.at); left != c.left || next != c.next || common != c.common {
 			t.Errorf("%s: left %v, next %d, common %d", name, left, next, common)
 		}
 	}

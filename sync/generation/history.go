@@ -20,7 +20,7 @@ type MetaStore interface {
 const keyPrefix = "generation/"
 
 // History stores the recovery statements that a replica knows. It is safe for concurrent use.
-type Book struct {
+type History struct {
 	meta       MetaStore
 	verify     func(message, signature []byte) bool
 	cluster    string
@@ -33,8 +33,8 @@ type Book struct {
 
 // OpenHistory loads the statements from the named values of a replica of the cluster. verify reports whether the cluster's authority
 // signed a message. onRecovery, which may be nil, is called from Learn's goroutine when a newer recovery becomes known.
-func OpenBook(meta MetaStore, cluster string, verify func(message, signature []byte) bool, onRecovery func(Lineage)) (*Book, error) {
-	b := &Book{meta: meta, verify: verify, cluster: cluster, onRecovery: onRecovery, raw: map[uint64][]byte{}}
+func OpenHistory(meta MetaStore, cluster string, verify func(message, signature []byte) bool, onRecovery func(Lineage)) (*History, error) {
+	b := &History{meta: meta, verify: verify, cluster: cluster, onRecovery: onRecovery, raw: map[uint64][]byte{}}
 	names, err := meta.MetaNames(keyPrefix)
 	if err != nil {
 		return nil, err
@@ -58,14 +58,14 @@ func OpenBook(meta MetaStore, cluster string, verify func(message, signature []b
 }
 
 // Lineage returns the currently known statements.
-func (b *Book) Lineage() Lineage {
+func (b *History) Lineage() Lineage {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.lineage
 }
 
 // Statements returns the signed statements, oldest first.
-func (b *Book) Statements() [][]byte {
+func (b *History) Statements() [][]byte {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all := make([][]byte, 0, len(b.lineage))
@@ -76,7 +76,7 @@ func (b *Book) Statements() [][]byte {
 }
 
 // Learn stores the new statements durably. If the authority has not signed one of them, it returns an error and stores none.
-func (b *Book) Learn(ctx context.Context, statements [][]byte) error {
+func (b *History) Learn(ctx context.Context, statements [][]byte) error {
 	opened := make([]*Statement, 0, len(statements))
 	for _, raw := range statements {
 		s, err := Open(raw, b.verify, b.cluster)
@@ -93,7 +93,7 @@ func (b *Book) Learn(ctx context.Context, statements [][]byte) error {
 }
 
 // storeNew stores the statements that are not yet known, and reports whether the newest generation changed.
-func (b *Book) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
+func (b *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	before := b.lineage.Generation()
@@ -112,13 +112,13 @@ func (b *Book) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) 
 }
 
 // Generation returns the newest generation that is known, or 0.
-func (b *Book) Generation() uint64 { return b.Lineage().Generation() }
+func (b *History) Generation() uint64 { return b.Lineage().Generation() }
 
 // IsAbandoned calls Lineage.IsAbandoned on the current lineage.
-func (b *Book) Left(f record.Frontier) bool { return b.Lineage().Left(f) }
+func (b *History) IsAbandoned(f record.Frontier) bool { return b.Lineage().IsAbandoned(f) }
 
 // NextGeneration calls Lineage.NextGeneration on the current lineage.
-func (b *Book) Next(f record.Frontier) uint64 { return b.Lineage().NextGeneration(f) }
+func (b *History) NextGeneration(f record.Frontier) uint64 { return b.Lineage().NextGeneration(f) }
 
 // LastCommonCommit calls Lineage.LastCommonCommit on the current lineage.
-func (b *Book) Common(f record.Frontier) uint64 { return b.Lineage().Common(f) }
+func (b *History) LastCommonCommit(f record.Frontier) uint64 { return b.Lineage().LastCommonCommit(f) }

@@ -51,7 +51,7 @@ func (l Lineage) find(generation uint64) *Statement {
 
 // IsAbandoned reports whether a frontier lies on a branch that a recovery abandoned, so that the newest generation does not continue
 // from it.
-func (l Lineage) Left(f record.Frontier) bool {
+func (l Lineage) IsAbandoned(f record.Frontier) bool {
 	s := l.Latest()
 	for s != nil && f.Commit > 0 && f.Generation < s.Generation {
 		b := s.base(f.Space)
@@ -81,11 +81,11 @@ func (l Lineage) NextGeneration(f record.Frontier) uint64 {
 
 // LastCommonCommit returns the commit number up to which a frontier's history is shared with the newest generation, or 0 if the
 // statements do not tell.
-func (l Lineage) Common(f record.Frontier) uint64 {
+func (l Lineage) LastCommonCommit(f record.Frontier) uint64 {
 	// If a recovery was itself abandoned, its base may still be shared.
 	common := f
 	for s := l.find(f.Generation); s != nil; s = l.find(common.Generation) {
-		if !l.Left(common) {
+		if !l.IsAbandoned(common) {
 			return common.Commit
 		}
 		b := s.base(f.Space)
@@ -99,7 +99,7 @@ func (l Lineage) Common(f record.Frontier) uint64 {
 		case b.Generation < common.Generation:
 			return 0
 		// a replica that continued from the founder's tail withdraws a little more than necessary
-		case b.Generation == common.Generation && l.Left(common):
+		case b.Generation == common.Generation && l.IsAbandoned(common):
 			return min(b.lastUndisputedCommit(), common.Commit)
 		case b.Generation == common.Generation:
 			return min(b.Commit, common.Commit)

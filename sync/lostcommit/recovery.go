@@ -39,12 +39,12 @@ type Peers interface {
 
 // Host is the program that the tracker runs in.
 type Host struct {
-	Group RaftCluster
+	Raft  RaftCluster
 	Peers Peers
 	// CanBeginGeneration reports whether this node can begin a generation without abandoning another node.
-	MayBegin func() bool
+	CanBeginGeneration func() bool
 	// BeginGeneration begins a generation that continues from this node's history and abandons the frontiers.
-	Begin func(ctx context.Context, abandoned []record.Frontier) error
+	BeginGeneration func(ctx context.Context, abandoned []record.Frontier) error
 	// Changed is called when Status has changed.
 	Changed func()
 }
@@ -56,7 +56,7 @@ func (t *Tracker) Run(ctx context.Context, host Host) {
 		if err := errors.Join(t.step(ctx, host), t.save(ctx)); err != nil && ctx.Err() == nil {
 			t.cfg.Log.Warn("The recovery of lost commits is tried again.", "error", err)
 		}
-		host.Group.Resume()
+		host.Raft.Resume()
 		now := t.Status()
 		if !slices.Equal(now.Witnesses, reported.Witnesses) || now.Stopped != reported.Stopped || now.Manual != reported.Manual {
 			reported = now
@@ -93,12 +93,12 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 		return nil
 	}
 	// Only the leader, once it has applied its whole log, knows that the commits it lacks are not still in transit.
-	leads := host.Group.Leader().Self
-	certain := leads && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Group.Barrier(ctx) == nil
-	if host.Group.Err() != nil { // it applies nothing, and is about to copy everything from the others
+	leads := host.Raft.Leader().Self
+	certain := leads && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Raft.Barrier(ctx) == nil
+	if host.Raft.Err() != nil { // it applies nothing, and is about to copy everything from the others
 		leads, certain = false, false
 	}
-	members, err := host.Group.Members()
+	members, err := host.Raft.Members()
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 
 // reviewEvidence compares one piece of evidence with the store, and drops it, confirms it or marks it as diverged.
 func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, certain bool) {
-	excluded, superseded := t.cfg.Excluded(seen.Witness), t.cfg.Generations.Left(seen.Frontier)
+	excluded, superseded := t.cfg.IsExcluded(seen.Witness), t.cfg.Generations.IsAbandoned(seen.Frontier)
 	handedOver := superseded && hasHandedOver(peers.Spaces(seen.Witness), seen.Frontier)
 	relation := session.Diverged
 	if !superseded {
@@ -213,7 +213,7 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 	t.replaying = true
 	t.mu.Unlock()
 
-	err := t.replay(ctx, host.Group, scripts)
+	err := t.replay(ctx, host.Raft, scripts)
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -232,7 +232,7 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 
 // beginGenerationIfDiverged begins a new generation for the histories that have diverged, once everything replayable has been replayed.
 func (t *Tracker) beginGenerationIfDiverged(ctx context.Context, host Host) error {
-	canBegin, now := host.MayBegin(), t.cfg.Wall()
+	canBegin, now := host.CanBeginGeneration(), t.cfg.Wall()
 	t.mu.Lock()
 	var abandoned []record.Frontier
 	waits := false
@@ -247,5 +247,5 @@ func (t *Tracker) beginGenerationIfDiverged(ctx context.Context, host Host) erro
 	if waits || !canBegin || len(abandoned) == 0 {
 		return nil
 	}
-	return host.Begin(ctx, abandoned)
+	return host.BeginGeneration(ctx, abandoned)
 }

@@ -40,10 +40,10 @@ func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	device := nodetest.NewSigner("node")
 	b := &fixture{desktop: nodetest.NewSigner("desktop"), store: nodetest.Store(t, t.TempDir(), device)}
-	book, err := generation.OpenBook(b.store, "cluster", nil, nil)
+	book, err := generation.OpenHistory(b.store, "cluster", nil, nil)
 	must(t, err)
 	b.tracker, err = Open(Config{
-		Store: b.store, Devices: b, Generations: book, Excluded: func(record.DeviceID) bool { return false },
+		Store: b.store, Devices: b, Generations: book, IsExcluded: func(record.DeviceID) bool { return false },
 		Wall: time.Now, Log: slog.New(slog.DiscardHandler),
 	})
 	must(t, err)
@@ -55,7 +55,7 @@ func newFixture(t *testing.T) *fixture {
 	for !n.Leader().Self {
 		time.Sleep(time.Millisecond)
 	}
-	b.host = Host{Group: n, Peers: b, MayBegin: func() bool { return true }, Begin: func(_ context.Context, abandoned []record.Frontier) error {
+	b.host = Host{Raft: n, Peers: b, CanBeginGeneration: func() bool { return true }, BeginGeneration: func(_ context.Context, abandoned []record.Frontier) error {
 		b.begun = abandoned
 		return nil
 	}}
@@ -74,7 +74,7 @@ func TestAnInventedOutcomeIsNotAdopted(t *testing.T) {
 	w := b.tracker.Witness(b.desktop.ID())
 	w.Report(session.Finding{Frontier: theirs})
 	must(t, b.tracker.step(t.Context(), b.host))
-	w.Take(&session.Commits{Space: nodetest.Lyon, From: 1, Rows: []session.CommitRow{{Outcome: invented, Time: edit.Time, Sealed: &edit.Sealed}}})
+	w.AddCommits(&session.Commits{Space: nodetest.Lyon, From: 1, Rows: []session.CommitRow{{Outcome: invented, Time: edit.Time, Sealed: &edit.Sealed}}})
 	must(t, b.tracker.step(t.Context(), b.host))
 	if outcome, found := b.store.Outcome(edit.ID); !found || outcome.Result != record.Applied {
 		t.Errorf("the outcome is %+v, not the leader's own", outcome)
@@ -103,7 +103,7 @@ func (follower) Leader() node.Leadership { return node.Leadership{Leader: record
 func TestAFollowerThatIsBehindReportsNothing(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
-	b.host.Group = follower{b.host.Group}
+	b.host.Raft = follower{b.host.Raft}
 	b.tracker.Witness(b.desktop.ID()).Report(session.Finding{Frontier: record.Frontier{Space: nodetest.Lyon, Commit: 9}})
 	must(t, b.tracker.step(t.Context(), b.host))
 	if status := b.tracker.Status(); status.Stopped || len(status.Witnesses) > 0 {

@@ -68,7 +68,7 @@ func (t *Tracker) replayEntry(ctx context.Context, cluster RaftCluster, s *repla
 
 // storeAsTentative stores the edit of the queue's first commit as a tentative edit, verified like any received one, and returns it.
 func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record.Edit, error) {
-	place, err := record.DecodeOutcomePlace(s.rows[0].Outcome)
+	place, err := record.DecodeOutcomeHeader(s.rows[0].Outcome)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +87,7 @@ func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record
 // signedRun returns an incarnation's first edits among the rows, up to one with a signature, which covers those before it.
 func signedRun(rows []session.CommitRow, of record.Incarnation) (run []record.Sealed) {
 	for _, row := range rows {
-		place, err := record.DecodeOutcomePlace(row.Outcome)
+		place, err := record.DecodeOutcomeHeader(row.Outcome)
 		if err != nil || place.Edit.Incarnation != of || row.Sealed == nil {
 			continue
 		}

@@ -29,9 +29,9 @@ type Config struct {
 	Devices     session.Devices
 	Generations session.Generations
 	// IsExcluded reports whether a device's evidence is ignored, as when it is revoked.
-	Excluded func(record.DeviceID) bool
-	Wall     clock.Wall
-	Log      *slog.Logger
+	IsExcluded func(record.DeviceID) bool
+	Wall       clock.Wall
+	Log        *slog.Logger
 }
 
 // Tracker collects the evidence of one node and acts on it. It is safe for concurrent use.

@@ -43,7 +43,7 @@ func (w witness) find(space record.Space) *evidence {
 
 // Report implements session.Witness.
 func (w witness) Report(found session.Finding) {
-	if w.cfg.Excluded(w.device) {
+	if w.cfg.IsExcluded(w.device) {
 		return
 	}
 	w.mu.Lock()
@@ -73,7 +73,7 @@ func (w witness) Wanted() (record.Space, bool) {
 }
 
 // AddCommits implements session.Witness.
-func (w witness) Take(m *session.Commits) {
+func (w witness) AddCommits(m *session.Commits) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	e := w.find(m.Space)

@@ -26,7 +26,7 @@ func consecutiveEntries(t *testing.T, n int) (data [][]byte) {
 		}
 		f := s.Frontier(nodetest.Lyon)
 		f.Space = nodetest.Lyon
-		plan, err := planner.Plan(context.Background(), Situation{
+		plan, err := planner.Plan(context.Background(), PlanInput{
 			Frontier: f, Generation: 1, Now: clock.At(time.Unix(int64(i+1), 0)), Committed: s,
 			Sequence: func(of record.Incarnation) uint64 { return s.CommittedSequence(nodetest.Lyon, of) },
 			Pending: func(after store.PendingCursor, most int) []*record.Edit {
@@ -54,7 +54,7 @@ func newMachine(t *testing.T) *stateMachine {
 }
 
 // However Raft batches its log, each entry has the same result as on its own, and the final state is the same.
-func TestABatchIsWhatItsEntriesAreOneByOne(t *testing.T) {
+func TestBatchEqualsEntriesAppliedSingly(t *testing.T) {
 	e := consecutiveEntries(t, 6)
 	logs := []*raft.Log{
 		{
@@ -92,7 +92,7 @@ func TestABatchIsWhatItsEntriesAreOneByOne(t *testing.T) {
 	}
 }
 
-func TestABatchInWhichNothingGoesWrongIsOneStepOfTheStore(t *testing.T) {
+func TestValidBatchIsOneTransaction(t *testing.T) {
 	var logs []*raft.Log
 	for i, data := range consecutiveEntries(t, 5) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
@@ -108,7 +108,7 @@ func TestABatchInWhichNothingGoesWrongIsOneStepOfTheStore(t *testing.T) {
 
 // An entry is occasionally rejected on all members alike. Only many rejections in a row mean that this member has diverged, and a batch
 // that applies also resets the count.
-func TestEntriesRefusedNowAndThenPartNobody(t *testing.T) {
+func TestOccasionalRejectionsAreNotDivergence(t *testing.T) {
 	const rounds = divergenceThreshold + 3
 	data := consecutiveEntries(t, 2*rounds+2)
 	m, index := newMachine(t), uint64(0)

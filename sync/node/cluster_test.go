@@ -46,20 +46,20 @@ func (s *server) up(founder bool) {
 	s.listener, err = transport.Listen(ctx, transport.Config{
 		Addresses: []string{
 			s.port,
-		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: discardLogger(), Entries: uint64(len(s.formats)),
+		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: discardLogger(), EntryFormat: uint64(len(s.formats)),
 	})
 	must(s.t, err)
 	s.port = s.listener.Addresses()[0]
 	layer := transport.NewRaftLayer(
 		s.listener.Protocol(transport.Raft),
-		&transport.Dialer{Credentials: s.credentials, Wall: time.Now, Entries: uint64(len(s.formats))},
+		&transport.Dialer{Credentials: s.credentials, Wall: time.Now, EntryFormat: uint64(len(s.formats))},
 		transport.Raft,
 		s.port,
 		nil,
 	)
 	s.node, err = node.New(ctx, node.Config{
 		Store: s.store, Decider: s.decider, Device: s.id(), Dir: filepath.Join(s.dir, "raft"), Stream: raft.StreamLayer(layer), Bootstrap: founder,
-		Timing: node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, TrailingEntries: s.trailing, Formats: s.formats, Reads: layer.Reads,
+		Timing: node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, TrailingEntries: s.trailing, Formats: s.formats, MemberFormat: layer.MemberFormat,
 	})
 	must(s.t, err)
 }

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestAnEditThatDoesNotComeIsWaitedForOnce(t *testing.T) {
+func TestMissingDependencyIsAwaitedOnlyOnce(t *testing.T) {
 	var p dependencyTimer
 	begun := time.Unix(1000, 0)
 	next := record.EditID{Incarnation: record.Incarnation{Device: record.DeviceID{1}, Number: 1}, Sequence: 4}

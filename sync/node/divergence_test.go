@@ -16,7 +16,7 @@ import (
 )
 
 // A node that skips an entry that the others apply rejects everything after it. That must be reported, or its users would wait forever.
-func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
+func TestDivergedNodeReportsIt(t *testing.T) {
 	cluster := enroltest.New(t)
 	servers := []*server{
 		newServer(t, cluster, "node 0", nodetest.Decider{}),
@@ -58,7 +58,7 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 		"the other follower has everything",
 		func() bool { return sound.store.Frontier(nodetest.Lyon) == leader.store.Frontier(nodetest.Lyon) },
 	)
-	for deadline := time.After(30 * time.Second); !fault.Is(odd.node.Err(), node.Parted); {
+	for deadline := time.After(30 * time.Second); !fault.Is(odd.node.Err(), node.Diverged); {
 		select {
 		case <-time.After(20 * time.Millisecond):
 		case <-deadline:
@@ -75,7 +75,7 @@ func TestANodeThatPartedFromTheOthersSaysSo(t *testing.T) {
 
 // Two of three nodes come back with data older than their logs, before the intact one does. As leader, neither could bring anybody up
 // to date and the cluster would stall permanently, so they leave leadership to the intact one.
-func TestDamagedNodesLeaveTheLeadToTheWholeOne(t *testing.T) {
+func TestDamagedNodesLetIntactNodeLead(t *testing.T) {
 	servers := startCluster(t, 3, nodetest.Decider{})
 	whole := leaderAmong(t, servers...)
 	_, drafts := tickets(40)

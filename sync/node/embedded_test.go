@@ -76,7 +76,7 @@ func TestADesktopOnItsOwnCommits(t *testing.T) {
 	begun := time.Now()
 	startEmbedded(t, s, device, t.TempDir())
 	ticket := nodetest.NewID()
-	ids := appendAll(t, s, nodetest.Ticket(ticket, "Printer on fire"), nodetest.Take(ticket, "Ada"), nodetest.Take(ticket, "Bob"))
+	ids := appendAll(t, s, nodetest.Ticket(ticket, "Printer on fire"), nodetest.Claim(ticket, "Ada"), nodetest.Claim(ticket, "Bob"))
 	waitAllCommitted(t, s)
 	t.Logf("committed %v after the start", time.Since(begun))
 	state, err := s.Committed(ticket)
@@ -160,12 +160,12 @@ func TestALostStore(t *testing.T) {
 	checkOutcomes(t, second, ids, append(made, lost)) // the log still had it
 }
 
-func TestPoisonStopsNobody(t *testing.T) {
+func TestPoisonDoesNotBlockOtherEdits(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	ticket := nodetest.NewID()
 	explode := nodetest.Retitle(ticket, "Boom")
-	explode.Action = nodetest.Explode
+	explode.Action = nodetest.ActionPanic
 	ids := appendAll(t, s, nodetest.Ticket(ticket, "Before"), explode, nodetest.Retitle(ticket, "After"))
 	startEmbedded(t, s, device, t.TempDir())
 	waitAllCommitted(t, s)
@@ -198,7 +198,7 @@ func TestAnEditThatWaitsHoldsUpItsDeviceOnly(t *testing.T) {
 	}
 }
 
-func TestAGenerationIsRaised(t *testing.T) {
+func TestSpaceAdvancesToNewGeneration(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	dir := t.TempDir()

@@ -19,7 +19,7 @@ func logContains(t *testing.T, dir, text string) bool {
 	return bytes.Contains(raw, []byte(text))
 }
 
-func TestASealedLogOpensWithItsKeyOnly(t *testing.T) {
+func TestEncryptedLogOpensOnlyWithItsKey(t *testing.T) {
 	const secret = "the password of the safe"
 	key := bytes.Repeat([]byte{7}, 32)
 	for _, sealed := range []bool{false, true} {

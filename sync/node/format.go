@@ -77,10 +77,10 @@ func (n *Node) commonFormat() uint64 {
 // memberFormat returns the newest format that a member has said it reads, or 0 if unknown.
 func (n *Node) memberFormat(member raft.ServerID) uint64 {
 	device, err := record.ParseDevice(string(member))
-	if err != nil || n.cfg.Reads == nil {
+	if err != nil || n.cfg.MemberFormat == nil {
 		return 0
 	}
-	return n.cfg.Reads(device)
+	return n.cfg.MemberFormat(device)
 }
 
 // checkVoterFormat returns an error for a member that cannot read what the Raft cluster writes. Giving it a vote would make the leader

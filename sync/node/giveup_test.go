@@ -38,7 +38,7 @@ func (b *planFixture) touching(id record.ID) (edits []*record.Edit) {
 
 func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 	gone := nodetest.NewID()
-	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Take(gone, "Ada"))
+	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Claim(gone, "Ada"))
 	later := sealedEdit(t, 1, 2, 2<<16, nodetest.Retitle(gone, "Still gone"))
 	behind := sealedEdit(t, 1, 3, 3<<16, nodetest.Ticket(nodetest.NewID(), "Behind them"))
 	release := sealedEdit(t, 1, 4, 4<<16, giveUpDraft(gone, lost, later))
@@ -80,7 +80,7 @@ func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 }
 
 // If a record's creation arrives while its edits are being given up, they apply after all.
-func TestARecordThatTurnsUpTakesWhatWasGivenUp(t *testing.T) {
+func TestGivenUpEditsApplyIfRecordArrives(t *testing.T) {
 	id := nodetest.NewID()
 	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(id, "The new title"))
 	b := newPlanFixture(lost, sealedEdit(t, 1, 2, 2<<16, giveUpDraft(id, lost)), sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(id, "It is back")))
@@ -94,7 +94,7 @@ func TestARecordThatTurnsUpTakesWhatWasGivenUp(t *testing.T) {
 	}
 }
 
-func TestADesktopOnItsOwnGoesOnBehindWhatIsGivenUp(t *testing.T) {
+func TestStandaloneDesktopContinuesAfterGivenUpEdit(t *testing.T) {
 	device := nodetest.NewSigner("desktop")
 	s := nodetest.Store(t, t.TempDir(), device)
 	gone, kept := nodetest.NewID(), nodetest.NewID()

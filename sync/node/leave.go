@@ -76,7 +76,7 @@ func readAndDecode(conn net.Conn, into any) error {
 }
 
 // ServeLeaveRequests answers members that ask to leave, until the listener is closed.
-func (n *Node) ServeLeaving(listener net.Listener) {
+func (n *Node) ServeLeaveRequests(listener net.Listener) {
 	for {
 		conn, err := listener.Accept()
 		if err != nil {

@@ -50,7 +50,7 @@ func damagedLogError(dir string, cause error) error {
 // tolerateDamageIfSole turns a corruption error into errDamaged, which starts a new log, if no other node relies on this one's votes.
 // Other errors are returned unchanged.
 func (n *Node) tolerateDamageIfSole(err error) error {
-	if !fault.Is(err, fault.Corrupt) || !n.Embedded() && (n.cfg.Sole == nil || !n.cfg.Sole()) {
+	if !fault.Is(err, fault.Corrupt) || !n.Embedded() && (n.cfg.IsSoleNode == nil || !n.cfg.IsSoleNode()) {
 		return err
 	}
 	n.cfg.Log.Warn("The Raft log is damaged. A new one begins where the database stands.", "error", err)

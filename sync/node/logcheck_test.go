@@ -12,7 +12,7 @@ import (
 var flipEvery = flag.Int("flip-every", 37, "flip a bit in every n-th used byte of the Raft log")
 
 // Each round starts from a copy of one log, damages it, and commits one more ticket.
-func TestAnEmbeddedGroupSurvivesAFlippedBitAnywhereInItsFolder(t *testing.T) {
+func TestEmbeddedClusterSurvivesAnyFlippedBit(t *testing.T) {
 	t.Parallel()
 	device := nodetest.NewSigner("desktop")
 	original := t.TempDir()

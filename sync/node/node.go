@@ -34,7 +34,7 @@ type Config struct {
 	Bootstrap bool
 	// IsSoleNode reports whether the store shows this node to be the cluster's only one, which may then replace a damaged log. Nil
 	// means unknown.
-	Sole func() bool
+	IsSoleNode func() bool
 	// Stopped reports whether the leader must leave tentative edits undecided for now. Resume makes it ask again. Nil means never.
 	Stopped func() bool
 	// Generation is the generation that a recovered cluster starts. 0 continues with the highest in the store, at least 1.
@@ -45,10 +45,10 @@ type Config struct {
 	// Formats lists the readable entry formats; the newest that all voters read is written. Nil means Formats().
 	Formats []Format
 	// MemberFormat returns the newest format that a member has said it reads (see transport.RaftLayer), or 0 if unknown. It may be nil.
-	Reads  func(record.DeviceID) uint64
-	Timing Timing
-	Wall   clock.Wall   // nil: time.Now
-	Log    *slog.Logger // nil: nothing is logged
+	MemberFormat func(record.DeviceID) uint64
+	Timing       Timing
+	Wall         clock.Wall   // nil: time.Now
+	Log          *slog.Logger // nil: nothing is logged
 }
 
 // Timing holds Raft's timeouts; zero fields take the default. An embedded cluster has no peers and needs none.

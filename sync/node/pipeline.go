@@ -63,9 +63,9 @@ func (w *pipeline) needsNewGeneration() bool {
 }
 
 // planInput returns the planner's input for the state after the proposals in flight.
-func (w *pipeline) planInput(now clock.Stamp) Situation {
+func (w *pipeline) planInput(now clock.Stamp) PlanInput {
 	st := w.node.cfg.Store
-	s := Situation{
+	s := PlanInput{
 		Frontier: w.frontier(), Generation: w.generation, Now: now, Committed: w, Sequence: w.sequence, EditsMax: limit.EntryEdits,
 		PoisonReason: func(id record.EditID) string { return w.poisoned[id] },
 		Refused:      func(id record.ID) bool { return w.isCreationRefused(id) },
@@ -79,7 +79,7 @@ func (w *pipeline) planInput(now clock.Stamp) Situation {
 		s.EditsMax = 1
 	}
 	if len(w.proposals) == 0 {
-		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.Redactable(ctx, w.space, r) }
+		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.PlanRedaction(ctx, w.space, r) }
 	}
 	return s
 }
@@ -130,7 +130,7 @@ func (w *pipeline) Committed(id record.ID) (*record.State, error) {
 // isCreationRefused reports whether the creation of a record was refused. A read error counts as not refused, so dependent edits keep
 // waiting.
 func (w *pipeline) isCreationRefused(id record.ID) bool {
-	refused, err := w.node.cfg.Store.Refused(w.space, id)
+	refused, err := w.node.cfg.Store.CreationRejected(w.space, id)
 	return err == nil && refused
 }
 

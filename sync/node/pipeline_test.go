@@ -48,7 +48,7 @@ func TestAnEntryThatEveryReplicaRefuses(t *testing.T) {
 }
 
 // Proposals leave the pipeline in order. Otherwise an earlier one would hide the states of a later one that had already left.
-func TestFlightsLandInOrder(t *testing.T) {
+func TestProposalsCompleteInOrder(t *testing.T) {
 	w := &pipeline{node: &Node{cfg: Config{Log: slog.New(slog.DiscardHandler)}}}
 	of := record.Incarnation{Number: 1}
 	first, second := addProposal(w, of, 1), addProposal(w, of, 2)

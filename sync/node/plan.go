@@ -25,13 +25,13 @@ type Decider interface {
 
 // VersionChecker is an optional interface of a Decider that knows which edits its release understands. Other edits, and the later edits
 // of their devices, wait for an upgrade.
-type Understanding interface {
+type VersionChecker interface {
 	Understands(edit *record.Edit) bool
 }
 
 // ReadinessChecker is an optional interface of a Decider that makes edits wait for more than record.Ready does, such as for their
 // device to be known.
-type Expectant interface {
+type ReadinessChecker interface {
 	Ready(committed record.Reader, edit *record.Edit) bool
 }
 
@@ -44,7 +44,7 @@ type Planner struct {
 }
 
 // PlanInput is the state on which an entry is planned. Entries in flight count as committed.
-type Situation struct {
+type PlanInput struct {
 	Frontier   record.Frontier // of the space; Digest is ignored
 	Generation uint64          // of the Raft cluster; a space in an earlier generation is advanced first
 	Now        clock.Stamp     // the leader's time of receipt; moved to just after Frontier.Time if it is not later
@@ -87,7 +87,7 @@ func (p *Plan) Empty() bool { return len(p.Entry.Outcomes) == 0 && !p.AdvancesGe
 
 // Plan decides tentative edits in order of hybrid time, without gaps in any incarnation, until the entry is full or no edit is left.
 // Each edit sees the effects of those before it in the entry. It fails only with ctx's error.
-func (p *Planner) Plan(ctx context.Context, s Situation) (*Plan, error) {
+func (p *Planner) Plan(ctx context.Context, s PlanInput) (*Plan, error) {
 	if s.EditsMax <= 0 || s.EditsMax > limit.EntryEdits {
 		s.EditsMax = limit.EntryEdits
 	}
@@ -114,7 +114,7 @@ func (p *Planner) Plan(ctx context.Context, s Situation) (*Plan, error) {
 // entryBuilder holds the state of one entry while it is planned.
 type entryBuilder struct {
 	planner *Planner
-	input   *Situation
+	input   *PlanInput
 	entry   record.Entry
 	bytes   int
 	states  map[record.ID]*record.State
@@ -265,7 +265,7 @@ func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[r
 	}
 	w.bytes += size
 	if outcome.Result == record.Poison {
-		w.poisonCauses = append(w.poisonCauses, e.ID.String()+" "+outcome.Trouble)
+		w.poisonCauses = append(w.poisonCauses, e.ID.String()+" "+outcome.PanicMessage)
 	}
 	w.entry.Edits = append(w.entry.Edits, e.Sealed)
 	w.entry.Outcomes = append(w.entry.Outcomes, encoded)
@@ -302,7 +302,7 @@ func (p *Planner) readyFunc() func(record.Reader, *record.Edit) bool {
 	if p.Ready != nil {
 		return p.Ready
 	}
-	if checker, waits := p.Decider.(Expectant); waits {
+	if checker, waits := p.Decider.(ReadinessChecker); waits {
 		return checker.Ready
 	}
 	return record.Ready
@@ -316,7 +316,7 @@ func (w *entryBuilder) callDecider(ctx context.Context, e *record.Edit) (outcome
 		}
 	}()
 	ready := w.planner.readyFunc()
-	versions, checksVersions := w.planner.Decider.(Understanding)
+	versions, checksVersions := w.planner.Decider.(VersionChecker)
 	if checksVersions && !versions.Understands(e) || !ready(readinessReader{w}, e) && !w.isGivenUp(e) {
 		return nil, nil, nil
 	}
@@ -333,7 +333,7 @@ func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
 	if w.input.Touching == nil {
 		return false
 	}
-	missing, err := record.Lacks(readinessReader{w}, e)
+	missing, err := record.MissingRecords(readinessReader{w}, e)
 	if err != nil {
 		return false
 	}
@@ -343,7 +343,7 @@ func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
 			if other.Creates(id) {
 				return false
 			}
-			given = given || other.GivesUp(e.ID) && w.planner.Decider.MayGiveUp(w, other, e)
+			given = given || other.ResolvesParked(e.ID) && w.planner.Decider.MayGiveUp(w, other, e)
 		}
 	}
 	return given
@@ -355,7 +355,7 @@ const sentenceBytesMax = 500
 func (w *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{
-		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, Trouble: why, Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
+		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why, Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
 		Reason: &record.Reason{Code: record.ReasonPoison, Sentence: why},
 	}
 }

@@ -55,8 +55,8 @@ func byTime(a, b *record.Edit) int { return cmp.Or(cmp.Compare(a.Time, b.Time), 
 
 func (b *planFixture) Committed(id record.ID) (*record.State, error) { return b.states[id], nil }
 
-func (b *planFixture) planInput(now clock.Stamp) node.Situation {
-	return node.Situation{
+func (b *planFixture) planInput(now clock.Stamp) node.PlanInput {
+	return node.PlanInput{
 		Frontier: b.frontier, Generation: 1, Now: now, Committed: b,
 		Sequence: func(of record.Incarnation) uint64 { return b.sequences[of] },
 		Pending: func(after store.PendingCursor, most int) []*record.Edit {
@@ -81,7 +81,7 @@ func (b *planFixture) apply(p *node.Plan) {
 	b.pending = slices.DeleteFunc(b.pending, func(e *record.Edit) bool { return e.ID.Sequence <= b.sequences[e.ID.Incarnation] })
 }
 
-func plan(t interface{ Fatal(...any) }, s node.Situation) *node.Plan {
+func plan(t interface{ Fatal(...any) }, s node.PlanInput) *node.Plan {
 	p, err := (&node.Planner{Decider: nodetest.Decider{}}).Plan(context.Background(), s)
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +127,7 @@ func TestPlansDecideEverythingOnce(t *testing.T) {
 	})
 }
 
-func TestAStepWaitsForWhatItFollowsWhileThatMayStillCome(t *testing.T) {
+func TestTransitionWaitsForItsDependency(t *testing.T) {
 	id := nodetest.NewID()
 	made := sealedEdit(t, 1, 1, 1<<16, nodetest.Ticket(id, "A ticket"))
 	followed := sealedEdit(t, 2, 1, 2<<16, nodetest.Retitle(id, "Seen by the third"))
@@ -157,7 +157,7 @@ func TestAStepWaitsForWhatItFollowsWhileThatMayStillCome(t *testing.T) {
 	}
 }
 
-func TestAnEntryIsClosedInTime(t *testing.T) {
+func TestEntryRespectsItsLimits(t *testing.T) {
 	var pending []*record.Edit
 	text := string(make([]byte, 10<<10))
 	for sequence := range uint64(100) {
@@ -185,7 +185,7 @@ func TestTheClockOfALeaderNeverRunsBack(t *testing.T) {
 
 func TestADeciderThatFailsHoldsUpOneDevice(t *testing.T) {
 	stumble := nodetest.Ticket(nodetest.NewID(), "Stumble")
-	stumble.Action = nodetest.Stumble
+	stumble.Action = nodetest.ActionFail
 	b := newPlanFixture(
 		sealedEdit(t, 1, 1, 1<<16, stumble), sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
 		sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(nodetest.NewID(), "Another device")))

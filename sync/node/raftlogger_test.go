@@ -11,7 +11,7 @@ import (
 )
 
 // A member that is down for days must not fill the log. Its error is logged occasionally, independently of other members'.
-func TestTheSameTroubleIsToldOnceInAWhile(t *testing.T) {
+func TestRepeatedRaftErrorsAreRateLimited(t *testing.T) {
 	var log bytes.Buffer
 	now := time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC)
 	q := newRaftLogger(t.Context(), slog.New(slog.NewTextHandler(&log, nil)), func() time.Time { return now })

@@ -41,7 +41,7 @@ func copyCommits(t *testing.T, from, to *store.Store) {
 }
 
 // A desktop that recovers a cluster got its state from sessions, so no log contains it for a new member.
-func TestAGroupBegunOnADesktopsStateTakesNewMembers(t *testing.T) {
+func TestClusterRecoveredOnDesktopAcceptsNewMembers(t *testing.T) {
 	lost := newServer(t, enroltest.New(t), "lost", nodetest.Decider{})
 	lost.up(true)
 	_, drafts := tickets(20)
@@ -71,7 +71,7 @@ func TestAGroupBegunOnADesktopsStateTakesNewMembers(t *testing.T) {
 }
 
 // An interrupted bootstrap has left only its term.
-func TestAGroupWhoseFoundingWasInterruptedIsFoundedAgain(t *testing.T) {
+func TestInterruptedBootstrapIsRepeated(t *testing.T) {
 	lost := newServer(t, enroltest.New(t), "lost", nodetest.Decider{})
 	lost.up(true)
 	_, drafts := tickets(5)
@@ -101,7 +101,7 @@ func TestAGroupWhoseFoundingWasInterruptedIsFoundedAgain(t *testing.T) {
 	}
 }
 
-func TestWhatWasOnItsWayInTheLogIsSalvaged(t *testing.T) {
+func TestUnappliedLogEntriesAreSalvaged(t *testing.T) {
 	servers := startCluster(t, 1, nodetest.Decider{})
 	only := servers[0]
 	_, drafts := tickets(10)

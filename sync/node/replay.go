@@ -13,7 +13,7 @@ import (
 func (n *Node) isStopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped() }
 
 // IsDeciding reports whether this node leads and is not stopped. Only then may automatic actions rely on its state.
-func (n *Node) Deciding() bool { return n.Leader().Self && !n.isStopped() }
+func (n *Node) IsDeciding() bool { return n.Leader().Self && !n.isStopped() }
 
 // Resume makes the leader ask Config.Stopped again.
 func (n *Node) Resume() {

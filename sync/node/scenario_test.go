@@ -197,7 +197,7 @@ func poisons(t *testing.T) []poison {
 		{"not CBOR", "x", []byte{0xff, 0xff}, nil, record.Poison},
 		{"invalid UTF-8", "x", notText, nil, record.Poison},
 		{"nested 10^6 deep", "x", append(bytes.Repeat([]byte{0x81}, 1_000_000), 0x00), nil, record.Poison},
-		{"a panic", nodetest.Explode, creation(t, nodetest.Kind, "Boom"), nil, record.Poison},
+		{"a panic", nodetest.ActionPanic, creation(t, nodetest.Kind, "Boom"), nil, record.Poison},
 		{"an unknown kind", "x", creation(t, "hovercraft", "Full of eels"), nil, record.Parked},
 		{"a field of 50 MB", "x", creation(t, nodetest.Kind, string(make([]byte, 50<<20))), nil, ""},
 		{"a negative sequence", "x", creation(t, nodetest.Kind, "Before the first"), negative, ""},
@@ -205,7 +205,7 @@ func poisons(t *testing.T) []poison {
 }
 
 // Scenario 22: each form of poison comes to the same on all nodes, and what its device writes next commits.
-func TestPoisonComesToTheSameOnAllNodes(t *testing.T) {
+func TestPoisonHasSameOutcomeOnAllNodes(t *testing.T) {
 	servers := startCluster(t, 3, nodetest.Decider{})
 	commits := uint64(0)
 	for _, p := range poisons(t) {

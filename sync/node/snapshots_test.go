@@ -72,7 +72,7 @@ func restore(t *testing.T, m *stateMachine) {
 
 // A received snapshot may be newer than its Raft index. A member that stops before the entries in between arrive is still intact, but
 // one whose data goes beyond the snapshot has lost part of its log.
-func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
+func TestMemberRestartsAfterSnapshotNewerThanItsIndex(t *testing.T) {
 	var logs []*raft.Log
 	for i, data := range consecutiveEntries(t, 10) {
 		logs = append(logs, &raft.Log{Index: uint64(i + 1), Term: 1, Data: data})
@@ -119,7 +119,7 @@ func TestAMemberThatStopsAfterItWasHandedANewerStateStartsAgain(t *testing.T) {
 }
 
 // On a node with encrypted data, snapshot files reveal nothing, whether received or sent, and open only with that node's key.
-func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
+func TestSnapshotFilesAreEncrypted(t *testing.T) {
 	const title = "One of many"
 	var logs []*raft.Log
 	for i, data := range consecutiveEntries(t, 9) {
@@ -134,7 +134,7 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			n, m := memberWithReceivedSnapshot(t, logs, c.received)
-			if found := diskfiletest.Holding(t, n.cfg.Dir, title); len(found) > 0 == (c.received != nil) {
+			if found := diskfiletest.FilesContaining(t, n.cfg.Dir, title); len(found) > 0 == (c.received != nil) {
 				t.Errorf("what was received is in the clear in %v", found)
 			}
 			n.cfg.Key = c.now
@@ -150,14 +150,14 @@ func TestAStateThatTravelsIsSealedOnTheDisk(t *testing.T) {
 				}
 				return
 			}
-			if found := diskfiletest.Holding(t, n.cfg.Dir, title); len(found) > 0 {
+			if found := diskfiletest.FilesContaining(t, n.cfg.Dir, title); len(found) > 0 {
 				t.Errorf("what was taken over is still in %v", found)
 			}
 			meta, handed, err := again.Open(again.newest.ID)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if found := diskfiletest.Holding(t, n.cfg.Dir, title); len(found) > 0 == (c.now != nil) {
+			if found := diskfiletest.FilesContaining(t, n.cfg.Dir, title); len(found) > 0 == (c.now != nil) {
 				t.Errorf("what is handed on is in the clear in %v", found)
 			}
 			other := newMachine(t)
@@ -186,7 +186,7 @@ func takeLocalSnapshot(t *testing.T, s *snapshotStore, index uint64) error {
 
 // Raft takes a local snapshot while one snapshot is being received and another sent. Neither is interrupted, and the member continues
 // from the received one.
-func TestASnapshotOfItsOwnLeavesTravellingStatesAlone(t *testing.T) {
+func TestLocalSnapshotDoesNotDisturbTransfers(t *testing.T) {
 	m := newMachine(t)
 	for i, data := range consecutiveEntries(t, 4) {
 		m.Apply(&raft.Log{Index: uint64(i + 1), Term: 1, Data: data})

@@ -112,7 +112,7 @@ func (m *stateMachine) tryApply(entries []record.Entry, at store.RaftPosition) (
 }
 
 // Diverged is the error code of a replica that lacks an entry that the others have, or the reverse.
-const Parted fault.Code = "parted"
+const Diverged fault.Code = "parted"
 
 // divergenceThreshold is how many consecutive rejected entries show that this replica has diverged. A leader whose entry was not
 // applied has sent at most depthMax more, and then continues from the committed state.
@@ -138,7 +138,7 @@ func (m *stateMachine) detectDivergence(entry *record.Entry) bool {
 
 func divergedError() error {
 	return fault.New(
-		Parted,
+		Diverged,
 		"node.Apply",
 		"This node's data is damaged: it lacks something that the other nodes agreed on. Nothing is lost. "+
 			"It takes everything over from them by itself, and has no vote meanwhile.",

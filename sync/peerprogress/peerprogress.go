@@ -10,7 +10,7 @@ import (
 )
 
 // MetaStore stores named values durably. *store.Store implements it.
-type Values interface {
+type MetaStore interface {
 	Meta(name string) ([]byte, error)
 	SetMeta(ctx context.Context, name string, value []byte) error
 	MetaNames(prefix string) ([]string, error)
@@ -24,8 +24,8 @@ const (
 
 // Save records a device's frontiers, including spaces without commits. A space that is not in now keeps its stored frontier, and so
 // does one whose stored frontier is later.
-func Note(ctx context.Context, values Values, device record.DeviceID, now []record.Frontier) error {
-	known, err := Of(values, device)
+func Save(ctx context.Context, values MetaStore, device record.DeviceID, now []record.Frontier) error {
+	known, err := Load(values, device)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func Note(ctx context.Context, values Values, device record.DeviceID, now []reco
 }
 
 // Load returns the frontiers that a device last reported, or nil if it never did.
-func Of(values Values, device record.DeviceID) ([]record.Frontier, error) {
+func Load(values MetaStore, device record.DeviceID) ([]record.Frontier, error) {
 	raw, err := values.Meta(prefix + device.String())
 	if err != nil || raw == nil {
 		return nil, err
@@ -60,7 +60,7 @@ func Of(values Values, device record.DeviceID) ([]record.Frontier, error) {
 }
 
 // Devices returns the devices with stored frontiers.
-func Devices(values Values) ([]record.DeviceID, error) {
+func Devices(values MetaStore) ([]record.DeviceID, error) {
 	names, err := values.MetaNames(prefix)
 	if err != nil {
 		return nil, err

@@ -26,7 +26,7 @@ func (v values) MetaNames(prefix string) ([]string, error) {
 	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, prefix) }), nil
 }
 
-func TestNobodyGoesBack(t *testing.T) {
+func TestStoredFrontierNeverMovesBack(t *testing.T) {
 	held := values{"other": []byte("x")}
 	device := record.DeviceID{7}
 	at := func(space record.Space, generation, commit uint64) record.Frontier {
@@ -35,18 +35,18 @@ func TestNobodyGoesBack(t *testing.T) {
 	for _, now := range [][]record.Frontier{
 		{at("org", 1, 5), at("site/LYO", 1, 0)}, {at("org", 1, 3)}, {at("site/LYO", 1, 9)}, {at("org", 1, 6)}, {}, {at("site/LYO", 2, 4)},
 	} {
-		if err := peerprogress.Note(t.Context(), held, device, now); err != nil {
+		if err := peerprogress.Save(t.Context(), held, device, now); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got, err := peerprogress.Of(held, device)
+	got, err := peerprogress.Load(held, device)
 	if want := []record.Frontier{at("org", 1, 6), at("site/LYO", 2, 4)}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("%+v %v, want %+v", got, err, want)
 	}
 	if devices, err := peerprogress.Devices(held); err != nil || !slices.Equal(devices, []record.DeviceID{device}) {
 		t.Errorf("%v %v", devices, err)
 	}
-	if unknown, err := peerprogress.Of(held, record.DeviceID{8}); err != nil || unknown != nil {
+	if unknown, err := peerprogress.Load(held, record.DeviceID{8}); err != nil || unknown != nil {
 		t.Errorf("%v %v", unknown, err)
 	}
 }

@@ -24,7 +24,7 @@ func (s *Session) reportAlert() Alert {
 // handleAlert records the peer's alert and passes it on if the peer is a node. A desktop cannot raise one.
 func (s *Session) handleAlert(alert Alert) {
 	s.peer.Alert = alert
-	if s.cfg.Trusted && s.cfg.Alerted != nil {
-		s.cfg.Alerted(alert)
+	if s.cfg.Trusted && s.cfg.OnAlert != nil {
+		s.cfg.OnAlert(alert)
 	}
 }

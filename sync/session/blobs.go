@@ -203,8 +203,8 @@ func (s blobTransfer) stopDownload(hash record.Hash, asked *blobDownload, last b
 
 // notePeerHasBlob tells Config.OnPeerHasBlob that the peer holds a blob.
 func (s blobTransfer) notePeerHasBlob(hash record.Hash) {
-	if s.cfg.Holds != nil {
-		s.cfg.Holds(hash)
+	if s.cfg.OnPeerHasBlob != nil {
+		s.cfg.OnPeerHasBlob(hash)
 	}
 }
 

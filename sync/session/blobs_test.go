@@ -46,7 +46,7 @@ func (s *side) assertHasBlob(t testing.TB, content []byte) {
 }
 
 // Every session is cut after a few messages, and the next one is with another device that holds the file.
-func TestAFileGoesOnFromAnotherHolder(t *testing.T) {
+func TestBlobDownloadResumesFromAnotherPeer(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 	content := randomContent(1, 5<<20)
 	hash := a.put(t, content)
@@ -100,7 +100,7 @@ func (f corruptFile) Read(into []byte) (int, error) {
 }
 
 // The session continues, and the rest comes from a peer with an intact copy.
-func TestADamagedFileIsAsGoodAsNone(t *testing.T) {
+func TestDamagedBlobCountsAsMissing(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 	content, other := randomContent(3, 3*limit.BlobChunkBytes), randomContent(4, 1000)
 	hash, small := a.put(t, content), a.put(t, other)
@@ -159,7 +159,7 @@ func TestWrongBytesAreRefusedAndAskedOfSomebodyElse(t *testing.T) {
 }
 
 // The first part comes from a dishonest peer and the rest from an honest one, in one session with each.
-func TestALieThatWasCutDoesNotSpoilTheTruth(t *testing.T) {
+func TestCorruptPartialBlobIsFetchedAgain(t *testing.T) {
 	for _, longer := range []int{0, 3 * limit.BlobChunkBytes} {
 		content := randomContent(5, 4*limit.BlobChunkBytes)
 		a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
@@ -199,10 +199,10 @@ func (c *fullBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total
 }
 
 // The session continues, and so does the file once there is room.
-func TestAFullDiskKeepsFilesOutAndEditsComing(t *testing.T) { testRefusedBlob(t, fault.DiskFull) }
+func TestEditsSyncWhileDiskIsFullForBlobs(t *testing.T) { testRefusedBlob(t, fault.DiskFull) }
 
 // The same holds when the store refuses the rest of a file.
-func TestAFileThatIsRemovedForGoodOnItsWayStopsNobody(t *testing.T) {
+func TestBlobErasedDuringTransferDoesNotEndSession(t *testing.T) {
 	testRefusedBlob(t, fault.Forbidden)
 }
 
@@ -224,7 +224,7 @@ func testRefusedBlob(t *testing.T, why fault.Code) {
 }
 
 // The confirmation is what lets a device drop its own copy.
-func TestWhoGaveAFileLearnsThatItIsKept(t *testing.T) {
+func TestSenderLearnsThatBlobWasStored(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
 	hash := a.put(t, randomContent(8, 1000))
 	a.append(t, note(hash))
@@ -238,7 +238,7 @@ func TestWhoGaveAFileLearnsThatItIsKept(t *testing.T) {
 }
 
 // The same file is attached on this device while a peer is sending it.
-func TestAFileThatIsHereByNowIsNotWaitedFor(t *testing.T) {
+func TestBlobAddedLocallyEndsItsDownload(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
 	content := randomContent(9, 6*limit.BlobChunkBytes)
 	a.append(t, note(a.put(t, content)))

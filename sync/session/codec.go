@@ -44,7 +44,7 @@ var messageConstructors = map[Kind]func() Message{
 	KindSnapshotWant:  func() Message { return new(SnapshotWant) },
 	KindBlobHave:      func() Message { return new(BlobHave) },
 	KindPreview:       func() Message { return new(Preview) },
-	KindEphemeral:     func() Message { return new(Whisper) },
+	KindEphemeral:     func() Message { return new(Ephemeral) },
 	KindSnapshot:      func() Message { return new(Snapshot) },
 	KindBlobWant:      func() Message { return new(BlobWant) },
 	KindBlobChunk:     func() Message { return new(BlobChunk) },

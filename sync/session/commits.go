@@ -13,8 +13,8 @@ import (
 const applyAttempts = 8
 
 // decodeOutcomePlace reads the edit ID and commit number of an outcome. The rest is validated when the outcome is applied.
-func decodeOutcomePlace(outcome []byte) (record.OutcomePlace, error) {
-	place, err := record.DecodeOutcomePlace(outcome)
+func decodeOutcomePlace(outcome []byte) (record.OutcomeHeader, error) {
+	place, err := record.DecodeOutcomeHeader(outcome)
 	if err != nil {
 		return place, fault.Wrap(err, CodeViolation, "session.Commits", errorMessages[CodeViolation])
 	}
@@ -30,7 +30,7 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 	s.receivedCount++
 	state.notePeerFrontier(record.Frontier{Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain})
 	if s.downloading != "" {
-		s.cfg.Witness.Take(m)
+		s.cfg.Witness.AddCommits(m)
 	}
 	if s.cfg.CommitsFromRaft || state.rewind != 0 && m.From > state.rewind {
 		return nil
@@ -53,7 +53,7 @@ func (s *Session) applyCommits(ctx context.Context, state *spaceState, m *Commit
 	frontier := s.replica.Frontier(state.space)
 	frontier.Space = state.space
 	last := m.From + uint64(len(m.Rows)) - 1
-	if last <= frontier.Commit || s.cfg.Generations.Left(frontier) {
+	if last <= frontier.Commit || s.cfg.Generations.IsAbandoned(frontier) {
 		return true, nil
 	}
 	if m.From > frontier.Commit+1 {
@@ -222,10 +222,10 @@ func (s *Session) handleWantCommits(m *WantCommits) error {
 // nextCommitsMessage returns the next message that brings the peer's committed state forward (commits or a part of a snapshot), or nil.
 func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Message, error) {
 	frontier := s.replica.Frontier(state.space)
-	if s.peer.OwnCommits || state.sentCommit >= frontier.Commit || s.cfg.Generations.Left(frontier) {
+	if s.peer.OwnCommits || state.sentCommit >= frontier.Commit || s.cfg.Generations.IsAbandoned(frontier) {
 		return nil, nil
 	}
-	if state.peerAbandoned && (!s.peer.Replaces || s.cfg.Snapshots == nil || frontier.Generation < s.cfg.Generations.Generation()) {
+	if state.peerAbandoned && (!s.peer.AcceptsReplacement || s.cfg.Snapshots == nil || frontier.Generation < s.cfg.Generations.Generation()) {
 		return nil, nil
 	}
 	if state.source != nil && s.snapshotTransfer().isOfferObsolete(state) {

@@ -15,7 +15,7 @@ func (n *network) describe(m session.Message) string {
 	case *session.Hello:
 		return "Hello " + n.positions(m.Positions)
 	case *session.Progress:
-		return strings.TrimSpace(fmt.Sprintf("Progress taken %d %s", m.Taken, n.positions(m.Positions)))
+		return strings.TrimSpace(fmt.Sprintf("Progress taken %d %s", m.Received, n.positions(m.Positions)))
 	case *session.Commits:
 		return n.commits(m)
 	case *session.WantCommits:

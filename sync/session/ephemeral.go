@@ -3,35 +3,35 @@ package session
 import "holdfast/backend/engine/record"
 
 // Ephemeral is a message between devices that is never stored, such as that somebody is typing on a record. Losing one is harmless.
-type Whisper struct {
+type Ephemeral struct {
 	Space  record.Space    `cbor:"1,keyasint"`
 	Record record.ID       `cbor:"2,keyasint"`
 	Device record.DeviceID `cbor:"3,keyasint"` // the originator; a node relays messages of other devices
 	Number uint64          `cbor:"4,keyasint"` // distinguishes the messages of one device
-	Says   uint64          `cbor:"5,keyasint"` // interpreted by the application
+	Signal uint64          `cbor:"5,keyasint"` // interpreted by the application
 }
 
 // EphemeralQueue carries ephemeral messages to and from one peer. It is called from the session's goroutine.
 type EphemeralQueue interface {
 	// Drain removes and returns the messages waiting for the peer.
-	Waiting() []*Whisper
+	Drain() []*Ephemeral
 	// Deliver receives a message from the peer. It must not block.
-	Heard(*Whisper)
+	Deliver(*Ephemeral)
 }
 
 // Kind names the message's kind.
-func (*Whisper) Kind() Kind { return KindEphemeral }
+func (*Ephemeral) Kind() Kind { return KindEphemeral }
 
-func (m *Whisper) validate() string { return validateSpace(m.Space) }
+func (m *Ephemeral) validate() string { return validateSpace(m.Space) }
 
 // nextEphemeralMessages returns the ephemeral messages to send now. A peer of an older release gets none, because it would end the
 // session over the unknown kind.
 func (s *Session) nextEphemeralMessages() []Message {
-	if s.cfg.Whispers == nil {
+	if s.cfg.Ephemeral == nil {
 		return nil
 	}
 	var out []Message
-	for _, m := range s.cfg.Whispers.Waiting() {
+	for _, m := range s.cfg.Ephemeral.Drain() {
 		if s.peer.SupportsEphemeral && s.shared[m.Space] != nil {
 			out = append(out, m)
 		}
@@ -40,12 +40,12 @@ func (s *Session) nextEphemeralMessages() []Message {
 }
 
 // handleEphemeral delivers a peer's own message. Relayed messages are accepted only from a node.
-func (s *Session) handleEphemeral(m *Whisper) error {
+func (s *Session) handleEphemeral(m *Ephemeral) error {
 	if _, err := s.sharedSpace(m.Space); err != nil {
 		return err
 	}
-	if s.cfg.Whispers != nil && (s.cfg.Trusted || m.Device == s.peer.Device) {
-		s.cfg.Whispers.Heard(m)
+	if s.cfg.Ephemeral != nil && (s.cfg.Trusted || m.Device == s.peer.Device) {
+		s.cfg.Ephemeral.Deliver(m)
 	}
 	return nil
 }

@@ -11,23 +11,23 @@ import (
 
 // fakeQueue records the messages delivered to it and holds messages to send.
 type fakeQueue struct {
-	waiting, delivered []*session.Whisper
+	waiting, delivered []*session.Ephemeral
 }
 
-func (e *fakeQueue) Waiting() []*session.Whisper {
+func (e *fakeQueue) Drain() []*session.Ephemeral {
 	said := e.waiting
 	e.waiting = nil
 	return said
 }
 
-func (e *fakeQueue) Heard(m *session.Whisper) { e.delivered = append(e.delivered, m) }
+func (e *fakeQueue) Deliver(m *session.Ephemeral) { e.delivered = append(e.delivered, m) }
 
 // liveSession returns a session that has received a peer's Hello, and the peer's ID.
 func liveSession(t *testing.T, own session.EphemeralQueue, node bool, hear bool) (*session.Session, record.DeviceID) {
 	t.Helper()
 	here, there := memory.New(memory.Key("A"), 1), memory.New(memory.Key("B"), 1)
 	s := session.New(session.Config{
-		Self: here.ID(), Cluster: "acme", Spaces: []record.Space{"site/LYO"}, Devices: memory.NewRoster(here.PublicKey()), Whispers: own, Trusted: node,
+		Self: here.ID(), Cluster: "acme", Spaces: []record.Space{"site/LYO"}, Devices: memory.NewRoster(here.PublicKey()), Ephemeral: own, Trusted: node,
 	}, here)
 	s.Start()
 	hello := &session.Hello{
@@ -45,11 +45,11 @@ func countEphemeral(messages []session.Message) int {
 }
 
 // An older release ends the session over a message of an unknown kind, so it must never get one.
-func TestOnlyPeersThatKnowWhispersGetThem(t *testing.T) {
+func TestEphemeralMessagesGoOnlyToPeersThatSupportThem(t *testing.T) {
 	for _, knows := range []bool{true, false} {
 		own := &fakeQueue{}
 		s, _ := liveSession(t, own, false, knows)
-		own.waiting = []*session.Whisper{{Space: "site/LYO", Number: 1}, {Space: "site/BER", Number: 2}}
+		own.waiting = []*session.Ephemeral{{Space: "site/LYO", Number: 1}, {Space: "site/BER", Number: 2}}
 		out, err := s.Poll(t.Context())
 		if want := map[bool]int{true: 1}[knows]; err != nil || countEphemeral(out) != want {
 			t.Errorf("a peer that knows them: %v; it got %d, want %d: %v", knows, countEphemeral(out), want, err)
@@ -60,19 +60,19 @@ func TestOnlyPeersThatKnowWhispersGetThem(t *testing.T) {
 	}
 }
 
-func TestADesktopWhispersForItselfOnly(t *testing.T) {
+func TestDesktopCannotRelayEphemeralMessages(t *testing.T) {
 	for _, node := range []bool{true, false} {
 		own := &fakeQueue{}
 		s, peer := liveSession(t, own, node, true)
 		for _, device := range []record.DeviceID{peer, {7}} {
-			if _, err := s.Step(t.Context(), &session.Whisper{Space: "site/LYO", Device: device}); err != nil {
+			if _, err := s.Step(t.Context(), &session.Ephemeral{Space: "site/LYO", Device: device}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		if want := map[bool]int{true: 2, false: 1}[node]; len(own.delivered) != want {
 			t.Errorf("from a node: %v; heard %d, want %d", node, len(own.delivered), want)
 		}
-		if _, err := s.Step(t.Context(), &session.Whisper{Space: "site/BER", Device: peer}); err == nil {
+		if _, err := s.Step(t.Context(), &session.Ephemeral{Space: "site/BER", Device: peer}); err == nil {
 			t.Error("a whisper of another site was taken")
 		}
 	}

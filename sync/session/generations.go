@@ -14,9 +14,9 @@ type Generations interface {
 	Statements() [][]byte
 	Learn(ctx context.Context, statements [][]byte) error
 	Generation() uint64
-	Left(f record.Frontier) bool
-	Next(f record.Frontier) uint64
-	Common(f record.Frontier) uint64
+	IsAbandoned(f record.Frontier) bool
+	NextGeneration(f record.Frontier) uint64
+	LastCommonCommit(f record.Frontier) uint64
 }
 
 // Limits on the recovery statements in a Hello.
@@ -40,12 +40,12 @@ func validateStatements(statements [][]byte) string {
 // noRecoveries is a Generations that knows of no recovery and never learns of one.
 type noRecoveries struct{}
 
-func (noRecoveries) Statements() [][]byte                   { return nil }
-func (noRecoveries) Learn(context.Context, [][]byte) error  { return nil }
-func (noRecoveries) Generation() uint64                     { return 0 }
-func (noRecoveries) Left(record.Frontier) bool              { return false }
-func (noRecoveries) Next(record.Frontier) uint64            { return 0 }
-func (noRecoveries) Common(record.Frontier) (commit uint64) { return 0 }
+func (noRecoveries) Statements() [][]byte                             { return nil }
+func (noRecoveries) Learn(context.Context, [][]byte) error            { return nil }
+func (noRecoveries) Generation() uint64                               { return 0 }
+func (noRecoveries) IsAbandoned(record.Frontier) bool                 { return false }
+func (noRecoveries) NextGeneration(record.Frontier) uint64            { return 0 }
+func (noRecoveries) LastCommonCommit(record.Frontier) (commit uint64) { return 0 }
 
 // learnRecoveries stores the peer's recovery statements. It fails on a member of a Raft cluster that a recovery has replaced; the
 // program then makes that node step down.
@@ -71,7 +71,7 @@ func (s *Session) advanceGeneration(ctx context.Context, space record.Space) err
 	}
 	for range statementsMax {
 		front := s.replica.Frontier(space)
-		next := s.cfg.Generations.Next(front)
+		next := s.cfg.Generations.NextGeneration(front)
 		if next == 0 {
 			return nil
 		}
@@ -86,12 +86,12 @@ func (s *Session) advanceGeneration(ctx context.Context, space record.Space) err
 // isOnAbandonedBranch reports whether this side's commits of a space are on a branch that a recovery abandoned. They are useless to any
 // peer until the space is replaced.
 func (s *Session) isOnAbandonedBranch(state *spaceState) bool {
-	return s.cfg.Generations.Left(s.replica.Frontier(state.space))
+	return s.cfg.Generations.IsAbandoned(s.replica.Frontier(state.space))
 }
 
 // notePeerPosition records the peer's frontier. Commits on an abandoned branch do not count.
 func (s *Session) notePeerPosition(state *spaceState, theirs record.Frontier) {
-	state.peerAbandoned = s.cfg.Generations.Left(theirs)
+	state.peerAbandoned = s.cfg.Generations.IsAbandoned(theirs)
 	if !state.peerAbandoned {
 		state.notePeerFrontier(theirs)
 	}
@@ -99,7 +99,7 @@ func (s *Session) notePeerPosition(state *spaceState, theirs record.Frontier) {
 
 // mayReplace reports whether an offered snapshot may replace commits on an abandoned branch.
 func (s *Session) mayReplace(mine, offer record.Frontier) bool {
-	return s.cfg.Trusted && offer.Generation > mine.Generation && !s.cfg.Generations.Left(offer)
+	return s.cfg.Trusted && offer.Generation > mine.Generation && !s.cfg.Generations.IsAbandoned(offer)
 }
 
 // beginImport starts importing the snapshot that the peer offered.
@@ -107,7 +107,7 @@ func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, err
 	mine := s.replica.Frontier(state.space)
 	// the missing commits of the earlier generation have been trimmed
 	behind := mine.Commit > 0 && state.offer.Frontier.Generation > mine.Generation
-	if !s.cfg.Generations.Left(mine) && !behind {
+	if !s.cfg.Generations.IsAbandoned(mine) && !behind {
 		if state.offer.RecordsFirst {
 			return s.cfg.Snapshots.ImportRecordsFirst(ctx, state.offer.Frontier)
 		}
@@ -115,14 +115,14 @@ func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, err
 	}
 	state.reportedCommit = math.MaxUint64 // forces a report of the new frontier, whatever its commit number
 	state.offer.RecordsFirst = false
-	return s.cfg.Snapshots.Replace(ctx, state.offer.Frontier, s.cfg.Generations.Common(mine))
+	return s.cfg.Snapshots.Replace(ctx, state.offer.Frontier, s.cfg.Generations.LastCommonCommit(mine))
 }
 
 // withdrawAbandonedSpace makes this side's commits of a space tentative again if the recovered Raft cluster has none of that space.
 func (s *Session) withdrawAbandonedSpace(ctx context.Context, state *spaceState) error {
 	mine := s.replica.Frontier(state.space)
 	clusterLacksSpace := s.cfg.Trusted && s.peer.OwnCommits && state.peerFrontier.Commit == 0 && !state.peerAbandoned
-	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.Left(mine) || s.cfg.Generations.Common(mine) > 0 {
+	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.IsAbandoned(mine) || s.cfg.Generations.LastCommonCommit(mine) > 0 {
 		return nil
 	}
 	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {

@@ -16,7 +16,7 @@ import (
 // recoverableReplica is a store together with the recoveries that it knows.
 type recoverableReplica struct {
 	*side
-	book       *generation.Book
+	book       *generation.History
 	generation uint64 // of the Raft cluster that it is a member of
 }
 
@@ -30,7 +30,7 @@ func newRecoverableReplica(t *testing.T, name string) *recoverableReplica {
 	t.Helper()
 	r := &recoverableReplica{side: newSide(t, name)}
 	var err error
-	if r.book, err = generation.OpenBook(r.store, "acme", authoritySigned, nil); err != nil {
+	if r.book, err = generation.OpenHistory(r.store, "acme", authoritySigned, nil); err != nil {
 		t.Fatal(err)
 	}
 	return r
@@ -112,7 +112,7 @@ func syncPair(t *testing.T, a, b *recoverableReplica) (aErr, bErr error) {
 	var errs [2]error
 	for ; len(queue) > 0; queue = queue[1:] {
 		p := queue[0]
-		if sides[p.to].session.Over() {
+		if sides[p.to].session.IsOver() {
 			continue
 		}
 		answers, err := sides[p.to].session.Step(t.Context(), p.m)
@@ -149,7 +149,7 @@ func splitHistories(t *testing.T) (node, ahead, survivor *recoverableReplica) {
 	return node, ahead, survivor
 }
 
-func TestCommitsThatARecoveryLeftBehindComeBack(t *testing.T) {
+func TestAbandonedCommitsReturnAsEdits(t *testing.T) {
 	_, ahead, survivor := splitHistories(t)
 	ahead.append(t, note())
 	was := ahead.frontier()
@@ -169,7 +169,7 @@ func TestCommitsThatARecoveryLeftBehindComeBack(t *testing.T) {
 	}
 }
 
-func TestWhoIsJustWhereTheRecoveryBeganGoesOn(t *testing.T) {
+func TestReplicaAtRecoveryBaseContinues(t *testing.T) {
 	_, _, survivor := splitHistories(t)
 	exact := newRecoverableReplica(t, "B")
 	mustSync(t, exact, survivor)
@@ -187,7 +187,7 @@ func TestWhoIsJustWhereTheRecoveryBeganGoesOn(t *testing.T) {
 	}
 }
 
-func TestAMemberOfTheOldGroupStandsDown(t *testing.T) {
+func TestMemberOfReplacedClusterStepsDown(t *testing.T) {
 	node, _, survivor := splitHistories(t)
 	was, other := node.frontier(), survivor.frontier()
 	nodeErr, survivorErr := syncPair(t, node, survivor)
@@ -207,7 +207,7 @@ func TestAMemberOfTheOldGroupStandsDown(t *testing.T) {
 	}
 }
 
-func TestADesktopsWordReplacesNothing(t *testing.T) {
+func TestDesktopSnapshotDoesNotReplaceCommits(t *testing.T) {
 	_, ahead, survivor := splitHistories(t)
 	survivor.node, survivor.generation = false, 0
 	was := ahead.frontier()
@@ -217,7 +217,7 @@ func TestADesktopsWordReplacesNothing(t *testing.T) {
 	}
 }
 
-func TestTwoRecoveriesAtOnceEndInOne(t *testing.T) {
+func TestConcurrentRecoveriesConverge(t *testing.T) {
 	_, ahead, survivor := splitHistories(t)
 	ahead.append(t, note())
 	ahead.recover(t, 3)
@@ -235,7 +235,7 @@ func TestTwoRecoveriesAtOnceEndInOne(t *testing.T) {
 	}
 }
 
-func TestUnsignedRecoveriesAreNotBelieved(t *testing.T) {
+func TestUnsignedRecoveriesAreRejected(t *testing.T) {
 	a, b := newRecoverableReplica(t, "A"), newRecoverableReplica(t, "B")
 	a.append(t, note())
 	forged, err := generation.Statement{Cluster: "acme", Generation: generation.After(1, 1), Founder: b.signer.ID()}.
@@ -253,7 +253,7 @@ func TestUnsignedRecoveriesAreNotBelieved(t *testing.T) {
 	}
 }
 
-func TestASpaceThatTheNewGroupLacksIsBroughtBackWhole(t *testing.T) {
+func TestSpaceMissingAfterRecoveryIsResubmitted(t *testing.T) {
 	_, ahead, _ := splitHistories(t)
 	fresh := newRecoverableReplica(t, "C2")
 	fresh.recover(t, 7)
@@ -269,7 +269,7 @@ func TestASpaceThatTheNewGroupLacksIsBroughtBackWhole(t *testing.T) {
 }
 
 // A replica that is behind a recovery's base, and lacks commits that were trimmed, imports a snapshot.
-func TestWhoIsBehindARecoveryAndATrimmedLogTakesTheState(t *testing.T) {
+func TestReplicaBehindRecoveryAndTrimmedLogImportsSnapshot(t *testing.T) {
 	node, behind, survivor := newRecoverableReplica(t, "A"), newRecoverableReplica(t, "B"), newRecoverableReplica(t, "C")
 	node.node = true
 	node.append(t, note())
@@ -293,7 +293,7 @@ func TestWhoIsBehindARecoveryAndATrimmedLogTakesTheState(t *testing.T) {
 	}
 }
 
-func TestEverySessionTellsOfAStateThatAnotherOneReplaced(t *testing.T) {
+func TestEverySessionReportsReplacedState(t *testing.T) {
 	_, ahead, survivor := splitHistories(t)
 	bystander := newRecoverableReplica(t, "A")
 	mustSync(t, bystander, survivor)

@@ -73,7 +73,7 @@ func (s *Session) checkCompatible(mine, theirs record.Frontier) error {
 	const op = "session.compatible"
 	known := s.cfg.Generations
 	switch {
-	case mine.Commit == 0 || theirs.Commit == 0 || known.Left(mine) || known.Left(theirs):
+	case mine.Commit == 0 || theirs.Commit == 0 || known.IsAbandoned(mine) || known.IsAbandoned(theirs):
 		return nil
 	case mine.Generation != theirs.Generation && max(mine.Generation, theirs.Generation) > known.Generation():
 		return sessionError(CodeGenerationBehind, op)

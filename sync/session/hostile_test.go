@@ -49,7 +49,7 @@ func newHostile(t *testing.T) *hostile {
 	return h
 }
 
-func TestAHostilePeerIsSentAway(t *testing.T) {
+func TestHostilePeerIsDisconnected(t *testing.T) {
 	cases := map[string]func(h *hostile) session.Message{
 		"a second greeting": func(*hostile) session.Message { return &session.Hello{} },
 		"edits of a space that is not shared": func(h *hostile) session.Message {
@@ -93,7 +93,7 @@ func TestAHostilePeerIsSentAway(t *testing.T) {
 			h.chain.Rows[0].Outcome = []byte{1}
 			return h.chain
 		},
-		"thanks for what was not sent": func(*hostile) session.Message { return &session.Progress{Taken: 1} },
+		"thanks for what was not sent": func(*hostile) session.Message { return &session.Progress{Received: 1} },
 		"a snapshot that nobody wants": func(*hostile) session.Message { return &session.Snapshot{Space: record.Organisation} },
 		"a file that nobody wants":     func(*hostile) session.Message { return &session.BlobChunk{} },
 	}
@@ -106,7 +106,7 @@ func TestAHostilePeerIsSentAway(t *testing.T) {
 				t.Fatalf("the session went on: %v", err)
 			}
 			bye, ok := answers[len(answers)-1].(*session.Goodbye)
-			if !ok || bye.Code != string(code) || !h.honest.session.Over() || h.honest.session.Status().Err == nil {
+			if !ok || bye.Code != string(code) || !h.honest.session.IsOver() || h.honest.session.Status().Err == nil {
 				t.Fatalf("no proper goodbye: %v", answers)
 			}
 			r := h.honest.here.replica
@@ -144,7 +144,7 @@ func TestEndlessIncarnationsAreRefused(t *testing.T) {
 }
 
 // Edits of an author without a valid certificate are dropped, and the session continues.
-func TestEditsOfAStrangerWait(t *testing.T) {
+func TestEditsOfUnknownAuthorAreNotStored(t *testing.T) {
 	h := newHostile(t)
 	stranger := newAuthor("stranger")
 	if err := stranger.Append(record.Organisation, "psst"); err != nil {
@@ -219,7 +219,7 @@ func newHostileForFuzz(f *testing.F) []session.Message {
 	positions := []session.Position{{Frontier: front, Tails: []session.HeldTail{{Incarnation: of, Held: 1}}}}
 	return []session.Message{
 		&session.Hello{Protocol: session.Range{From: 1, To: 1}, Device: author.ID(), Cluster: "acme", Positions: positions},
-		&session.Progress{Taken: 3, Positions: positions},
+		&session.Progress{Received: 3, Positions: positions},
 		&session.Commits{Space: front.Space, From: 1, Rows: []session.CommitRow{{Outcome: []byte{0xa0}, Sealed: &run[0]}}},
 		&session.WantCommits{Space: front.Space, From: 1},
 		&session.Edits{Space: front.Space, Incarnation: of, From: 1, Run: run},

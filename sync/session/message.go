@@ -76,7 +76,7 @@ type Hello struct {
 	// OwnCommits is true if the sender gets its commits from Raft, so none should be offered to it.
 	OwnCommits bool `cbor:"7,keyasint,omitempty"`
 	// AcceptsReplacement is true if the sender accepts a snapshot from this peer even when it has commits of its own.
-	Replaces bool `cbor:"8,keyasint,omitempty"`
+	AcceptsReplacement bool `cbor:"8,keyasint,omitempty"`
 	// Generations are the signed statements of the cluster's forced recoveries that the sender knows, oldest first.
 	Generations [][]byte `cbor:"9,keyasint,omitempty"`
 	// SupportsEphemeral is true if the sender understands Ephemeral messages.
@@ -87,7 +87,7 @@ type Hello struct {
 
 // Progress reports what the sender now holds and acknowledges data messages.
 type Progress struct {
-	Taken     uint64     `cbor:"1,keyasint"` // how many data messages (Commits, Edits, Snapshot, BlobChunk) the sender has received
+	Received  uint64     `cbor:"1,keyasint"` // how many data messages (Commits, Edits, Snapshot, BlobChunk) the sender has received
 	Positions []Position `cbor:"2,keyasint,omitempty"`
 	Alert     Alert      `cbor:"3,keyasint,omitempty"` // the sender's current one
 }

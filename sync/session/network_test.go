@@ -146,7 +146,7 @@ func (n *network) deliverMessage(p queuedMessage) {
 	}
 	n.send(p.to, answers)
 	n.poll(p.to.here, p.to)
-	if p.to.session.Over() && p.to.there.session.Over() {
+	if p.to.session.IsOver() && p.to.there.session.IsOver() {
 		n.cut(p.to)
 	}
 }

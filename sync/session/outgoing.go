@@ -62,7 +62,7 @@ func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tail
 	if err := s.snapshotTransfer().acceptSnapshotOffer(ctx, state); err != nil {
 		return nil, err
 	}
-	if s.cfg.TakesOnly {
+	if s.cfg.ReceiveOnly {
 		return nil, nil
 	}
 	var out []Message
@@ -97,7 +97,7 @@ func (s *Session) trackInFlight(size int) {
 // nextProgress returns a Progress message with what has changed since the last one, or nil if nothing has.
 func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 	sentAlert := s.sentAlert
-	m := &Progress{Taken: s.receivedCount, Alert: s.reportAlert()}
+	m := &Progress{Received: s.receivedCount, Alert: s.reportAlert()}
 	for _, space := range s.order {
 		state, frontier := s.shared[space], s.replica.Frontier(space)
 		frontier.Space = space
@@ -122,23 +122,23 @@ func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 		state.reportedGeneration, state.reportedCommit = frontier.Generation, frontier.Commit
 		clear(state.toReport)
 	}
-	if m.Taken == s.acknowledgedCount && len(m.Positions) == 0 && m.Alert == sentAlert {
+	if m.Received == s.acknowledgedCount && len(m.Positions) == 0 && m.Alert == sentAlert {
 		return nil
 	}
-	s.acknowledgedCount = m.Taken
+	s.acknowledgedCount = m.Received
 	return m
 }
 
 // handleProgress frees the acknowledged part of the send window and records the peer's new positions.
 func (s *Session) handleProgress(m *Progress) error {
 	acknowledged := s.sentCount - uint64(len(s.inFlight))
-	if m.Taken < acknowledged || m.Taken > s.sentCount {
+	if m.Received < acknowledged || m.Received > s.sentCount {
 		return violation("session.Progress", "messages are acknowledged that were not sent")
 	}
-	for _, size := range s.inFlight[:m.Taken-acknowledged] {
+	for _, size := range s.inFlight[:m.Received-acknowledged] {
 		s.inFlightBytes -= size
 	}
-	s.inFlight = s.inFlight[m.Taken-acknowledged:]
+	s.inFlight = s.inFlight[m.Received-acknowledged:]
 	if m.Alert != s.peer.Alert {
 		s.handleAlert(m.Alert)
 	}

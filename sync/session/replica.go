@@ -121,7 +121,7 @@ type Claims struct {
 func NewClaims() *Claims { return &Claims{claimed: map[string]bool{}} }
 
 // IsFetching reports whether a session of the replica is currently fetching a blob.
-func (c *Claims) Fetching(hash record.Hash) bool {
+func (c *Claims) IsFetching(hash record.Hash) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.claimed[blobClaimKey(hash)]

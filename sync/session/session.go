@@ -55,17 +55,17 @@ type Config struct {
 	// been trimmed.
 	Trusted bool
 	// SyncFirst returns the records of a space to send first to a peer that imports the whole space. It may be nil.
-	Foremost      func(record.Space) []record.ID
+	SyncFirst     func(record.Space) []record.ID
 	SnapshotAbove uint64 // how many commits an empty peer may lack before it is offered a snapshot; zero means 512
 	Blobs         Blobs  // nil disables file transfer in both directions
 	// OnPeerHasBlob is called for each blob that the peer announces or has sent completely. It may be nil.
-	Holds func(record.Hash)
+	OnPeerHasBlob func(record.Hash)
 	// Ephemeral carries messages that are never stored. Nil disables them.
-	Whispers EphemeralQueue
-	Claims   *Claims // shared by all sessions of the replica; nil if this is the only one
+	Ephemeral EphemeralQueue
+	Claims    *Claims // shared by all sessions of the replica; nil if this is the only one
 	// ReceiveOnly makes this side accept data and send no commits or edits, as when the peer is a bundle file.
-	TakesOnly bool
-	Log       *slog.Logger
+	ReceiveOnly bool
+	Log         *slog.Logger
 	// Generations knows the cluster's recoveries. Nil means that none are known.
 	Generations Generations
 	// Witness is notified of commits that the peer holds and this Raft member lacks. It may be nil.
@@ -73,7 +73,7 @@ type Config struct {
 	// Alert returns the alert to send to the peer. OnAlert receives a trusted peer's alert, at the Hello and when it changes. Both may
 	// be nil, and neither may block.
 	Alert   func() Alert
-	Alerted func(Alert)
+	OnAlert func(Alert)
 }
 
 type stage uint8
@@ -156,8 +156,8 @@ func (s *Session) Start() []Message {
 	hello := &Hello{
 		Protocol: Range{ProtocolFrom, ProtocolTo}, Format: Range{1, record.FormatVersion},
 		Device: s.cfg.Self, Cluster: s.cfg.Cluster, Role: s.cfg.Role, OwnCommits: s.cfg.CommitsFromRaft && s.downloading == "",
-		Replaces: s.cfg.Trusted && s.cfg.Snapshots != nil && !s.cfg.CommitsFromRaft, Generations: s.cfg.Generations.Statements(),
-		SupportsEphemeral: s.cfg.Whispers != nil, Alert: s.reportAlert(),
+		AcceptsReplacement: s.cfg.Trusted && s.cfg.Snapshots != nil && !s.cfg.CommitsFromRaft, Generations: s.cfg.Generations.Statements(),
+		SupportsEphemeral: s.cfg.Ephemeral != nil, Alert: s.reportAlert(),
 	}
 	tails := 0
 	for _, space := range s.cfg.Spaces {
@@ -195,7 +195,7 @@ func (s *Session) Step(ctx context.Context, m Message) ([]Message, error) {
 }
 
 // Abort ends the session with an error, as when the peer's frame cannot be decoded.
-func (s *Session) Refuse(err error) ([]Message, error) { return s.fail(err) }
+func (s *Session) Abort(err error) ([]Message, error) { return s.fail(err) }
 
 // Poll returns the messages that tell the peer what is new in the local replica. Call it whenever the replica has changed.
 func (s *Session) Poll(ctx context.Context) ([]Message, error) {
@@ -213,17 +213,17 @@ func (s *Session) End() []Message {
 
 // Heartbeat returns a message without effect, which lets the peer tell an idle connection from a dead one. It returns nil unless the
 // session is live.
-func (s *Session) Beat() []Message {
+func (s *Session) Heartbeat() []Message {
 	if s.stage != stageLive {
 		return nil
 	}
 	s.acknowledgedCount = s.receivedCount
-	return []Message{&Progress{Taken: s.receivedCount, Alert: s.reportAlert()}}
+	return []Message{&Progress{Received: s.receivedCount, Alert: s.reportAlert()}}
 }
 
 // AwaitingPeer reports whether this side is waiting for an acknowledgement or for requested data. progress increases whenever either
 // arrives.
-func (s *Session) Owed() (waiting bool, progress uint64) {
+func (s *Session) AwaitingPeer() (waiting bool, progress uint64) {
 	waiting = len(s.inFlight) > 0 || len(s.downloads) > 0
 	for _, state := range s.shared {
 		waiting = waiting || state.sink != nil
@@ -232,7 +232,7 @@ func (s *Session) Owed() (waiting bool, progress uint64) {
 }
 
 // IsOver reports whether the session has ended.
-func (s *Session) Over() bool { return s.stage == stageOver }
+func (s *Session) IsOver() bool { return s.stage == stageOver }
 
 func (s *Session) dispatch(ctx context.Context, m Message) error {
 	switch m := m.(type) {
@@ -254,7 +254,7 @@ func (s *Session) dispatch(ctx context.Context, m Message) error {
 		return s.handleIntroductions(ctx, m)
 	case *WantDevices:
 		return s.handleWantDevices(m)
-	case *Whisper:
+	case *Ephemeral:
 		return s.handleEphemeral(m)
 	case *Goodbye:
 		return s.handleGoodbye(m)

@@ -27,12 +27,12 @@ func (s snapshotTransfer) shouldOfferSnapshot(state *spaceState, frontier record
 	case state.sentCommit == 0:
 		return frontier.Commit > s.cfg.SnapshotAbove || state.trimmed
 	}
-	return state.trimmed && s.peer.Replaces
+	return state.trimmed && s.peer.AcceptsReplacement
 }
 
 // isOfferObsolete reports whether an offer that the peer has not accepted is no longer of use to it.
 func (s snapshotTransfer) isOfferObsolete(state *spaceState) bool {
-	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit || state.peerFrontier.Commit > 0 && !s.peer.Replaces)
+	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit || state.peerFrontier.Commit > 0 && !s.peer.AcceptsReplacement)
 }
 
 // nextSnapshotMessage returns a snapshot offer or, once that is accepted, the next chunk. It returns nil while the peer has not
@@ -91,10 +91,10 @@ const previewBytes = 2 * batchBytes
 // queuePreview queues the records that users want to see first. The preview is sent in addition to the snapshot and is not
 // acknowledged.
 func (s snapshotTransfer) queuePreview(state *spaceState) error {
-	if s.cfg.Foremost == nil {
+	if s.cfg.SyncFirst == nil {
 		return nil
 	}
-	ids := s.cfg.Foremost(state.space)
+	ids := s.cfg.SyncFirst(state.space)
 	states, err := state.source.Preview(ids[:min(len(ids), RowsMax)], previewBytes)
 	if len(states) > 0 {
 		s.controlQueue = append(s.controlQueue, &Preview{Space: state.space, States: states})

@@ -9,7 +9,7 @@ import (
 
 // A commit can set aside all the edits that this side reported. The peer must learn how much is really held, or it never sends its own
 // continuation.
-func TestWhatWasToldAndIsGoneIsToldAgain(t *testing.T) {
+func TestEditsSetAsideAreReportedAgain(t *testing.T) {
 	shrunk, settled, live := record.Incarnation{Number: 1}, record.Incarnation{Number: 2}, record.Incarnation{Number: 3}
 	sh := newSpaceState("org")
 	sh.reportedHeld[shrunk], sh.reportedHeld[settled], sh.reportedHeld[live] = 10, 7, 4
@@ -57,7 +57,7 @@ func TestAForkIsTriedAgainWithEachCommitOfIt(t *testing.T) {
 }
 
 // A peer that has set its own continuation aside asks for this one, and gets it although nothing more was committed here.
-func TestAPeerThatAsksHasNoContinuationOfItsOwn(t *testing.T) {
+func TestRequestForEditsClearsFork(t *testing.T) {
 	of := record.Incarnation{Number: 1}
 	for _, c := range []struct {
 		what         string

@@ -15,7 +15,7 @@ type Status struct {
 	// Config.Spaces.
 	Covered bool
 	// Received counts the data messages from the peer, and Delivered those that the peer has acknowledged.
-	Taken, Given uint64
+	Received, Delivered uint64
 	// Err is why the session failed, or nil.
 	Err error
 }
@@ -34,7 +34,7 @@ type SpaceStatus struct {
 	DigestDiffers bool
 	// ImportedRecords of TotalRecords have arrived in a running snapshot import. Both are zero if there is none or the peer does not
 	// state the total.
-	Arrived, Arriving uint64
+	ImportedRecords, TotalRecords uint64
 }
 
 // Status returns what the session knew after its last step. It may be called from any goroutine.
@@ -46,7 +46,7 @@ func (s *Session) Status() Status {
 
 // updateStatus recomputes what Status returns.
 func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
-	status := Status{Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Taken: s.receivedCount, Given: s.sentCount - uint64(len(s.inFlight))}
+	status := Status{Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Received: s.receivedCount, Delivered: s.sentCount - uint64(len(s.inFlight))}
 	for _, space := range s.cfg.Spaces {
 		mine := s.replica.Frontier(space)
 		st := s.shared[space]
@@ -55,11 +55,11 @@ func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 			continue
 		}
 		spaceStatus := SpaceStatus{Space: space, Mine: mine, Theirs: st.peerFrontier}
-		spaceStatus.Covered = st.peerFrontier.Commit >= mine.Commit && !st.peerAbandoned && !s.cfg.Generations.Left(mine) && st.peerHoldsAll(tails[space])
+		spaceStatus.Covered = st.peerFrontier.Commit >= mine.Commit && !st.peerAbandoned && !s.cfg.Generations.IsAbandoned(mine) && st.peerHoldsAll(tails[space])
 		spaceStatus.Received = s.cfg.Witness != nil && s.hasAllPeerEdits(st)
 		spaceStatus.DigestDiffers = mine.Commit == st.peerFrontier.Commit && st.peerFrontier.Digest != record.Hash{} && mine.Digest != st.peerFrontier.Digest
 		if st.sink != nil {
-			spaceStatus.Arrived, spaceStatus.Arriving = min(st.sink.Records(), st.offer.Records), st.offer.Records
+			spaceStatus.ImportedRecords, spaceStatus.TotalRecords = min(st.sink.Records(), st.offer.Records), st.offer.Records
 		}
 		status.Covered = status.Covered && spaceStatus.Covered
 		status.Spaces = append(status.Spaces, spaceStatus)

@@ -96,7 +96,7 @@ func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 			blobs = s.store.Blobs()
 		}
 		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: roster,
-			Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, Holds: s.onPeerHasBlob, Trusted: peer.node, CommitsFromRaft: s.node}, s.store)
+			Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, OnPeerHasBlob: s.onPeerHasBlob, Trusted: peer.node, CommitsFromRaft: s.node}, s.store)
 	}
 	type parcel struct {
 		to *side
@@ -141,7 +141,7 @@ func assertEqualStores(t *testing.T, a, b *side) {
 	}
 }
 
-func TestStoresMeet(t *testing.T) {
+func TestStoresSync(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
 	a.append(t, note(), note())
 	b.append(t, note())
@@ -159,7 +159,7 @@ func TestStoresMeet(t *testing.T) {
 	}
 }
 
-func TestAFreshStoreTakesTheWholeStateAndGoesOnAfterACut(t *testing.T) {
+func TestFreshStoreImportsSnapshotAndResumes(t *testing.T) {
 	a, b := newSide(t, "A"), newSide(t, "B")
 	drafts := make([]record.Draft, 400)
 	for i := range drafts {
@@ -192,7 +192,7 @@ func TestAFreshStoreTakesTheWholeStateAndGoesOnAfterACut(t *testing.T) {
 }
 
 // An interrupted snapshot import must not block the single commits of another peer.
-func TestACutFirstCopyGivesWayToSingleCommits(t *testing.T) {
+func TestInterruptedImportYieldsToSingleCommits(t *testing.T) {
 	a, b, c := newSide(t, "A"), newSide(t, "B"), newSide(t, "C")
 	a.append(t, note(), note())
 	a.decide(t)

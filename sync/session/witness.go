@@ -15,7 +15,7 @@ type Witness interface {
 	// Wanted returns the space whose commits are to be downloaded from the peer now. A session that begins meanwhile does nothing else.
 	Wanted() (record.Space, bool)
 	// AddCommits receives those commits, unverified.
-	Take(m *Commits)
+	AddCommits(m *Commits)
 	// Unavailable reports that the peer cannot send them individually. trimmed is true if it no longer keeps them.
 	Unavailable(space record.Space, trimmed bool)
 }
@@ -125,7 +125,7 @@ func (s *Session) reportLostCommits(positions []Position) (err error) {
 	}
 	for _, position := range positions {
 		theirs := position.Frontier
-		if s.shared[theirs.Space] == nil || theirs.Commit == 0 || s.cfg.Generations.Left(theirs) || theirs.Generation > max(s.cfg.Generation, 1) {
+		if s.shared[theirs.Space] == nil || theirs.Commit == 0 || s.cfg.Generations.IsAbandoned(theirs) || theirs.Generation > max(s.cfg.Generation, 1) {
 			continue
 		}
 		relation := Compare(s.replica, theirs)

@@ -20,7 +20,7 @@ func describe(m session.Message) string {
 	case *session.WantCommits:
 		return fmt.Sprintf("WantCommits %s from %d", m.Space, m.From)
 	case *session.Progress:
-		return fmt.Sprintf("Progress taken %d", m.Taken)
+		return fmt.Sprintf("Progress taken %d", m.Received)
 	case *session.SnapshotOffer:
 		return fmt.Sprintf("SnapshotOffer %s at %d", m.Frontier.Space, m.Frontier.Commit)
 	case *session.Goodbye:

@@ -27,9 +27,9 @@ type device struct {
 	gone             bool         // permanently lost or wiped
 	upgraded         bool         // it runs the newer release
 	journalDamaged   bool
-	damagedDatabases []string         // where the store reported that it moved damaged databases
-	book             *generation.Book // what it knows of recoveries; nil if not read since the store was opened
-	knownGeneration  uint64           // the newest generation that it has acted on
+	damagedDatabases []string            // where the store reported that it moved damaged databases
+	book             *generation.History // what it knows of recoveries; nil if not read since the store was opened
+	knownGeneration  uint64              // the newest generation that it has acted on
 	spaces           []record.Space
 	extraKinds       record.Catalogue // kinds that it knows in addition to the simulation's
 	key              ed25519.PrivateKey
@@ -117,7 +117,7 @@ func (w *world) introduceAllDevices(d *device) {
 // openStore opens the device's store. Its wall clock is the world's plus the device's skew.
 func (w *world) openStore(d *device) error {
 	opened, err := store.Open(w.ctx, store.Config{
-		Dir: d.dir, Device: d, Kinds: d.kinds(), Random: d.random, ByHand: true, Files: d.disk,
+		Dir: d.dir, Device: d, Kinds: d.kinds(), Random: d.random, Manual: true, Files: d.disk,
 		Wall: func() time.Time { return w.now.Add(d.skew) },
 	})
 	if err != nil {

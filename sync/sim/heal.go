@@ -152,7 +152,7 @@ func (w *world) settleAndCheck(d *device) error {
 		if chain[f.Commit] != f.Chain {
 			return fmt.Errorf("%s has another history of %s at %d", d.name, space, f.Commit)
 		}
-		if was := d.lastFrontiers[space]; f.Commit < was.Commit && !w.recovery.lineage.Left(was) {
+		if was := d.lastFrontiers[space]; f.Commit < was.Commit && !w.recovery.lineage.IsAbandoned(was) {
 			return fmt.Errorf("%s went back in %s from %d to %d", d.name, space, was.Commit, f.Commit)
 		}
 		f.Space = space

@@ -228,7 +228,7 @@ func (w network) deliver(e *endpoint) error {
 			return err
 		}
 	}
-	if e.session.Over() {
+	if e.session.IsOver() {
 		w.cut(e.link)
 	}
 	return errors.Join(w.followRecovery(e.device), w.settleAndCheck(e.device))
@@ -261,7 +261,7 @@ func (w network) poll(d *device) error {
 			if err != nil && !w.isExpectedError(e, err) {
 				return err
 			}
-			if e.session.Over() {
+			if e.session.IsOver() {
 				w.cut(l)
 			}
 		}

@@ -119,13 +119,13 @@ func (w raft) proposeEntries(n *device) error {
 func (w raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
 	evaluator := decider{n.kinds(), n.upgraded, w.mover, n.store}
 	planner := node.Planner{Decider: evaluator}
-	plan, err := planner.Plan(w.ctx, node.Situation{
+	plan, err := planner.Plan(w.ctx, node.PlanInput{
 		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(w.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
 		Pending: func(after store.PendingCursor, maxEdits int) []*record.Edit {
 			return n.store.PendingAfter(a.space, after, maxEdits)
 		},
 		Refused: func(id record.ID) bool {
-			refused, err := n.store.Refused(a.space, id)
+			refused, err := n.store.CreationRejected(a.space, id)
 			return err == nil && refused
 		},
 		EditsMax: maxEdits,

@@ -251,11 +251,11 @@ func (w *world) joinNewNode(from *device) (err error) {
 
 // generationBook returns what a device knows of recoveries. The founder and later members learned of theirs on becoming nodes, and keep
 // that outside the store.
-func (w *world) generationBook(d *device) (*generation.Book, error) {
+func (w *world) generationBook(d *device) (*generation.History, error) {
 	if d.book != nil {
 		return d.book, nil
 	}
-	book, err := generation.OpenBook(d.store, clusterName, w.recovery.verify, nil)
+	book, err := generation.OpenHistory(d.store, clusterName, w.recovery.verify, nil)
 	if err == nil && d.memberOf != nil && d.memberOf == w.currentCluster() {
 		err = book.Learn(w.ctx, w.recovery.signed)
 	}
@@ -314,10 +314,10 @@ func (w *world) collectAbandonedNumbers(d *device, into map[record.ID]map[string
 	for _, space := range d.spaces {
 		front := d.store.Frontier(space)
 		front.Space = space
-		if !w.recovery.lineage.Left(front) {
+		if !w.recovery.lineage.IsAbandoned(front) {
 			continue
 		}
-		commits, err := d.store.Commits(space, w.recovery.lineage.Common(front)+1, 1<<20)
+		commits, err := d.store.Commits(space, w.recovery.lineage.LastCommonCommit(front)+1, 1<<20)
 		if err != nil {
 			return err
 		}

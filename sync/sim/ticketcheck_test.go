@@ -28,7 +28,7 @@ func (t *ticketDesk) check(w *world, n *device, outcomes map[record.EditID]*reco
 	counts := map[record.Space]int{}
 	var numbers []string
 	err := n.store.EachView(w.ctx, func(s *record.State) error {
-		if !ticket.Is(s.Kind) {
+		if !ticket.IsTicket(s.Kind) {
 			return nil
 		}
 		counts[s.Space]++
@@ -76,7 +76,7 @@ func (t *ticketDesk) checkMoveChain(w *world, n *device, id record.ID, reached m
 	}
 	reached[s.ID] = true
 	for sitemove.MovedTo(s) != "" {
-		_, here, err := sitemove.Landing(n.store, s)
+		_, here, err := sitemove.Destination(n.store, s)
 		if err != nil || here == nil {
 			return fmt.Errorf("ticket %s was moved to %s and is not there: %w", s.ID, sitemove.MovedTo(s), err)
 		}
@@ -108,7 +108,7 @@ func (t *ticketDesk) checkMoved(w *world, old, here *record.State) error {
 	if as := old.Shown(sitemove.FieldMovedAs).AsText(); as == "" || !hasNumber(here, as) {
 		return fmt.Errorf("ticket %s points to %q, where it is %s", old.ID, as, here.Shown(trait.FieldNumber).AsText())
 	}
-	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.Provisional(ticket.Kinds(), old)} {
+	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.ProvisionalNumber(ticket.Kinds(), old)} {
 		if !hasNumber(here, number) && !w.recovery.hasHappened() { // A recovery may have renumbered it.
 			return fmt.Errorf("ticket %s is not found by %s, which it was before", here.ID, number)
 		}

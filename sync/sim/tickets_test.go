@@ -56,7 +56,7 @@ func (*ticketDesk) kinds() record.Catalogue { return ticket.Kinds() }
 // concerns implements ticketMover. In the simulation, only follow-ups of moves are written in the system's name.
 func (t *ticketDesk) concerns(e *record.Edit) bool {
 	return e.Author == record.ID{} || slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return t.known[m.Record] || m.Op == record.OpCreate && ticket.Is(m.Kind)
+		return t.known[m.Record] || m.Op == record.OpCreate && ticket.IsTicket(m.Kind)
 	})
 }
 
@@ -239,7 +239,7 @@ func (t *ticketDesk) randomMutation(w *world, e *savedEdit, v *record.State) rec
 	switch n := t.rand.IntN(100); {
 	case n < 30:
 		there := slices.DeleteFunc(w.allSpaces()[1:], func(s record.Space) bool { return s == v.Space })
-		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
+		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
 	case n < 50:
 		e.value = w.users().uniqueValue()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}

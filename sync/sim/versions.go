@@ -49,7 +49,7 @@ type decider struct {
 	store *store.Store // of the deciding node
 }
 
-var _ node.Understanding = decider{}
+var _ node.VersionChecker = decider{}
 
 // Decide implements node.Decider.
 func (d decider) Decide(

@@ -106,8 +106,8 @@ func (s alertTracker) alertFor(role enrol.Role) session.Alert {
 // alertView collects the current alerts. The caller holds mu.
 func (s alertTracker) alertView() alertView {
 	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
-	if s.cfg.Group != nil {
-		leader := s.cfg.Group.Leader()
+	if s.cfg.Raft != nil {
+		leader := s.cfg.Raft.Leader()
 		v.member, v.leads, v.leader = true, leader.Self, leader.Leader
 	}
 	for node, heard := range s.alerts {

@@ -30,7 +30,7 @@ const (
 )
 
 // NeedsDiscovery reports whether this device should search for peers: it is an unpaused desktop without a live session to a node.
-func (s *Syncer) Alone() bool {
+func (s *Syncer) NeedsDiscovery() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.prober().needsDiscoveryLocked()
@@ -43,7 +43,7 @@ type prober struct{ *Syncer }
 func (s *Syncer) prober() prober { return prober{s} }
 
 func (s prober) needsDiscoveryLocked() bool {
-	if s.paused || s.cfg.Group != nil || s.lifetime.Err() != nil {
+	if s.paused || s.cfg.Raft != nil || s.lifetime.Err() != nil {
 		return false
 	}
 	for _, t := range s.sessions {
@@ -64,7 +64,7 @@ func (s prober) resetProbeBackoff() {
 // AddCandidate records an address ("host:port") at which a device of the site was announced. It is dialled while no node is reachable,
 // and whoever answers must prove that it belongs to the site. At most candidatesMax addresses are remembered; those that failed make
 // way for new ones.
-func (s *Syncer) Sight(address string) {
+func (s *Syncer) AddCandidate(address string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.candidates[address] != nil {

@@ -12,16 +12,16 @@ import (
 )
 
 // Two desktops that know no addresses sync as soon as one discovers the other's.
-func TestASightLeadsToAPeer(t *testing.T) {
+func TestCandidateBecomesPeer(t *testing.T) {
 	cluster := enroltest.New(t)
 	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
 	x := nodetest.NewID()
 	a.append(nodetest.Ticket(x, "Water in the cellar"))
-	if !a.syncer.Alone() {
+	if !a.syncer.NeedsDiscovery() {
 		t.Error("it does not look for others")
 	}
 	for range 3 { // announcements come again and again
-		a.syncer.Sight(b.port)
+		a.syncer.AddCandidate(b.port)
 	}
 	b.until("it sees a's ticket", func() bool { return b.title(x) == "Water in the cellar" })
 	b.listener.Drop(a.credentials.Device().ID())
@@ -31,29 +31,29 @@ func TestASightLeadsToAPeer(t *testing.T) {
 }
 
 // Discovering a node ends the search, and a node that leads a Raft cluster does not search.
-func TestWhoLooksForOthers(t *testing.T) {
+func TestWhichDevicesNeedDiscovery(t *testing.T) {
 	cluster := enroltest.New(t)
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up()
-	a.syncer.Sight(n.port)
+	a.syncer.AddCandidate(n.port)
 	a.untilState(syncer.UpToDate)
-	if a.syncer.Alone() || n.syncer.Alone() {
+	if a.syncer.NeedsDiscovery() || n.syncer.NeedsDiscovery() {
 		t.Error("they look for others")
 	}
 	a.syncer.Pause()
-	if a.syncer.Alone() {
+	if a.syncer.NeedsDiscovery() {
 		t.Error("it works offline and looks for others")
 	}
 }
 
 // A device that cannot prove that it is of the site is dropped: one of another cluster during TLS, one of another site after it.
-func TestASightOfSomebodyElse(t *testing.T) {
+func TestForeignCandidateIsDropped(t *testing.T) {
 	cluster := enroltest.New(t)
 	stranger := newTestDevice(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
 	elsewhere := newTestDevice(t, cluster.Desktop(t, "elsewhere", "BER")).up()
 	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
 	for _, other := range []*testDevice{stranger, elsewhere, a, b} { // a's own address among them
-		a.syncer.Sight(other.port)
+		a.syncer.AddCandidate(other.port)
 	}
 	x := nodetest.NewID()
 	a.append(nodetest.Ticket(x, "For b alone"))
@@ -71,7 +71,7 @@ func TestASightOfSomebodyElse(t *testing.T) {
 }
 
 // Thousands of dead addresses cost bounded memory, and do not keep out a real one that is announced again.
-func TestThousandsOfFalseSights(t *testing.T) {
+func TestThousandsOfFalseCandidates(t *testing.T) {
 	cluster := enroltest.New(t)
 	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
 	a := newTestDevice(t, cluster.Member(t, enrol.Identity{Role: enrol.Desktop, Name: "a", Person: nodetest.NewID(), Sites: []string{"LYO"}}, nil))
@@ -85,7 +85,7 @@ func TestThousandsOfFalseSights(t *testing.T) {
 	a.up()
 	flood := func(from, count int) {
 		for n := range count {
-			a.syncer.Sight(fmt.Sprintf("10.%d.%d.%d:4711", from, n>>8, n&255))
+			a.syncer.AddCandidate(fmt.Sprintf("10.%d.%d.%d:4711", from, n>>8, n&255))
 		}
 		if got := a.syncer.CandidateCount(); got > syncer.CandidatesMax {
 			t.Fatalf("%d addresses are remembered", got)
@@ -99,7 +99,7 @@ func TestThousandsOfFalseSights(t *testing.T) {
 		case <-again:
 		case <-moves:
 		}
-		a.syncer.Sight(b.port)
+		a.syncer.AddCandidate(b.port)
 		flood(round&255, 200)
 	}
 }
@@ -110,25 +110,25 @@ func connected(a, b *testDevice) bool {
 
 // A device that has a node, or is a Raft member, does not search. An address that a user enters is still dialled, and only a device of
 // the site becomes a peer.
-func TestAPersonNamesAnAddress(t *testing.T) {
+func TestConnectToEnteredAddress(t *testing.T) {
 	cluster := enroltest.New(t)
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := newTestDevice(t, cluster.Desktop(t, "a", "LYO")).up(), newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
 	stranger := newTestDevice(t, enroltest.New(t).Desktop(t, "stranger", "LYO")).up()
 	elsewhere := newTestDevice(t, cluster.Desktop(t, "elsewhere", "BER")).up()
-	if err := a.syncer.Call(t.Context(), n.port); err != nil {
+	if err := a.syncer.Connect(t.Context(), n.port); err != nil {
 		t.Fatal(err)
 	}
 	a.untilState(syncer.UpToDate)
-	if err := a.syncer.Call(t.Context(), stranger.port, elsewhere.port); err == nil {
+	if err := a.syncer.Connect(t.Context(), stranger.port, elsewhere.port); err == nil {
 		t.Error("somebody else was taken for a device of the site")
 	}
-	if err := a.syncer.Call(t.Context(), stranger.port, b.port); err != nil {
+	if err := a.syncer.Connect(t.Context(), stranger.port, b.port); err != nil {
 		t.Error(err)
 	}
 	a.until("it talks with b", func() bool { return connected(a, b) })
 	a.syncer.Pause()
-	if err := a.syncer.Call(t.Context(), b.port); err == nil {
+	if err := a.syncer.Connect(t.Context(), b.port); err == nil {
 		t.Error("a device that works offline talks")
 	}
 }

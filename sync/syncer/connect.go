@@ -12,7 +12,7 @@ import (
 // Connect dials the addresses ("host:port") that a user entered, in order, until a device of the site answers. That device becomes a
 // peer at that address, and a session starts at once, regardless of which peers this device would choose. Errors: those of dialling,
 // fault.Forbidden (only devices of other sites answered), fault.Conflict (sync is paused).
-func (s *Syncer) Call(ctx context.Context, addresses ...string) error {
+func (s *Syncer) Connect(ctx context.Context, addresses ...string) error {
 	var failed error
 	for _, address := range addresses {
 		err := s.connectTo(ctx, address)

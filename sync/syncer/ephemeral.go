@@ -18,13 +18,13 @@ const (
 
 // mailbox carries the ephemeral messages of one session. It implements session.EphemeralQueue.
 type mailbox struct {
-	onMessage func(*session.Whisper)
+	onMessage func(*session.Ephemeral)
 	mu        sync.Mutex
-	waiting   []*session.Whisper
+	waiting   []*session.Ephemeral
 }
 
 // Drain implements session.EphemeralQueue.
-func (m *mailbox) Waiting() []*session.Whisper {
+func (m *mailbox) Drain() []*session.Ephemeral {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	waiting := m.waiting
@@ -33,9 +33,9 @@ func (m *mailbox) Waiting() []*session.Whisper {
 }
 
 // Deliver implements session.EphemeralQueue.
-func (m *mailbox) Heard(w *session.Whisper) { m.onMessage(w) }
+func (m *mailbox) Deliver(w *session.Ephemeral) { m.onMessage(w) }
 
-func (m *mailbox) put(w *session.Whisper) {
+func (m *mailbox) put(w *session.Ephemeral) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.waiting = append(m.waiting, w); len(m.waiting) > mailboxMax {
@@ -65,7 +65,7 @@ func (w *seenMessages) addIfNew(id messageID) bool {
 }
 
 // Broadcast sends an ephemeral message to all connected peers that share its space. It is not stored, so other devices never get it.
-func (s *Syncer) Whisper(w session.Whisper) {
+func (s *Syncer) Broadcast(w session.Ephemeral) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.seenEphemeral.addIfNew(messageID{w.Device, w.Number}) // so that it is ignored if a node relays it back
@@ -73,7 +73,7 @@ func (s *Syncer) Whisper(w session.Whisper) {
 }
 
 // forwardEphemeral queues a message for every session of its space, except its sender and originator. The caller holds mu.
-func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Whisper) {
+func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Ephemeral) {
 	for _, t := range s.sessions {
 		if t != from && t.peer.Device != w.Device && slices.Contains(t.spaces, w.Space) {
 			t.ephemeral.put(w)
@@ -84,14 +84,14 @@ func (s *Syncer) forwardEphemeral(from *peerSession, w *session.Whisper) {
 
 // handleEphemeral delivers a received message once. A node also relays it, because desktops do not connect to each other while a node
 // is reachable.
-func (s *Syncer) handleEphemeral(from *peerSession, w *session.Whisper) {
+func (s *Syncer) handleEphemeral(from *peerSession, w *session.Ephemeral) {
 	s.mu.Lock()
 	first := s.seenEphemeral.addIfNew(messageID{w.Device, w.Number})
 	if first && s.cfg.Credentials.Identity().Role == enrol.Node {
 		s.forwardEphemeral(from, w)
 	}
 	s.mu.Unlock()
-	if first && s.cfg.Whispered != nil {
-		s.cfg.Whispered(*w)
+	if first && s.cfg.OnEphemeral != nil {
+		s.cfg.OnEphemeral(*w)
 	}
 }

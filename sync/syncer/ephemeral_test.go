@@ -11,12 +11,12 @@ import (
 )
 
 // Desktops do not connect to each other while a node is reachable, so the node relays each ephemeral message once, without storing it.
-func TestANodePassesWhispersOn(t *testing.T) {
+func TestNodeRelaysEphemeralMessages(t *testing.T) {
 	cluster := enroltest.New(t)
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n), invited(t, cluster, "b", n)
-	heard := make(chan session.Whisper, 9)
-	b.whispered = func(w session.Whisper) { heard <- w }
+	heard := make(chan session.Ephemeral, 9)
+	b.whispered = func(w session.Ephemeral) { heard <- w }
 	a.up()
 	b.up()
 	for _, p := range []*testDevice{a, b} {
@@ -30,9 +30,9 @@ func TestANodePassesWhispersOn(t *testing.T) {
 		})
 	}
 	n.until("what its election wrote is applied", func() bool { return n.node.Barrier(t.Context()) == nil })
-	said := session.Whisper{Space: nodetest.Lyon, Record: nodetest.NewID(), Device: a.credentials.Device().ID(), Number: 1, Says: 3}
+	said := session.Ephemeral{Space: nodetest.Lyon, Record: nodetest.NewID(), Device: a.credentials.Device().ID(), Number: 1, Signal: 3}
 	before := n.store.Revision()
-	a.syncer.Whisper(said)
+	a.syncer.Broadcast(said)
 	select {
 	case w := <-heard:
 		if w != said {
@@ -41,9 +41,9 @@ func TestANodePassesWhispersOn(t *testing.T) {
 	case <-time.After(30 * time.Second):
 		t.Fatal("the whisper never came")
 	}
-	a.syncer.Whisper(session.Whisper{Space: record.Space("site/BER"), Device: said.Device, Number: 2})
+	a.syncer.Broadcast(session.Ephemeral{Space: record.Space("site/BER"), Device: said.Device, Number: 2})
 	said.Number = 3
-	a.syncer.Whisper(said)
+	a.syncer.Broadcast(said)
 	if w := <-heard; w.Number != 3 {
 		t.Errorf("what is about another site was heard: %+v", w)
 	}

@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-func TestArrivalsTellCountRateAndTimeLeft(t *testing.T) {
+func TestImportMeterReportsCountRateAndTimeLeft(t *testing.T) {
 	var a importMeter
 	start := time.Unix(0, 0)
 	a.update(start, 0, 10_000)
-	if want := (ImportProgress{Of: 10_000}); a.current != want {
+	if want := (ImportProgress{Total: 10_000}); a.current != want {
 		t.Errorf("at the start it says %+v", a.current)
 	}
 	a.update(start.Add(100*time.Millisecond), 100, 10_000)
@@ -31,7 +31,7 @@ func TestArrivalsTellCountRateAndTimeLeft(t *testing.T) {
 		t.Errorf("at the end it says %+v", a.current)
 	}
 	a.update(start.Add(70*time.Second), 0, 500)
-	if want := (ImportProgress{Of: 500}); a.current != want {
+	if want := (ImportProgress{Total: 500}); a.current != want {
 		t.Errorf("of another space it says %+v", a.current)
 	}
 }

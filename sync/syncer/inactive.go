@@ -14,7 +14,7 @@ const inactiveName = "syncer/inactive"
 // isUploadOnly reports whether a peer may only upload its unsynced edits: it is an inactive user's desktop, and this device is a node.
 // The leader parks those edits for review.
 func (s *Syncer) isUploadOnly(peer record.DeviceID) bool {
-	return s.cfg.Credentials.Identity().Role == enrol.Node && s.cfg.Credentials.Standing(peer) == enrol.Inactive
+	return s.cfg.Credentials.Identity().Role == enrol.Node && s.cfg.Credentials.StatusOf(peer) == enrol.Inactive
 }
 
 // isSessionAllowed reports whether a session may begin or continue with the rights that its peer has now.
@@ -30,8 +30,8 @@ func (s *Syncer) isSessionAllowed(t *peerSession) bool {
 
 // restrictToReceiving restricts a session to taking edits and their attachments.
 func restrictToReceiving(c *session.Config) {
-	c.TakesOnly, c.Blobs = true, withheldBlobs{c.Blobs}
-	c.Snapshots, c.Whispers, c.Foremost, c.Witness, c.Alert = nil, nil, nil, nil, nil
+	c.ReceiveOnly, c.Blobs = true, withheldBlobs{c.Blobs}
+	c.Snapshots, c.Ephemeral, c.SyncFirst, c.Witness, c.Alert = nil, nil, nil, nil, nil
 }
 
 // withheldBlobs accepts attachments and serves none.

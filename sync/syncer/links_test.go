@@ -53,12 +53,12 @@ func TestTwoDesktopsThatDialEachOther(t *testing.T) {
 	}
 }
 
-func TestARevokedDeviceIsShutOut(t *testing.T) {
+func TestRevokedDeviceIsDisconnected(t *testing.T) {
 	cluster := enroltest.New(t)
 	var revoked atomic.Bool
 	var device record.DeviceID
 	identity := enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}
-	standing := enroltest.ShuttingOut(func(d record.DeviceID) bool { return revoked.Load() && d == device })
+	standing := enroltest.Revoking(func(d record.DeviceID) bool { return revoked.Load() && d == device })
 	n := newTestDevice(t, cluster.Member(t, identity, standing)).up()
 	desktop := enrol.Identity{Role: enrol.Desktop, Name: "b", Person: nodetest.NewID(), Sites: []string{"LYO"}}
 	a, b := invited(t, cluster, "a", n), newDeviceWithPeers(t, cluster.Member(t, desktop, standing), n).up() // b knows too: a may have got to know it
@@ -69,8 +69,8 @@ func TestARevokedDeviceIsShutOut(t *testing.T) {
 	b.append(nodetest.Ticket(nodetest.NewID(), "The commit by which it is known"))
 	a.until("it is told", func() bool {
 		for _, p := range a.syncer.Status().Peers {
-			if p.Role == enrol.Node && p.Trouble != nil {
-				return p.Trouble.Code == enrol.DeviceRevoked
+			if p.Role == enrol.Node && p.LastError != nil {
+				return p.LastError.Code == enrol.DeviceRevoked
 			}
 		}
 		return false
@@ -84,7 +84,7 @@ func TestARevokedDeviceIsShutOut(t *testing.T) {
 }
 
 // A start that is cancelled leaves nothing running.
-func TestAStartThatIsGivenUpEndsWhatItBegan(t *testing.T) {
+func TestCancelledStartLeavesNothingRunning(t *testing.T) {
 	cluster := enroltest.New(t)
 	p := newTestDevice(t, cluster.Desktop(t, "a", "LYO"))
 	port, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
@@ -105,10 +105,10 @@ func TestAStartThatIsGivenUpEndsWhatItBegan(t *testing.T) {
 }
 
 // A device is revoked just after it was accepted and before its session starts. It gets nothing but the card that was already sent.
-func TestADeviceIsShutOutWhileItIntroducesItself(t *testing.T) {
+func TestDeviceRevokedDuringCardExchange(t *testing.T) {
 	cluster := enroltest.New(t)
 	var revoked atomic.Bool
-	standing := enroltest.ShuttingOut(func(record.DeviceID) bool { return revoked.Load() })
+	standing := enroltest.Revoking(func(record.DeviceID) bool { return revoked.Load() })
 	n := newTestDevice(t, cluster.Member(t, enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}, standing)).up()
 	dialer := &transport.Dialer{Credentials: cluster.Desktop(t, "a", "LYO"), Wall: time.Now}
 	conn, err := dialer.Dial(t.Context(), n.port, transport.Session, n.credentials.Device().ID())
@@ -154,7 +154,7 @@ func TestAFollowerPassesEditsOn(t *testing.T) {
 		return err == nil && state != nil && state.Shown(nodetest.Number).AsText() == "TCK-BER-00001"
 	})
 	desktop.untilState(syncer.UpToDate)
-	leader.until("it knows how far the follower is", func() bool { return leader.syncer.Held(identity.Device, record.SiteSpace("BER")) == 1 })
+	leader.until("it knows how far the follower is", func() bool { return leader.syncer.PeerCommit(identity.Device, record.SiteSpace("BER")) == 1 })
 }
 
 func connectedTo(p, other *testDevice) bool {
@@ -165,7 +165,7 @@ func connectedTo(p, other *testDevice) bool {
 
 // A site's node runs but is cut off from the Raft cluster, so it relays edits and learns of no decision. Its desktops switch to the
 // other nodes.
-func TestADesktopTurnsFromANodeThatNothingComesBackThrough(t *testing.T) {
+func TestDesktopSwitchesFromStalledNode(t *testing.T) {
 	cluster := enroltest.New(t)
 	leader := newTestDevice(t, cluster.Node(t, "leader", "LYO")).up()
 	cut := newDeviceWithPeers(t, cluster.Node(t, "cut off", "BER"), leader)
@@ -207,7 +207,7 @@ func (f fillableDisk) FreeBytes(name string) (uint64, error) {
 }
 
 // A site's node applies nothing because its disk is full. Its desktops' edits go through another node.
-func TestADesktopTurnsFromANodeWithAFullDisk(t *testing.T) {
+func TestDesktopSwitchesFromNodeWithFullDisk(t *testing.T) {
 	cluster := enroltest.New(t)
 	leader := newTestDevice(t, cluster.Node(t, "leader", "LYO")).up()
 	full := newDeviceWithPeers(t, cluster.Node(t, "full", "BER"), leader)
@@ -267,7 +267,7 @@ func TestANodeThatMovedFindsItsDesktop(t *testing.T) {
 }
 
 // The edit changes a ticket that the node has never heard of, so it waits there.
-func TestAnEditThatCannotBeDecidedReachesOtherDesktopsAllTheSame(t *testing.T) {
+func TestUndecidableEditIsStillRelayed(t *testing.T) {
 	cluster := enroltest.New(t)
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a, b := invited(t, cluster, "a", n).up(), invited(t, cluster, "b", n).up()

@@ -31,7 +31,7 @@ type peer struct {
 	CardDigest      []byte `cbor:"11,keyasint,omitempty"`
 
 	version      string // of its program
-	lastError    *Trouble
+	lastError    *PeerError
 	covered      bool
 	received     uint64
 	transferred  uint64    // data messages of the last session, in both directions
@@ -210,7 +210,7 @@ func (s *Syncer) evictUnverifiedPeer(who record.DeviceID) {
 }
 
 // KnownPeers returns the unrevoked devices with a known address, nodes first. A joining device gets this list.
-func (s *Syncer) Known() []enrol.Peer {
+func (s *Syncer) KnownPeers() []enrol.Peer {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var all []enrol.Peer

@@ -66,10 +66,10 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		withheld:    theirs.Inactive,
 	}
 	defer close(t.done)
-	t.ephemeral.onMessage = func(m *session.Whisper) { s.handleEphemeral(t, m) }
+	t.ephemeral.onMessage = func(m *session.Ephemeral) { s.handleEphemeral(t, m) }
 	t.spaces = s.sharedSpaces(t.peer, theirs.Spaces)
 	var replica session.Replica = s.cfg.Store
-	if s.cfg.Group != nil && t.peer.Role != enrol.Node {
+	if s.cfg.Raft != nil && t.peer.Role != enrol.Node {
 		replica = relayReplica{s.cfg.Store, &s.relay, &s.tails}
 	}
 	t.session = session.New(s.sessionConfig(t), replica)
@@ -77,8 +77,8 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		return errors.Join(errDuplicateSession, conn.Close())
 	}
 	defer s.unregisterSession(t)
-	if s.cfg.Met != nil {
-		s.cfg.Met(conn.Peer())
+	if s.cfg.OnSessionStart != nil {
+		s.cfg.OnSessionStart(conn.Peer())
 	}
 	err = drive.Run(ctx, carrier, t.session, t.changes)
 	s.savePeerProgress(t)
@@ -92,10 +92,10 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	self := s.cfg.Credentials.Identity()
 	c := session.Config{
 		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
-		CommitsFromRaft: s.cfg.Group != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
-		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, Foremost: s.cfg.Foremost, Log: s.cfg.Log, Whispers: &t.ephemeral,
+		CommitsFromRaft: s.cfg.Raft != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
+		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, SyncFirst: s.cfg.SyncFirst, Log: s.cfg.Log, Ephemeral: &t.ephemeral,
 		Alert:   func() session.Alert { return s.alertTracker().alertFor(t.peer.Role) },
-		Alerted: func(alert session.Alert) { s.alertTracker().recordAlert(t.peer.Device, alert) },
+		OnAlert: func(alert session.Alert) { s.alertTracker().recordAlert(t.peer.Device, alert) },
 	}
 	if self.Role == enrol.Node {
 		c.Role = session.RoleNode
@@ -106,7 +106,7 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	if files := s.cfg.Files; files != nil {
 		c.Blobs = files
 		if t.peer.Role == enrol.Node { // as its certificate says
-			c.Holds = func(hash record.Hash) { files.HeldBy(hash, t.peer.Device) }
+			c.OnPeerHasBlob = func(hash record.Hash) { files.HeldBy(hash, t.peer.Device) }
 		}
 	}
 	if t.uploadsOnly {
@@ -177,10 +177,10 @@ func (s *Syncer) recordSessionStatus(t *peerSession) {
 		return
 	}
 	status := t.session.Status()
-	if status.Taken != p.received || status.Covered && (!p.covered || status.Live) {
+	if status.Received != p.received || status.Covered && (!p.covered || status.Live) {
 		p.Exchanged = s.cfg.Wall().UTC()
 	}
-	p.received, p.covered, p.transferred = status.Taken, status.Covered, status.Taken+status.Given
+	p.received, p.covered, p.transferred = status.Received, status.Covered, status.Received+status.Delivered
 }
 
 // savePeerProgress stores the frontiers that a session's peer reported, for building offline bundles for it later.
@@ -190,13 +190,13 @@ func (s *Syncer) savePeerProgress(t *peerSession) {
 		space.Theirs.Space = space.Space
 		frontiers = append(frontiers, space.Theirs)
 	}
-	if err := peerprogress.Note(context.Background(), s.cfg.Store, t.peer.Device, frontiers); err != nil {
+	if err := peerprogress.Save(context.Background(), s.cfg.Store, t.peer.Device, frontiers); err != nil {
 		s.cfg.Log.Warn("Where a peer stands could not be remembered.", "peer", t.peer.Device, "error", err)
 	}
 }
 
 // SaveAllPeerProgress stores the current frontiers of the peers of all sessions.
-func (s *Syncer) NoteStandings(context.Context) {
+func (s *Syncer) SaveAllPeerProgress(context.Context) {
 	s.mu.Lock()
 	talks := slices.Collect(maps.Values(s.sessions))
 	s.mu.Unlock()

@@ -106,7 +106,7 @@ func (r relayReplica) EditsFrom(space record.Space, of record.Incarnation, from 
 
 // relayOverdue makes a node's sessions relay the edits that the Raft cluster has not decided in time. The caller holds mu.
 func (s *Syncer) relayOverdue() {
-	if s.cfg.Group == nil {
+	if s.cfg.Raft == nil {
 		return
 	}
 	tails := map[record.Space][]store.Tail{}

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-func TestANodePassesOnWhatItsGroupDoesNotDecide(t *testing.T) {
+func TestNodeRelaysOverdueEdits(t *testing.T) {
 	const lyon = record.Space("site/LYO")
 	busy, stuck := writer{lyon, record.Incarnation{Number: 1}}, writer{lyon, record.Incarnation{Number: 2}}
 	var r relay

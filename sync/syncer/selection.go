@@ -119,15 +119,15 @@ func deviceIDs(peers []*peer, most int) []record.DeviceID {
 // dialTargets applies choosePeers to the current state, omitting peers that have dialled this device themselves.
 func (s *Syncer) dialTargets() []record.DeviceID {
 	v := topology{self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{}, stalled: s.stalledNodes()}
-	if s.cfg.Group != nil {
-		leader := s.cfg.Group.Leader()
+	if s.cfg.Raft != nil {
+		leader := s.cfg.Raft.Leader()
 		v.member, v.leader = true, leader.Leader
 		if leader.Address != "" && !leader.Self {
 			s.addPeerAddresses(leader.Leader, enrol.Node, leader.Address)
 		}
 	}
-	if s.cfg.LeftBehind != nil {
-		v.abandoned = s.cfg.LeftBehind()
+	if s.cfg.AbandonedNodes != nil {
+		v.abandoned = s.cfg.AbandonedNodes()
 	}
 	for device := range s.peers {
 		if !s.cfg.Credentials.Revoked(device) {

@@ -9,7 +9,7 @@ import (
 	"holdfast/sync/enrol"
 )
 
-func TestChoose(t *testing.T) {
+func TestChoosePeers(t *testing.T) {
 	device := func(n byte) record.DeviceID { return record.DeviceID{n} }
 	known := func(n byte, role enrol.Role, site string, reached int64) *peer {
 		return &peer{Device: device(n), Role: role, Site: site, Addresses: []string{"192.0.2.1:1"}, Reached: time.Unix(reached, 0)}

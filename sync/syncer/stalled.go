@@ -20,7 +20,7 @@ const (
 // detectStall marks the connected nodes as stalled if no edit has been decided for stalledAfter. The caller holds mu.
 func (s *Syncer) detectStall(waiting int, now time.Time) {
 	switch {
-	case s.cfg.Group != nil:
+	case s.cfg.Raft != nil:
 	case waiting == 0 || !s.isConnected():
 		s.undecidedSince = time.Time{}
 	case s.undecidedSince.IsZero():
@@ -45,7 +45,7 @@ func (s *Syncer) stalledNodes() map[record.DeviceID]bool {
 		}
 	}
 	for device, t := range s.sessions {
-		if s.cfg.Group == nil && t.peer.Role == enrol.Node && slices.ContainsFunc(t.session.Status().Spaces, peerLags) {
+		if s.cfg.Raft == nil && t.peer.Role == enrol.Node && slices.ContainsFunc(t.session.Status().Spaces, peerLags) {
 			stalled[device] = true
 		}
 	}

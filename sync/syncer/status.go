@@ -17,9 +17,9 @@ type State string
 // The states.
 const (
 	UpToDate State = "up_to_date" // nothing is undecided here, and a peer has all that this device has
-	Sharing  State = "sharing"    // data is being transferred
+	Syncing  State = "sharing"    // data is being transferred
 	Waiting  State = "waiting"    // peers have all that this device has; some of it is not decided yet
-	CutOff   State = "cut_off"    // no peer is reachable; on a node, there is no leader
+	Offline  State = "cut_off"    // no peer is reachable; on a node, there is no leader
 	Paused   State = "paused"     // "Work offline"
 )
 
@@ -30,7 +30,7 @@ type Status struct {
 	Waiting int       // edits that are not decided yet
 	Peers   []PeerStatus
 	// Import is the progress of a first sync, or nil if none is running.
-	Arriving *ImportProgress
+	Import   *ImportProgress
 	Inactive bool // a node said that this device's person is inactive
 	// Alert is the cluster's warning about a restored node, whichever node raised it.
 	Alert session.Alert
@@ -44,13 +44,13 @@ type PeerStatus struct {
 	Role         enrol.Role
 	Person       record.ID
 	Connected    bool
-	LastExchange time.Time // zero: never
-	Covered      bool      // it has confirmed that it holds everything that this device holds; only while Connected
-	Trouble      *Trouble  // why it could not be reached last, or nil
+	LastExchange time.Time  // zero: never
+	Covered      bool       // it has confirmed that it holds everything that this device holds; only while Connected
+	LastError    *PeerError // why it could not be reached last, or nil
 }
 
 // PeerError is the code and user-facing message of a failure to sync with a peer.
-type Trouble struct {
+type PeerError struct {
 	Code     fault.Code
 	Sentence string
 }
@@ -92,7 +92,7 @@ func (s *Syncer) Changes() (<-chan struct{}, func()) {
 }
 
 // PeerCommit returns the commit number that a connected peer reports for a space, or zero if unknown.
-func (s *Syncer) Held(device record.DeviceID, space record.Space) uint64 {
+func (s *Syncer) PeerCommit(device record.DeviceID, space record.Space) uint64 {
 	for _, item := range s.Spaces(device) {
 		if item.Space == space {
 			return item.Theirs.Commit
@@ -118,7 +118,7 @@ func (s *Syncer) currentStatus() Status {
 		s.recordSessionStatus(t)
 	}
 	now := s.cfg.Wall()
-	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.importProgress(now), Inactive: s.Inactive()}
+	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Import: s.importProgress(now), Inactive: s.Inactive()}
 	status.Alert = s.alertTracker().updateAlerts()
 	s.detectStall(status.Waiting, now)
 	reached := s.isConnected()
@@ -132,11 +132,11 @@ func (s *Syncer) currentStatus() Status {
 	case s.paused:
 		status.State, status.Since = Paused, s.pausedAt
 	case !reached && now.Sub(s.offlineSince) >= offlineGrace:
-		status.State, status.Since = CutOff, s.offlineSince
+		status.State, status.Since = Offline, s.offlineSince
 	case !reached, !s.isInSync():
-		status.State = Sharing
-	case status.Waiting > 0 && s.cfg.Group != nil:
-		status.State = Sharing
+		status.State = Syncing
+	case status.Waiting > 0 && s.cfg.Raft != nil:
+		status.State = Syncing
 	case status.Waiting > 0:
 		status.State = Waiting
 	default:
@@ -150,7 +150,7 @@ func (s *Syncer) importProgress(now time.Time) *ImportProgress {
 	var records, total uint64
 	for _, t := range s.sessions {
 		for _, item := range t.session.Status().Spaces {
-			records, total = records+item.Arrived, total+item.Arriving
+			records, total = records+item.ImportedRecords, total+item.TotalRecords
 		}
 	}
 	if total == 0 {
@@ -164,8 +164,8 @@ func (s *Syncer) importProgress(now time.Time) *ImportProgress {
 
 // isConnected reports whether there is a live session or, on a Raft member, whether there is a leader.
 func (s *Syncer) isConnected() bool {
-	if s.cfg.Group != nil {
-		return !s.cfg.Group.Leader().Leader.IsZero()
+	if s.cfg.Raft != nil {
+		return !s.cfg.Raft.Leader().Leader.IsZero()
 	}
 	for _, t := range s.sessions {
 		if t.session.Status().Live && !t.withheld {
@@ -177,7 +177,7 @@ func (s *Syncer) isConnected() bool {
 
 // isInSync reports whether some peer has everything that this device has, and no further commits. It is always true on a Raft member.
 func (s *Syncer) isInSync() bool {
-	if s.cfg.Group != nil {
+	if s.cfg.Raft != nil {
 		return true
 	}
 	for _, t := range s.sessions {
@@ -197,7 +197,7 @@ func (s *Syncer) peerStatuses() []PeerStatus {
 	all := make([]PeerStatus, 0, len(s.peers))
 	for device, p := range s.peers {
 		item := PeerStatus{
-			Device: device, Name: p.Name, Role: p.Role, Person: p.Person, LastExchange: p.Exchanged, Trouble: p.lastError,
+			Device: device, Name: p.Name, Role: p.Role, Person: p.Person, LastExchange: p.Exchanged, LastError: p.lastError,
 		}
 		item.Address = p.displayAddress()
 		if t := s.sessions[device]; t != nil {
@@ -215,13 +215,13 @@ func (s *Syncer) peerStatuses() []PeerStatus {
 
 // looksSame reports whether two statuses look the same to users. Exchange times change constantly and are ignored.
 func (s *Status) looksSame(other *Status) bool {
-	if (s.Arriving == nil) != (other.Arriving == nil) || s.Arriving != nil && *s.Arriving != *other.Arriving {
+	if (s.Import == nil) != (other.Import == nil) || s.Import != nil && *s.Import != *other.Import {
 		return false
 	}
 	return s.State == other.State && s.Since.Equal(other.Since) && s.Waiting == other.Waiting && s.Inactive == other.Inactive &&
 		s.Alert == other.Alert &&
 		slices.EqualFunc(s.Peers, other.Peers, func(a, b PeerStatus) bool {
 			return a.Device == b.Device && a.Name == b.Name && a.Address == b.Address && a.Role == b.Role && a.Connected == b.Connected &&
-				a.Covered == b.Covered && (a.Trouble == nil) == (b.Trouble == nil) && (a.Trouble == nil || *a.Trouble == *b.Trouble)
+				a.Covered == b.Covered && (a.LastError == nil) == (b.LastError == nil) && (a.LastError == nil || *a.LastError == *b.LastError)
 		})
 }

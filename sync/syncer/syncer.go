@@ -41,22 +41,22 @@ type Config struct {
 	// Devices knows the authors of edits.
 	Devices session.Devices
 	// Raft is set on a node, which gets its commits from the Raft cluster. It is nil on a desktop.
-	Group RaftCluster
+	Raft RaftCluster
 	// Generation is that Raft cluster's generation. Generations knows the cluster's recoveries and may be nil.
 	Generation  uint64
 	Generations session.Generations
 	// Witness returns the session.Witness for a node's session with a desktop. It may be nil.
 	Witness func(record.DeviceID) session.Witness
 	// AbandonedNodes returns the nodes that recoveries of the cluster have left behind. It may be nil.
-	LeftBehind func() map[record.DeviceID]bool
+	AbandonedNodes func() map[record.DeviceID]bool
 	// SyncFirst returns the records of a space that a new device should get first. It may be nil.
-	Foremost func(record.Space) []record.ID
-	Paused   bool   // start paused
-	Version  string // of this program, as peers are told
+	SyncFirst func(record.Space) []record.ID
+	Paused    bool   // start paused
+	Version   string // of this program, as peers are told
 	// OnSessionStart is called with the peer of each new session. It must not block and may be nil.
-	Met func(transport.Peer)
+	OnSessionStart func(transport.Peer)
 	// OnEphemeral receives the ephemeral messages of other devices. It must not block and may be nil.
-	Whispered func(session.Whisper)
+	OnEphemeral func(session.Ephemeral)
 	// Files stores the attached files and chooses which to fetch. Nil means the store's own, fetching all.
 	Files Files
 	Wall  clock.Wall
@@ -212,7 +212,7 @@ func (s *Syncer) Resume() {
 }
 
 // RestartSessions ends all sessions, so that they restart with what this device has learned about the cluster.
-func (s *Syncer) Renew() {
+func (s *Syncer) RestartSessions() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, t := range s.sessions {
@@ -238,7 +238,7 @@ func (s *Syncer) Retry() {
 }
 
 // RefreshWantedFiles makes every session check again which files are wanted.
-func (s *Syncer) Look() {
+func (s *Syncer) RefreshWantedFiles() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.pollSessions()
@@ -252,7 +252,7 @@ func (s *Syncer) pollSessions() {
 }
 
 // IsFetching reports whether a file is being downloaded from a peer.
-func (s *Syncer) Fetching(hash record.Hash) bool { return s.claims.Fetching(hash) }
+func (s *Syncer) IsFetching(hash record.Hash) bool { return s.claims.IsFetching(hash) }
 
 func (s *Syncer) retryLocked() {
 	s.prober().resetProbeBackoff()
@@ -314,8 +314,8 @@ func (s *Syncer) debounceDelay() time.Duration {
 // supervise is the one goroutine that decides whom to dial.
 func (s *Syncer) supervise() {
 	var leadership <-chan struct{}
-	if s.cfg.Group != nil {
-		changed, done := s.cfg.Group.LeadershipChanges()
+	if s.cfg.Raft != nil {
+		changed, done := s.cfg.Raft.LeadershipChanges()
 		defer done()
 		leadership = changed
 	}
@@ -378,7 +378,7 @@ func (s *Syncer) refresh() time.Duration {
 		})
 	}
 	soonest := s.prober().probeDueCandidates()
-	if s.status.State == Paused || s.status.State == UpToDate && s.offlineSince.IsZero() || s.status.State == CutOff {
+	if s.status.State == Paused || s.status.State == UpToDate && s.offlineSince.IsZero() || s.status.State == Offline {
 		return soonest
 	}
 	return statusInterval

@@ -80,7 +80,7 @@ type testDevice struct {
 	joining     bool // a node that is to be added to a Raft cluster
 	meters      *meters
 	wall        clock.Wall // the syncer's clock; nil for the real time
-	whispered   func(session.Whisper)
+	whispered   func(session.Ephemeral)
 }
 
 // newTestDevice creates a device with a store. up starts it.
@@ -110,7 +110,7 @@ func (p *testDevice) up() *testDevice {
 	config := syncer.Config{
 		Store: p.store, Credentials: p.credentials, Dialer: dialer, Listener: p.listener.Protocol(transport.Session),
 		Addresses: p.listener.Addresses, Devices: p.roster, Random: func() float64 { return 0 }, Wall: p.wall,
-		Whispered: p.whispered,
+		OnEphemeral: p.whispered,
 	}
 	if p.credentials.Identity().Role == enrol.Node {
 		p.node, err = node.New(ctx, node.Config{
@@ -119,7 +119,7 @@ func (p *testDevice) up() *testDevice {
 			Timing: node.Timing{Heartbeat: time.Second},
 		})
 		must(p.t, err)
-		config.Group = p.node
+		config.Raft = p.node
 	}
 	p.syncer, err = syncer.New(ctx, config)
 	must(p.t, err)
@@ -237,7 +237,7 @@ func TestTwoDesktopsAndANodeConverge(t *testing.T) {
 }
 
 // Without the node the desktops find each other: both know where the other listens from the node's card.
-func TestDesktopsShareDirectlyWhenTheNodeIsGone(t *testing.T) {
+func TestDesktopsSyncDirectlyWithoutNode(t *testing.T) {
 	cluster := enroltest.New(t)
 	n := newTestDevice(t, cluster.Node(t, "node", "LYO")).up()
 	a := invited(t, cluster, "a", n).up()
@@ -293,13 +293,13 @@ func TestALostNodeIsNoticed(t *testing.T) {
 	a.untilState(syncer.UpToDate)
 	before := time.Now()
 	n.down()
-	a.untilState(syncer.CutOff)
+	a.untilState(syncer.Offline)
 	status := a.syncer.Status()
 	if status.Since.Before(before) || status.Since.After(time.Now()) {
 		t.Errorf("it says since %v", status.Since)
 	}
 	a.until("the trouble is told", func() bool {
-		trouble := a.syncer.Status().Peers[0].Trouble
+		trouble := a.syncer.Status().Peers[0].LastError
 		return trouble != nil && trouble.Sentence != "" && trouble.Code == "unavailable"
 	})
 	n.up()

@@ -38,7 +38,7 @@ func dialTCP(t testing.TB, address string) net.Conn {
 	return conn
 }
 
-func TestStrangersGetNothing(t *testing.T) {
+func TestUnauthenticatedClientsGetNothing(t *testing.T) {
 	cluster := enroltest.New(t)
 	node, desktop := cluster.Node(t, "node", "LYO"), cluster.Desktop(t, "laptop", "LYO")
 	l := listen(t, node, nil)
@@ -91,7 +91,7 @@ func TestASlowHandshakeIsCutOff(t *testing.T) {
 	}
 }
 
-func TestStrangersAreCountedAndEnrolledDevicesStillGetIn(t *testing.T) {
+func TestHandshakeLimitStillAdmitsEnrolledDevices(t *testing.T) {
 	cluster := enroltest.New(t)
 	l := listen(t, cluster.Node(t, "node", "LYO"), func(c *transport.Config) { c.HandshakesMax, c.ConnectionsMax = 4, 8 })
 	peers := echo(t, l, transport.Session)

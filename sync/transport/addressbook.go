@@ -134,7 +134,7 @@ func later(a, b time.Time) time.Time {
 
 // ReachableAddresses returns the addresses at which others can reach a port that listens at address. That is the address itself or, if
 // it listens on all interfaces, the machine's addresses in the order routable, IPv4 link-local, loopback.
-func Reachable(address string) ([]string, error) {
+func ReachableAddresses(address string) ([]string, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "transport.Reachable", "The address "+address+" is not valid.")

@@ -64,12 +64,12 @@ func TestBookIsBounded(t *testing.T) {
 
 func TestReachable(t *testing.T) {
 	for _, fixed := range []string{"127.0.0.1:4000", "node.example:4000", "[::1]:4000"} {
-		if got, err := transport.Reachable(fixed); err != nil || !slices.Equal(got, []string{fixed}) {
+		if got, err := transport.ReachableAddresses(fixed); err != nil || !slices.Equal(got, []string{fixed}) {
 			t.Errorf("%s: %v, %v", fixed, got, err)
 		}
 	}
 	for _, any := range []string{":4000", "0.0.0.0:4000", "[::]:4000"} {
-		got, err := transport.Reachable(any)
+		got, err := transport.ReachableAddresses(any)
 		if err != nil || len(got) == 0 {
 			t.Errorf("%s: %v, %v", any, got, err)
 		}
@@ -79,7 +79,7 @@ func TestReachable(t *testing.T) {
 			}
 		}
 	}
-	if _, err := transport.Reachable("nonsense"); !fault.Is(err, fault.Invalid) {
+	if _, err := transport.ReachableAddresses("nonsense"); !fault.Is(err, fault.Invalid) {
 		t.Errorf("nonsense: %v", err)
 	}
 }

@@ -29,7 +29,7 @@ func (c *Conn) Protocol() string { return c.protocol }
 type Dialer struct {
 	Credentials *enrol.Credentials
 	Wall        clock.Wall
-	Entries     uint64 // the newest format of the cluster's log that this program reads; 0: the first
+	EntryFormat uint64 // the newest format of the cluster's log that this program reads; 0: the first
 	// Connect opens the connection below TLS; nil is TCP.
 	Connect func(ctx context.Context, address string) (net.Conn, error)
 }
@@ -69,7 +69,7 @@ func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, e
 	if err := secured.HandshakeContext(ctx); err != nil {
 		return nil, err
 	}
-	peer, err := greetPeer(secured, d.Credentials, d.Wall(), d.Entries)
+	peer, err := greetPeer(secured, d.Credentials, d.Wall(), d.EntryFormat)
 	if err != nil {
 		return nil, err
 	}

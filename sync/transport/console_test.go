@@ -42,7 +42,7 @@ func TestConsoleCertificateIsKeptUntilItExpires(t *testing.T) {
 	}
 }
 
-func TestBrowsersAreShownWhatTheyKnow(t *testing.T) {
+func TestBrowsersGetSupportedCertificate(t *testing.T) {
 	authority, err := enrol.NewAuthority("Cluster", time.Now, rand.Reader)
 	if err != nil {
 		t.Fatal(err)

@@ -17,7 +17,7 @@ import (
 )
 
 // A device goes from an invite to a session through one port, and is then revoked.
-func TestInviteJoinTalkAndBeShutOut(t *testing.T) {
+func TestInviteJoinConnectAndRevoke(t *testing.T) {
 	cluster := enroltest.New(t)
 	var mu sync.Mutex
 	var out record.DeviceID
@@ -26,7 +26,7 @@ func TestInviteJoinTalkAndBeShutOut(t *testing.T) {
 		defer mu.Unlock()
 		return d == out
 	}
-	node := cluster.Member(t, enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}, enroltest.ShuttingOut(revoked))
+	node := cluster.Member(t, enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}, enroltest.Revoking(revoked))
 	l := listen(t, node, nil)
 	peers := echo(t, l, transport.Session)
 	ledger, err := enrol.OpenFileLedger(filepath.Join(t.TempDir(), "invites"))
@@ -44,7 +44,7 @@ func TestInviteJoinTalkAndBeShutOut(t *testing.T) {
 	})
 	defer serving.Wait()
 	defer l.Close()
-	invite, err := issuer.Invite(t.Context(), enrol.InviteWish{Site: "LYO", Role: enrol.Desktop, Addresses: l.Addresses()})
+	invite, err := issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: enrol.Desktop, Addresses: l.Addresses()})
 	if err != nil {
 		t.Fatal(err)
 	}

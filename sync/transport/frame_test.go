@@ -119,7 +119,7 @@ func TestBadFrames(t *testing.T) {
 }
 
 // What a peer announces but does not send costs next to nothing.
-func TestMemoryFollowsWhatCame(t *testing.T) {
+func TestMemoryGrowsOnlyWithReceivedBytes(t *testing.T) {
 	c := codec(t)
 	announced := binary.BigEndian.AppendUint32(nil, limit.FrameBytesMax)
 	announced = append(announced, 0, 1, 2, 3)

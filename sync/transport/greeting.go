@@ -61,8 +61,8 @@ func firstError(first, second error) error {
 
 // checkPeerAllowed returns the reason to reject a peer whose certificate is genuine, or nil.
 func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now time.Time) error {
-	switch credentials.Standing(peer.Device) {
-	case enrol.ShutOut:
+	switch credentials.StatusOf(peer.Device) {
+	case enrol.Revoked:
 		return revokedError(peer.Name)
 	case enrol.Inactive:
 		if credentials.Identity().Role != enrol.Node {

@@ -28,7 +28,7 @@ type Config struct {
 	Console     *tls.Certificate // presented to browsers, which do not support Ed25519; if nil, they cannot connect
 	Wall        clock.Wall
 	Log         *slog.Logger
-	Entries     uint64 // the newest format of the cluster's log that this program reads; 0: the first
+	EntryFormat uint64 // the newest format of the cluster's log that this program reads; 0: the first
 
 	ConnectionsMax int           // 0: limit.ConnectionsMax
 	HandshakesMax  int           // 0: limit.HandshakesMax; one remote host gets a quarter of them
@@ -205,7 +205,7 @@ func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Con
 	if !isPeerProtocol(protocol) {
 		return secured, protocol, tracked.identify(record.DeviceID{})
 	}
-	peer, err := greetPeer(secured, l.config.Credentials, l.config.Wall(), l.config.Entries)
+	peer, err := greetPeer(secured, l.config.Credentials, l.config.Wall(), l.config.EntryFormat)
 	if err != nil {
 		return nil, "", err
 	}

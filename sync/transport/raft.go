@@ -124,7 +124,7 @@ func (l *RaftLayer) Close() error {
 }
 
 // MemberFormat returns the newest entry format that a member reported when it was last dialled, or 0 if it never was.
-func (l *RaftLayer) Reads(member record.DeviceID) uint64 {
+func (l *RaftLayer) MemberFormat(member record.DeviceID) uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.formats[member]

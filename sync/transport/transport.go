@@ -43,7 +43,7 @@ type Peer struct {
 
 // RaftProtocol returns the ALPN name for Raft in a generation of the cluster, so that members of different generations cannot even
 // connect. 0 is the first generation.
-func RaftOf(generation uint64) string {
+func RaftProtocol(generation uint64) string {
 	if generation == 0 {
 		return Raft
 	}

@@ -119,22 +119,22 @@ func TestRefusals(t *testing.T) {
 	desktop, node := cluster.Desktop(t, "laptop", "LYO"), cluster.Node(t, "node", "LYO")
 	away := cluster.Desktop(t, "lost laptop", "LYO")
 	identity := enrol.Identity{Role: enrol.Node, Name: "node", Sites: []string{"LYO"}}
-	out := func(s enrol.Standing) func(record.DeviceID) enrol.Standing {
-		return func(d record.DeviceID) enrol.Standing {
+	out := func(s enrol.DeviceStatus) func(record.DeviceID) enrol.DeviceStatus {
+		return func(d record.DeviceID) enrol.DeviceStatus {
 			if d == away.Device().ID() {
 				return s
 			}
-			return enrol.Welcome
+			return enrol.Active
 		}
 	}
-	refusing, wiping := cluster.Member(t, identity, out(enrol.ShutOut)), cluster.Member(t, identity, out(enrol.ToBeWiped))
+	refusing, wiping := cluster.Member(t, identity, out(enrol.Revoked)), cluster.Member(t, identity, out(enrol.ToBeWiped))
 	colleague := cluster.Member(
 		t,
 		enrol.Identity{Role: enrol.Desktop, Name: "colleague", Person: uuid.Must(uuid.NewV7()), Sites: []string{"LYO"}},
 		out(enrol.ToBeWiped),
 	)
 	longAgo := *cluster
-	longAgo.Wall = wallAt(time.Now().Add(-2 * enrol.CertificateTime))
+	longAgo.Wall = wallAt(time.Now().Add(-2 * enrol.CertificateValidity))
 	expired := longAgo.Desktop(t, "old laptop", "LYO")
 	tenYears := 10 * 365 * 24 * time.Hour
 	for _, c := range []struct {
@@ -185,7 +185,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-func TestASmallSkewIsToldNotRefused(t *testing.T) {
+func TestSmallClockSkewIsReportedNotRefused(t *testing.T) {
 	cluster := enroltest.New(t)
 	l := listen(t, cluster.Node(t, "node", "LYO"), nil)
 	peers := echo(t, l, transport.Session)
@@ -227,11 +227,11 @@ func TestCertificatesChangeWithoutARestart(t *testing.T) {
 	if err := try(); err != nil {
 		t.Fatal(err)
 	}
-	now.Store(start.Add(enrol.CertificateTime + time.Hour).UnixNano())
+	now.Store(start.Add(enrol.CertificateValidity + time.Hour).UnixNano())
 	if err := try(); !fault.Is(err, enrol.CertificateExpired) {
 		t.Fatalf("both expired: %v", err)
 	}
-	if !node.RenewalDue(wall()) {
+	if !node.IsRenewalDue(wall()) {
 		t.Fatal("no renewal due")
 	}
 	for credentials, identity := range map[*enrol.Credentials]enrol.Identity{node: nodeIdentity, desktop: desktopIdentity} {

@@ -56,5 +56,5 @@ func (d *desktop) set(ctx context.Context, id, field, text string) error {
 func haveConverged(ctx context.Context, first, second *desktop) (bool, error) {
 	var one, other api.SyncStatus
 	err := errors.Join(first.call(ctx, http.MethodGet, "/sync", nil, &one), second.call(ctx, http.MethodGet, "/sync", nil, &other))
-	return one.Waiting+other.Waiting == 0 && other.Arriving == nil && slices.Equal(one.Spaces, other.Spaces), err
+	return one.Waiting+other.Waiting == 0 && other.InitialSync == nil && slices.Equal(one.Spaces, other.Spaces), err
 }

@@ -65,7 +65,7 @@ func (h *Hybrid) Observe(remote Stamp) {
 
 // IsFarAhead reports whether the clock is further ahead of the wall clock than remote stamps can explain, which means that the wall
 // clock was wrong and has been corrected.
-func (h *Hybrid) Astray() bool {
+func (h *Hybrid) IsFarAhead() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.last > At(h.wall()).Add(2*limit.ClockStepMax)

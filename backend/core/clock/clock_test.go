@@ -105,26 +105,26 @@ func TestOneWrongClockCannotDragTheOthers(t *testing.T) {
 	}
 }
 
-func TestAClockThatWasSetRightIsAstray(t *testing.T) {
+func TestClockIsFarAheadAfterWallClockCorrection(t *testing.T) {
 	h := &fakeWall{now: noon}
 	c := clock.NewHybrid(h.wall, 0)
 	c.Observe(clock.At(noon.AddDate(70, 0, 0)))
 	c.Now()
-	if c.Astray() {
+	if c.IsFarAhead() {
 		t.Error("a remote stamp led it astray")
 	}
 	h.now = noon.AddDate(70, 0, 0)
 	c.Now()
-	if c.Astray() {
+	if c.IsFarAhead() {
 		t.Error("it is astray while it follows the wall clock")
 	}
 	h.now = noon
-	if !c.Astray() {
+	if !c.IsFarAhead() {
 		t.Error("the wall clock was set right, and the clock does not notice")
 	}
 }
 
-func TestClockWithoutBatteryGoesOnFromWhatItStored(t *testing.T) {
+func TestClockResumesFromItsFloorAfterWallClockReset(t *testing.T) {
 	h := &fakeWall{now: time.Date(1970, 1, 1, 0, 0, 0, 0, time.UTC)}
 	c := clock.NewHybrid(h.wall, clock.At(noon))
 	if got := c.Now(); got != clock.At(noon)+1 {
@@ -138,7 +138,7 @@ func TestClockWithoutBatteryGoesOnFromWhatItStored(t *testing.T) {
 
 // TestStampsIncreaseAndStayBounded checks that, whatever the wall clock and the peers do, stamps increase and never exceed the larger
 // of the previous stamp and the bound.
-func TestAnyHistory(t *testing.T) {
+func TestStampsIncreaseAndStayBounded(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		h := &fakeWall{now: noon}
 		instant := rapid.Int64Range(0, 4102444800000)

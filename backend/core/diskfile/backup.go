@@ -12,16 +12,16 @@ import (
 // Some small files hold facts that cannot be reconstructed, such as a device's identity or the active database. Each has a backup copy
 // that replaces it after damage from a disk or power failure. The damaged file is kept under another name.
 const (
-	SpareEnding   = ".copy"
-	DamagedEnding = ".damaged"
+	BackupSuffix  = ".copy"
+	DamagedSuffix = ".damaged"
 )
 
 // ReplaceWithBackup is Replace for a file that has a backup copy.
-func ReplaceBoth(path string, data []byte, mode fs.FileMode) error {
+func ReplaceWithBackup(path string, data []byte, mode fs.FileMode) error {
 	if err := Replace(path, data, mode); err != nil {
 		return err
 	}
-	KeepSpare(path, mode)
+	UpdateBackup(path, mode)
 	return nil
 }
 
@@ -30,13 +30,13 @@ func ReplaceBoth(path string, data []byte, mode fs.FileMode) error {
 func Load[T any](path string, mode fs.FileMode, read func(path string) (T, error)) (T, error) {
 	value, err := read(path)
 	if err == nil {
-		KeepSpare(path, mode)
+		UpdateBackup(path, mode)
 		return value, nil
 	}
 	if !isCorruptOrMissing(err) {
 		return value, err
 	}
-	backup, backupErr := read(path + SpareEnding)
+	backup, backupErr := read(path + BackupSuffix)
 	if backupErr != nil && !isCorruptOrMissing(backupErr) { // for example, a newer release wrote it
 		return backup, backupErr
 	}
@@ -52,32 +52,32 @@ func isCorruptOrMissing(err error) bool {
 
 // UpdateBackup makes the backup copy of an intact file identical to it. If that fails, the backup is deleted until the next attempt,
 // because a stale one would be worse than none.
-func KeepSpare(path string, mode fs.FileMode) {
+func UpdateBackup(path string, mode fs.FileMode) {
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return
 	}
-	backup, err := os.ReadFile(path + SpareEnding)
+	backup, err := os.ReadFile(path + BackupSuffix)
 	if err == nil && bytes.Equal(backup, content) {
 		return
 	}
-	if Replace(path+SpareEnding, content, mode) != nil {
-		_ = os.Remove(path + SpareEnding)
+	if Replace(path+BackupSuffix, content, mode) != nil {
+		_ = os.Remove(path + BackupSuffix)
 	}
 }
 
 func restoreFromBackup(path string, mode fs.FileMode) error {
-	backup, err := os.ReadFile(path + SpareEnding)
+	backup, err := os.ReadFile(path + BackupSuffix)
 	if err != nil {
 		return err
 	}
-	return Renew(path, backup, mode)
+	return ReplaceDamaged(path, backup, mode)
 }
 
 // ReplaceDamaged moves a damaged file aside and writes it and its backup copy again.
-func Renew(path string, data []byte, mode fs.FileMode) error {
-	if err := Rename(path, path+DamagedEnding); err != nil && !errors.Is(err, fs.ErrNotExist) {
+func ReplaceDamaged(path string, data []byte, mode fs.FileMode) error {
+	if err := Rename(path, path+DamagedSuffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return ReplaceBoth(path, data, mode)
+	return ReplaceWithBackup(path, data, mode)
 }

@@ -61,7 +61,7 @@ func TestMissingFolderIsNamed(t *testing.T) {
 	}
 }
 
-func TestCodeSortsSystemErrors(t *testing.T) {
+func TestCodeClassifiesSystemErrors(t *testing.T) {
 	for _, c := range []struct {
 		err  error
 		want fault.Code

@@ -9,7 +9,7 @@ import (
 )
 
 // The Windows errors are given as numbers, so that the test runs on every system.
-func TestARenameThatIsHeldUpIsTriedAgain(t *testing.T) {
+func TestRenameOfALockedFileIsRetried(t *testing.T) {
 	refusal := func(number syscall.Errno) error { return &os.LinkError{Op: "rename", Old: "a", New: "b", Err: number} }
 	for _, c := range []struct {
 		name    string

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-func TestFaultSaysAllThree(t *testing.T) {
+func TestErrorIncludesOperationMessageAndCode(t *testing.T) {
 	err := fault.Newf(fault.DiskFull, "store.Open", "The disk %s is full.", "D:")
 	if got, want := err.Error(), "store.Open: The disk D: is full. (disk_full)"; got != want {
 		t.Errorf("%q, want %q", got, want)
@@ -24,13 +24,13 @@ func TestFaultSaysAllThree(t *testing.T) {
 	}
 }
 
-func TestWrapOfNothingIsNothing(t *testing.T) {
+func TestWrapOfNilIsNil(t *testing.T) {
 	if err := fault.Wrap(nil, fault.Internal, "x", "y"); err != nil {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestOutermostFaultSpeaks(t *testing.T) {
+func TestOutermostFaultWins(t *testing.T) {
 	inner := fault.New(fault.NotFound, "store.Read", "There is no such record.")
 	outer := fault.Wrap(inner, fault.Unavailable, "desk.Change", "Try again later.")
 	named := fmt.Errorf("while saving: %w", outer)
@@ -58,7 +58,7 @@ func TestOutermostFaultSpeaks(t *testing.T) {
 	}
 }
 
-func TestSentenceOfAForeignErrorShowsNothingOfIt(t *testing.T) {
+func TestSentenceOfHidesOtherErrors(t *testing.T) {
 	got := fault.SentenceOf(errors.New("open secret: denied"))
 	if strings.Contains(got, "secret") || !strings.HasSuffix(got, ".") {
 		t.Errorf("%q", got)

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-func TestErrorTellsAllFindings(t *testing.T) {
+func TestErrorListsAllFindings(t *testing.T) {
 	if err := finding.Error(nil, "x.New", "The thing"); err != nil {
 		t.Fatalf("an error out of nothing: %v", err)
 	}

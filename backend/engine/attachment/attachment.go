@@ -56,13 +56,13 @@ func (f *File) Check() error {
 	switch {
 	case f.Size < 0 || f.Size > limit.BlobBytesMax:
 		return fault.Newf(fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20)
-	case f.Name == "" || f.Name != Name(f.Name):
+	case f.Name == "" || f.Name != SanitiseName(f.Name):
 		return fault.New(fault.Invalid, op, "The file needs a name without folders or control characters.")
-	case f.Media != Media(f.Media):
+	case f.Media != NormaliseMediaType(f.Media):
 		return fault.Newf(fault.Invalid, op, "%q is not a type of file.", f.Media)
 	case (f.Signer == "") != (f.Signed == ""):
 		return fault.New(fault.Invalid, op, "A signature needs the name of whoever signs, and what is signed.")
-	case f.Signer != "" && !Picture(f.Media):
+	case f.Signer != "" && !IsSafeImage(f.Media):
 		return fault.New(fault.Invalid, op, "A signature is a picture.")
 	case len(f.Signer) > limit.FileNameBytesMax || len(f.Signed) > signedBytesMax:
 		return fault.New(fault.Invalid, op, "This is more than one signature can stand under. Have the visits signed one by one.")
@@ -87,7 +87,7 @@ func Read(value record.Value) (File, bool) {
 	named := value.AsNamed()
 	blob := named[itemBlob].AsBytes()
 	f := File{
-		Name: Name(named[itemName].AsText()), Size: named[itemSize].AsInteger(), Media: Media(named[itemMedia].AsText()),
+		Name: SanitiseName(named[itemName].AsText()), Size: named[itemSize].AsInteger(), Media: NormaliseMediaType(named[itemMedia].AsText()),
 		Signer: named[itemSigner].AsText(), Signed: named[itemSigned].AsText(),
 	}
 	if len(blob) != len(f.Blob) || f.Size < 0 || f.Size > limit.BlobBytesMax {
@@ -140,7 +140,7 @@ const fallbackName = "file"
 
 // SanitiseName returns a name that is safe to display and to save under on every system: no folders, no control or bidirectional
 // characters, nothing that Windows reserves, and at most limit.FileNameBytesMax bytes.
-func Name(given string) string {
+func SanitiseName(given string) string {
 	name := path.Base(strings.ReplaceAll(strings.ToValidUTF8(given, ""), `\`, "/"))
 	name = strings.Map(func(r rune) rune {
 		switch {
@@ -189,14 +189,14 @@ func truncateName(name string) string {
 }
 
 // OctetStream is the media type of files of unknown type.
-const Anything = "application/octet-stream"
+const OctetStream = "application/octet-stream"
 
 // NormaliseMediaType returns type and subtype in lower case without parameters, or OctetStream if the input is invalid.
-func Media(given string) string {
+func NormaliseMediaType(given string) string {
 	media, _, err := mime.ParseMediaType(given)
 	kind, _, pair := strings.Cut(media, "/")
 	if err != nil || !pair || kind == "" || len(media) > limit.MediaTypeBytesMax {
-		return Anything
+		return OctetStream
 	}
 	return media
 }
@@ -205,15 +205,15 @@ func Media(given string) string {
 var safeImageTypes = []string{"image/png", "image/jpeg", "image/gif", "image/webp"}
 
 // IsSafeImage reports whether files of a type may be displayed inline. SVG and similar types may not, because they can carry scripts.
-func Picture(media string) bool { return slices.Contains(safeImageTypes, media) }
+func IsSafeImage(media string) bool { return slices.Contains(safeImageTypes, media) }
 
 // ServedType returns the media type with which a file is served. Anything that a browser could treat as a page or a script becomes
 // OctetStream.
-func Served(media string) string {
+func ServedType(media string) string {
 	switch {
 	case strings.HasSuffix(media, "+xml"), strings.HasSuffix(media, "/xml"), strings.Contains(media, "html"), strings.Contains(media, "script"),
 		strings.HasPrefix(media, "multipart/"), strings.HasPrefix(media, "message/"), media == "application/x-shockwave-flash":
-		return Anything
+		return OctetStream
 	}
 	return media
 }

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestNamesAreHarmless(t *testing.T) {
+func TestNamesAreSanitised(t *testing.T) {
 	for given, want := range map[string]string{
 		"photo.png":                       "photo.png",
 		"Prüfbericht März.pdf":            "Prüfbericht März.pdf",
@@ -30,40 +30,40 @@ func TestNamesAreHarmless(t *testing.T) {
 		"\xff\xfebad.bin":                 "bad.bin",
 		strings.Repeat("x", 400) + ".tar": strings.Repeat("x", limit.FileNameBytesMax-4) + ".tar",
 	} {
-		if got := Name(given); got != want {
+		if got := SanitiseName(given); got != want {
 			t.Errorf("%q becomes %q, want %q", given, got, want)
 		}
 	}
 }
 
-func TestAHarmlessNameStaysAsItIs(t *testing.T) {
+func TestSafeNameIsUnchanged(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		name := Name(rapid.String().Draw(t, "given"))
-		if name == "" || len(name) > limit.FileNameBytesMax || strings.ContainsAny(name, "/\\\x00\n\"") || Name(name) != name {
-			t.Fatalf("%q becomes %q", name, Name(name))
+		name := SanitiseName(rapid.String().Draw(t, "given"))
+		if name == "" || len(name) > limit.FileNameBytesMax || strings.ContainsAny(name, "/\\\x00\n\"") || SanitiseName(name) != name {
+			t.Fatalf("%q becomes %q", name, SanitiseName(name))
 		}
 	})
 }
 
-func TestTypesThatCouldRunAreHandedOutAsBytes(t *testing.T) {
+func TestExecutableTypesAreServedAsOctetStream(t *testing.T) {
 	for _, media := range []string{"text/html", "application/xhtml+xml", "image/svg+xml", "text/xml", "text/javascript", "application/ecmascript", "message/rfc822", "multipart/related"} {
-		if Served(media) != Anything || Picture(media) {
-			t.Errorf("%s is handed out as %s", media, Served(media))
+		if ServedType(media) != OctetStream || IsSafeImage(media) {
+			t.Errorf("%s is handed out as %s", media, ServedType(media))
 		}
 	}
 	for _, media := range []string{"image/png", "application/pdf", "text/plain", "application/zip"} {
-		if Served(media) != media {
-			t.Errorf("%s is handed out as %s", media, Served(media))
+		if ServedType(media) != media {
+			t.Errorf("%s is handed out as %s", media, ServedType(media))
 		}
 	}
-	for given, want := range map[string]string{"IMAGE/PNG; q=1": "image/png", "": Anything, "png": Anything, "a/b\r\nX: y": Anything, "/x": Anything} {
-		if got := Media(given); got != want {
+	for given, want := range map[string]string{"IMAGE/PNG; q=1": "image/png", "": OctetStream, "png": OctetStream, "a/b\r\nX: y": OctetStream, "/x": OctetStream} {
+		if got := NormaliseMediaType(given); got != want {
 			t.Errorf("%q is %q, want %q", given, got, want)
 		}
 	}
 }
 
-func TestWhatIsStoredIsReadAgain(t *testing.T) {
+func TestValueRoundTrip(t *testing.T) {
 	f := File{Blob: record.Hash{1, 2, 3}, Name: "photo.png", Size: 8 << 20, Media: "image/png"}
 	if err := f.Check(); err != nil {
 		t.Fatal(err)
@@ -73,7 +73,7 @@ func TestWhatIsStoredIsReadAgain(t *testing.T) {
 	}
 }
 
-func TestWhatAPeerMadeUpIsNoFile(t *testing.T) {
+func TestInvalidEntryFromPeerIsRejected(t *testing.T) {
 	for name, value := range map[string]record.Value{
 		"nothing":    nil,
 		"a text":     record.Text("photo.png"),
@@ -87,7 +87,7 @@ func TestWhatAPeerMadeUpIsNoFile(t *testing.T) {
 		}
 	}
 	f, ok := Read((&File{Name: "../../.ssh/authorized_keys", Media: "text/html\r\nSet-Cookie: x"}).Value())
-	if !ok || f.Name != "authorized_keys" || f.Media != Anything {
+	if !ok || f.Name != "authorized_keys" || f.Media != OctetStream {
 		t.Errorf("a peer's words are believed: %+v", f)
 	}
 }

@@ -85,7 +85,7 @@ func history(t *testing.T, commits int) []byte {
 	return out.Bytes()
 }
 
-func TestWholeHistoryHolds(t *testing.T) {
+func TestIntactHistoryVerifies(t *testing.T) {
 	report, err := audit.Verify(bytes.NewReader(history(t, 7)))
 	if err != nil {
 		t.Fatal(err)
@@ -148,7 +148,7 @@ func withoutContent(t *testing.T, pin func(*record.RedactedCommit)) []byte {
 }
 
 // A history with erased content verifies only if a later commit records the erasure.
-func TestRemovedContentLeavesTheHistoryWhole(t *testing.T) {
+func TestHistoryWithErasedContentVerifies(t *testing.T) {
 	whole := withoutContent(t, func(*record.RedactedCommit) {})
 	report, err := audit.Verify(bytes.NewReader(whole))
 	if err != nil || report.Spaces[0].Redacted != 1 || report.Spaces[0].Commits != 5 {

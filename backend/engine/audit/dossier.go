@@ -53,7 +53,7 @@ func (e Enclosure) Address() template.URL {
 }
 
 // AddChapter starts a chapter.
-func (d *Dossier) Begin(heading string, notes ...string) {
+func (d *Dossier) AddChapter(heading string, notes ...string) {
 	d.Chapters = append(d.Chapters, Chapter{Heading: heading, Notes: notes})
 }
 
@@ -64,7 +64,7 @@ func (d *Dossier) Add(sheet Sheet) {
 }
 
 // AddFact adds a fact unless its text is empty.
-func (s *Sheet) Say(label, text string) {
+func (s *Sheet) AddFact(label, text string) {
 	if text != "" {
 		s.Facts = append(s.Facts, Fact{label, text})
 	}

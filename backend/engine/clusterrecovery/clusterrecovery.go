@@ -40,7 +40,7 @@ func Covered(cluster *record.State) map[record.Space]Coverage {
 		return covered
 	}
 	for _, element := range cluster.Fields[FieldCovered].Elements {
-		if coverage, err := ReadCoverage(element.Value); err == nil && coverage.Further(covered[coverage.Space]) {
+		if coverage, err := ReadCoverage(element.Value); err == nil && coverage.After(covered[coverage.Space]) {
 			covered[coverage.Space] = coverage
 		}
 	}
@@ -59,7 +59,7 @@ func (c Coverage) Value() (record.Value, error) {
 }
 
 // After reports whether c reaches further than another coverage of the same space.
-func (c Coverage) Further(than Coverage) bool {
+func (c Coverage) After(than Coverage) bool {
 	return cmp.Or(cmp.Compare(c.Generation, than.Generation), cmp.Compare(c.Commit, than.Commit)) > 0
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // CommitInfo holds the author, time and message of a commit.
-type Entry struct {
+type CommitInfo struct {
 	Author  string
 	Email   string // may be empty
 	At      time.Time
@@ -36,7 +36,7 @@ type FileEdit struct {
 // parents make a root commit, and two make a merge. The same parents, edits and info produce the same hash on every device, because the
 // time is stored only as UTC seconds. If there is one parent and nothing changes, that parent is returned. Paths that are not portable
 // cause an Invalid fault.
-func (r *Repository) Commit(ctx context.Context, parents []Hash, edits []FileEdit, info Entry) (Hash, error) {
+func (r *Repository) Commit(ctx context.Context, parents []Hash, edits []FileEdit, info CommitInfo) (Hash, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
@@ -95,7 +95,7 @@ func (r *Repository) applyEdits(ctx context.Context, s *filesystem.Storage, befo
 }
 
 // writeCommit stores the trees and the commit object.
-func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files blobs, info Entry) (Hash, error) {
+func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files blobs, info CommitInfo) (Hash, error) {
 	root, err := r.writeTree(s, files)
 	if err != nil {
 		return "", err

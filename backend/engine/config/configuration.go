@@ -37,7 +37,7 @@ func (t Tree) Matching(pattern string) []string {
 }
 
 // Problem is an error or a notice at one position in a file.
-type Mistake struct {
+type Problem struct {
 	File    string   `json:"file"`
 	Line    int      `json:"line"`   // from 1
 	Column  int      `json:"column"` // from 1
@@ -48,30 +48,30 @@ type Mistake struct {
 
 // Configuration is one valid version of the configuration. It must not be modified, and is therefore safe for concurrent use.
 type Configuration struct {
-	Workflows  map[string]*workflow.Machine // by the kind of record
-	Priorities *priority.Matrix
-	Categories []Category
-	Lists      map[string][]Choice // the choices of fields such as channel and resolution_code, by field name
-	Calendars  map[string]*sla.Calendar
-	SLA        sla.Policies
-	Policy     *policy.Policy
-	Templates  []Template
-	Replies    []Reply
-	Macros     []automation.Macro
-	Forms      []form.Form
-	Letterhead Letterhead
-	Automation []automation.Rule
-	Recurring  []automation.Recurring
-	Mappings   map[string]Mapping
-	Runbooks   []Runbook
-	Approvals  map[string]*approval.Policy // by kind: who approves the records that are not requested through a form
-	Dashboards []metrics.Dashboard
-	Clockwork  string // changes with the workflows, calendars and SLA files
+	Workflows      map[string]*workflow.Machine // by the kind of record
+	Priorities     *priority.Matrix
+	Categories     []Category
+	Lists          map[string][]Choice // the choices of fields such as channel and resolution_code, by field name
+	Calendars      map[string]*sla.Calendar
+	SLA            sla.Policies
+	Policy         *policy.Policy
+	Templates      []Template
+	Replies        []Reply
+	Macros         []automation.Macro
+	Forms          []form.Form
+	Letterhead     Letterhead
+	Automation     []automation.Rule
+	Recurring      []automation.Recurring
+	Mappings       map[string]Mapping
+	Runbooks       []Runbook
+	Approvals      map[string]*approval.Policy // by kind: who approves the records that are not requested through a form
+	Dashboards     []metrics.Dashboard
+	SLAFingerprint string // changes with the workflows, calendars and SLA files
 	// Fields are the custom fields, by kind.
 	Fields map[string][]record.Definition
 	kinds  record.Catalogue // all kinds with their custom fields; set when loading is complete
 	// Notices list what was ignored in the files, such as names that only a newer release knows.
-	Notices []Mistake
+	Notices []Problem
 
 	schema   *Schema
 	sections map[string]any // the value of each Section, by its name

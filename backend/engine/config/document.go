@@ -34,8 +34,8 @@ type Document struct {
 	text         string
 	offset       int // the number of lines in the file before text
 	positions    map[string]Position
-	problems     []Mistake
-	notices      []Mistake
+	problems     []Problem
+	notices      []Problem
 	unreadable   bool     // it is not valid YAML
 	invalidPaths []string // the paths that do not match the shape; later checks do not report them again
 }
@@ -136,12 +136,12 @@ func checkParserLimits(content string) (what string, at Position) {
 
 // AddProblemAt reports a problem at a position. allowed lists the values that would be valid there, if that is known.
 func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
-	d.problems = append(d.problems, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
+	d.problems = append(d.problems, Problem{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
 // AddNoticeAt reports that something at a position is ignored. A notice does not make the configuration invalid.
 func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
-	d.notices = append(d.notices, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
+	d.notices = append(d.notices, Problem{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
 // addFindings reports the findings of a validation as problems or notices, each at the position of its path.

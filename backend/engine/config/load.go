@@ -15,13 +15,13 @@ import (
 )
 
 // Load reads and validates one version of the files. It returns either a configuration or all problems, sorted by file and line.
-func (s *Schema) Load(tree Tree) (*Configuration, []Mistake) {
+func (s *Schema) Load(tree Tree) (*Configuration, []Problem) {
 	loaded, problems, _ := s.Check(tree)
 	return loaded, problems
 }
 
 // Check is like Load, but also returns the notices, whether or not there are problems.
-func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Mistake) {
+func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Problem) {
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
 		schema: s, sections: map[string]any{},
 		Workflows: map[string]*workflow.Machine{}, Lists: map[string][]Choice{},
@@ -47,7 +47,7 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Mi
 	l.loadEach(filesReply, l.loadReply)
 	l.loadEach(filesMacro, l.loadMacro)
 	l.loadEach(filesDashboard, l.loadDashboard)
-	l.config.Clockwork = slaFingerprint(l.tree)
+	l.config.SLAFingerprint = slaFingerprint(l.tree)
 	l.loadEach(filesForm, l.loadForm)
 	l.loadEach(filesApprovals, l.loadApprovals)
 	l.applyDefaultApprovals()
@@ -67,8 +67,8 @@ func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Mi
 }
 
 // sortAndSuggest sorts problems by position and fills in the value that was probably meant.
-func (t Tree) sortAndSuggest(found []Mistake) {
-	slices.SortStableFunc(found, func(a, b Mistake) int {
+func (t Tree) sortAndSuggest(found []Problem) {
+	slices.SortStableFunc(found, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
 	for i := range found {
@@ -79,7 +79,7 @@ func (t Tree) sortAndSuggest(found []Mistake) {
 }
 
 // wordAt returns the name or value that is written at a problem's position.
-func (t Tree) wordAt(at *Mistake) string {
+func (t Tree) wordAt(at *Problem) string {
 	lines := strings.Split(t[at.File], "\n")
 	if at.Line > len(lines) {
 		return ""
@@ -97,7 +97,7 @@ type Loader struct {
 	schema   *Schema
 	tree     Tree
 	config   *Configuration
-	problems []Mistake
+	problems []Problem
 	// roleKeys and stateKeys hold the keys as written, even from invalid files, so that one error is not reported again wherever they
 	// are used.
 	roleKeys  []string
@@ -134,8 +134,8 @@ func (l *Loader) checkFileNames() {
 }
 
 // fileProblem returns a problem that concerns a whole file.
-func fileProblem(file, what string) Mistake {
-	return Mistake{File: file, Line: 1, Column: 1, What: what}
+func fileProblem(file, what string) Problem {
+	return Problem{File: file, Line: 1, Column: 1, What: what}
 }
 
 // patternsIn returns the file patterns that are allowed in a folder.
@@ -203,14 +203,14 @@ func (l *Loader) loadPriorities() {
 
 // loadTicketDefaults loads the default impact and urgency of new tickets.
 func (l *Loader) loadTicketDefaults() {
-	var content priority.Usual
+	var content priority.Defaults
 	d := l.Read(fileTicketDefaults, &content)
 	if d == nil || l.config.Priorities == nil {
 		return
 	}
 	defer l.Collect(d)
-	if d.addFindings(l.config.Priorities.CheckUsual(content)...); len(d.problems) == 0 {
-		l.config.Priorities = l.config.Priorities.WithUsual(content)
+	if d.addFindings(l.config.Priorities.CheckDefaults(content)...); len(d.problems) == 0 {
+		l.config.Priorities = l.config.Priorities.WithDefaults(content)
 	}
 }
 
@@ -327,7 +327,7 @@ func (l *Loader) resolveFieldNames(kind string, words []string) []string {
 	}
 	names := make([]string, len(words))
 	for i, word := range words {
-		names[i] = definition.Called(word)
+		names[i] = definition.ResolveFieldName(word)
 	}
 	return names
 }

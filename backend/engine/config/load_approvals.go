@@ -66,7 +66,7 @@ func (l *Loader) parseApproval(d *Document, prefix string, content *approvalFile
 	if content == nil {
 		return nil
 	}
-	policy := &approval.Policy{Days: content.Days}
+	policy := &approval.Policy{EscalationDays: content.Days}
 	for i, g := range content.Groups {
 		path := fmt.Sprintf("%sgroups[%d]", prefix, i)
 		quorum, err := approval.ParseQuorum(g.Quorum)
@@ -77,11 +77,11 @@ func (l *Loader) parseApproval(d *Document, prefix string, content *approvalFile
 		if !g.Owner && !g.AssetOwner && !g.Colleagues && g.Role == "" && g.Team == "" && len(g.People) == 0 {
 			d.AddProblem(path, "This names nobody. Say owner, role, team or people.", nil)
 		}
-		policy.Groups = append(policy.Groups, approval.Asked{
+		policy.Groups = append(policy.Groups, approval.GroupRule{
 			File:  d.path,
 			Label: g.Label, Owner: g.Owner, Role: g.Role, Team: g.Team, People: g.People, Quorum: quorum, Advisory: g.Advisory,
 			AssetOwner: g.AssetOwner, Colleagues: g.Colleagues,
-			When: g.When, Over: d.parsePrice(path, g.Over, "").Once,
+			When: g.When, CostAbove: d.parsePrice(path, g.Over, "").Once,
 		})
 	}
 	return policy
@@ -109,7 +109,7 @@ func (l *Loader) loadApprovals(file string) {
 func (s *Schema) approvableKinds() []string {
 	var names []string
 	for _, kind := range s.Kinds {
-		if kind.Has(trait.Approved) && !kind.Has(trait.Promised) {
+		if kind.Has(trait.HasApprovals) && !kind.Has(trait.HasSLA) {
 			names = append(names, kind.Name)
 		}
 	}

@@ -113,7 +113,7 @@ func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automat
 func (l *Loader) kindsWithWorkflow() []string {
 	var names []string
 	for _, kind := range l.config.Kinds() {
-		if kind.Has(trait.Staged) {
+		if kind.Has(trait.HasWorkflow) {
 			names = append(names, kind.Name)
 		}
 	}
@@ -131,7 +131,7 @@ func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule
 			}
 		}
 		for _, value := range given[word] {
-			if value != automation.Nothing {
+			if value != automation.EmptyValue {
 				l.checkValue(d, path+"."+word, rule.Kinds[0], name, value)
 			}
 		}

@@ -31,7 +31,7 @@ func (l *Loader) loadDashboard(file string) {
 		return
 	}
 	defer l.Collect(d)
-	if err := dashboard.Check(l.schema.Metrics); err != nil {
+	if err := dashboard.Validate(l.schema.Metrics); err != nil {
 		d.AddProblem("tiles", fault.SentenceOf(err), nil)
 	}
 	l.config.Dashboards = append(l.config.Dashboards, dashboard)

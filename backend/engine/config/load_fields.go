@@ -99,7 +99,7 @@ func (l *Loader) loadCustomFields(file string) {
 				at := d.Locate(fmt.Sprintf("fields[%d].shown_when.%s", i, on))
 				l.shownWhen = append(
 					l.shownWhen,
-					fieldCondition{kind, definition.Name, on, custom.ShownWhen[on], Mistake{File: file, Line: at.line, Column: at.column}},
+					fieldCondition{kind, definition.Name, on, custom.ShownWhen[on], Problem{File: file, Line: at.line, Column: at.column}},
 				)
 			}
 		}
@@ -109,7 +109,7 @@ func (l *Loader) loadCustomFields(file string) {
 // Definition converts the field to a record definition. kinds are those that it may refer to. If the field is invalid, Definition
 // reports a problem below path and returns false.
 func (f *CustomField) Definition(d *Document, path string, kinds []string) (record.Definition, bool) {
-	definition := record.Definition{Name: record.OwnPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
+	definition := record.Definition{Name: record.CustomFieldPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
 	reject := func(at, what string, allowed []string) (record.Definition, bool) {
 		d.AddProblem(path+"."+at, what, allowed)
 		return definition, false
@@ -161,7 +161,7 @@ func (f *CustomField) Definition(d *Document, path string, kinds []string) (reco
 type fieldCondition struct {
 	kind, field, on string
 	values          []string
-	at              Mistake // where the condition is written
+	at              Problem // where the condition is written
 }
 
 // resolveFieldConditions resolves the fields on which custom fields depend, which may be custom fields from any file. It adds a notice
@@ -175,7 +175,7 @@ func (l *Loader) resolveFieldConditions() {
 		}
 		at := slices.IndexFunc(l.config.Fields[dependency.kind], func(f record.Definition) bool { return f.Name == dependency.field })
 		field := &l.config.Fields[dependency.kind][at]
-		name := kind.Called(dependency.on)
+		name := kind.ResolveFieldName(dependency.on)
 		if _, there := kind.Field(name); !there {
 			notice := dependency.at
 			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, dependency.on, field.Label)

@@ -122,7 +122,7 @@ func (l *Loader) loadForm(file string) {
 	}
 	loaded.Done = content.Done
 	loaded.Approval = l.parseApproval(d, "approval.", content.Approval)
-	d.addFindings(loaded.Check()...)
+	d.addFindings(loaded.Validate()...)
 	if content.Category != "" && len(l.config.Categories) > 0 {
 		keys := make([]string, len(l.config.Categories))
 		for i, c := range l.config.Categories {

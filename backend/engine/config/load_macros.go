@@ -38,8 +38,8 @@ func (l *Loader) loadMacro(file string) {
 	if !d.CheckAllAllowed("kinds", macro.Kinds, l.kindsWithWorkflow(), "kind with a life cycle") {
 		return
 	}
-	if macro.Digit < 0 || macro.Digit > automation.DigitMax {
-		d.AddProblem("digit", fmt.Sprintf("The digit is a key from 1 to %d.", automation.DigitMax), nil)
+	if macro.Digit < 0 || macro.Digit > automation.MaxDigit {
+		d.AddProblem("digit", fmt.Sprintf("The digit is a key from 1 to %d.", automation.MaxDigit), nil)
 	}
 	for i := range l.config.Macros {
 		other := &l.config.Macros[i]

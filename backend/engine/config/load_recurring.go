@@ -54,7 +54,7 @@ func (l *Loader) loadRecurring(file string) {
 	if !isTime || seconds == SecondsPerDay {
 		d.AddProblem("at", "The time of day is written as 08:00.", nil)
 	}
-	when := automation.Repetition{Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed)}
+	when := automation.Recurrence{Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed)}
 	if content.From != "" {
 		when.From = d.parseDate("from", content.From)
 	}
@@ -62,11 +62,11 @@ func (l *Loader) loadRecurring(file string) {
 	if calendar == nil && content.Calendar == noCalendar {
 		d.AddProblem("calendar", "A time of day needs a calendar with its time zone.", l.CalendarKeys())
 	}
-	plan, err := automation.NewPlan(when, calendar)
+	plan, err := automation.NewSchedule(when, calendar)
 	d.AddError("days", err)
 	recurring := automation.Recurring{
 		File: d.path,
-		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
+		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Schedule: plan,
 		Fields: l.parseFieldValues(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
 	if recurring.Fields[trait.FieldTitle] == "" {

@@ -68,9 +68,9 @@ func (l *Loader) loadRights(file string, roles []policy.Role) {
 			continue
 		}
 		// Unknown actions are reported here, where they are written, and are not added to the role.
-		d.addFindings(policy.Unknown(fmt.Sprintf("rights[%d].may", i), right.May, l.schema.Actions...)...)
+		d.addFindings(policy.CheckActions(fmt.Sprintf("rights[%d].may", i), right.May, l.schema.Actions...)...)
 		known := slices.DeleteFunc(slices.Clone(right.May), func(action string) bool {
-			return len(policy.Unknown("", []string{action}, l.schema.Actions...)) > 0
+			return len(policy.CheckActions("", []string{action}, l.schema.Actions...)) > 0
 		})
 		roles[at].May = append(slices.Clip(roles[at].May), known...)
 	}

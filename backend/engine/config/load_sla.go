@@ -166,7 +166,7 @@ func (l *Loader) loadSLA(file string) {
 		if targets.Calendar != "" {
 			calendar = l.ResolveCalendar(d, path+".calendar", targets.Calendar)
 		}
-		p.Promises = append(p.Promises, sla.Promise{
+		p.TargetSets = append(p.TargetSets, sla.TargetSet{
 			Priority: targets.Priority, Calendar: calendar,
 			FirstResponse: d.parseTarget(path+".first_response", targets.FirstResponse),
 			NextUpdate:    d.parseTarget(path+".next_update", targets.NextUpdate),

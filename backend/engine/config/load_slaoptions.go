@@ -79,8 +79,8 @@ func (l *Loader) loadSLAOptions(file string) {
 		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.slaKeys())
 		return
 	}
-	manner := sla.Manner{
-		KeepInformed: content.KeepInformed, AnewWhenReopened: content.WhenReopened == reopenRestarts, ApprovalState: content.ApprovalState,
+	manner := sla.ClockOptions{
+		KeepInformed: content.KeepInformed, RestartOnReopen: content.WhenReopened == reopenRestarts, ApprovalState: content.ApprovalState,
 		Steps: d.parseReminders(&content),
 	}
 	if manner.ApprovalState == "" {
@@ -97,9 +97,9 @@ func (l *Loader) loadSLAOptions(file string) {
 			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)
 		}
 	}
-	promises := l.config.SLA[at].Promises
+	promises := l.config.SLA[at].TargetSets
 	for i := range promises {
-		promises[i].Manner, promises[i].Approval = manner, approval
+		promises[i].Options, promises[i].Approval = manner, approval
 		for n, agreement := range agreements {
 			if only := content.Agreements[n].Priorities; len(only) == 0 || slices.Contains(only, promises[i].Priority) {
 				promises[i].Agreements = append(promises[i].Agreements, agreement)
@@ -119,7 +119,7 @@ func (l *Loader) slaKeys() []string {
 // parseReminders returns the reminders of an options file, or the default ones if it has no steps entry.
 func (d *Document) parseReminders(content *slaOptionsFile) []sla.Reminder {
 	if content.Steps == nil {
-		return sla.UsualReminders()
+		return sla.DefaultReminders()
 	}
 	var steps []sla.Reminder
 	for i, s := range content.Steps {

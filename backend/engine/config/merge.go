@@ -26,26 +26,26 @@ type FileConflict struct {
 }
 
 // MergeResult is the outcome of a merge: a commit, or the conflicts that prevented one. MergePreferringOurs sets both.
-type Merged struct {
+type MergeResult struct {
 	Commit    Hash
 	Conflicts []FileConflict
 }
 
 // Merge merges two commits, file by file and then line by line, and commits the result with both as parents. If one already contains
 // the other, it returns that one. An empty base means their merge base. It moves no branch.
-func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, info Entry) (Merged, error) {
+func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, info CommitInfo) (MergeResult, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
 	common, err := mergeBase(s, ours, theirs)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	switch common {
 	case theirs:
-		return Merged{Commit: ours}, nil
+		return MergeResult{Commit: ours}, nil
 	case ours:
-		return Merged{Commit: theirs}, nil
+		return MergeResult{Commit: theirs}, nil
 	}
 	if base == "" {
 		base = common
@@ -55,7 +55,7 @@ func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, info En
 
 // MergePreferringOurs is like Merge, but always commits. Where both sides changed the same lines, or one removed a file that the other
 // changed, ours wins. The conflicts are still returned, for a person to review.
-func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, info Entry) (Merged, error) {
+func (r *Repository) MergePreferringOurs(ctx context.Context, ours, theirs Hash, info CommitInfo) (MergeResult, error) {
 	merged, err := r.Merge(ctx, "", ours, theirs, info)
 	if err != nil || merged.Commit != "" {
 		return merged, err
@@ -65,11 +65,11 @@ func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, info E
 	s := r.storage()
 	common, err := mergeBase(s, ours, theirs)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	trees, err := readMergeTrees(ctx, s, common, ours, theirs)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	kept, _ := mergeTrees(trees[0], trees[1], trees[2])
 	for _, conflict := range merged.Conflicts {
@@ -79,11 +79,11 @@ func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, info E
 	}
 	before, err := readBlobs(s, ours)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	after, err := r.applyEdits(ctx, s, before, editsBetween(trees[1], kept))
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	merged.Commit, err = r.writeCommit(s, []Hash{ours, theirs}, after, info)
 	return merged, err
@@ -91,43 +91,43 @@ func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, info E
 
 // Revert undoes the changes that a commit made to its first parent, and commits the result on top of head. It moves no branch. Later
 // changes to the same lines cause conflicts.
-func (r *Repository) Revert(ctx context.Context, head, commit Hash, info Entry) (Merged, error) {
+func (r *Repository) Revert(ctx context.Context, head, commit Hash, info CommitInfo) (MergeResult, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
 	c, err := readCommit(s, commit)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	if c.NumParents() == 0 {
-		return Merged{}, fault.New(fault.Invalid, "config.Revert", "The first version cannot be taken back: nothing came before it.")
+		return MergeResult{}, fault.New(fault.Invalid, "config.Revert", "The first version cannot be taken back: nothing came before it.")
 	}
 	return r.mergeAndCommit(ctx, s, commit, head, Hash(c.ParentHashes[0].String()), []Hash{head}, info)
 }
 
 // mergeAndCommit merges three versions and, unless there are conflicts, commits the result with the given parents.
-func (r *Repository) mergeAndCommit(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, info Entry) (Merged, error) {
+func (r *Repository) mergeAndCommit(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, info CommitInfo) (MergeResult, error) {
 	trees, err := readMergeTrees(ctx, s, base, ours, theirs)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	merged, conflicts := mergeTrees(trees[0], trees[1], trees[2])
 	if len(conflicts) > 0 {
-		return Merged{Conflicts: conflicts}, nil
+		return MergeResult{Conflicts: conflicts}, nil
 	}
 	before, err := readBlobs(s, ours)
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	after, err := r.applyEdits(ctx, s, before, editsBetween(trees[1], merged))
 	if err != nil {
-		return Merged{}, err
+		return MergeResult{}, err
 	}
 	if len(parents) == 1 && maps.Equal(before, after) {
-		return Merged{Commit: ours}, nil
+		return MergeResult{Commit: ours}, nil
 	}
 	commit, err := r.writeCommit(s, parents, after, info)
-	return Merged{Commit: commit}, err
+	return MergeResult{Commit: commit}, err
 }
 
 // readMergeTrees reads the files of the merge base, which may be empty, and of both sides.

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-func merge(t testing.TB, r *config.Repository, ours, theirs config.Hash) config.Merged {
+func merge(t testing.TB, r *config.Repository, ours, theirs config.Hash) config.MergeResult {
 	t.Helper()
 	merged, err := r.Merge(context.Background(), "", ours, theirs, commitInfo("bo", 9))
 	if err != nil {
@@ -20,7 +20,7 @@ func merge(t testing.TB, r *config.Repository, ours, theirs config.Hash) config.
 	return merged
 }
 
-func TestMergeBringsBothSidesTogether(t *testing.T) {
+func TestMergeCombinesBothSides(t *testing.T) {
 	dir := t.TempDir()
 	r := open(t, dir)
 	base := commit(t, r, "", 0, set("a.md", "1\n2\n3\n"), set("gone.md", "g"), set("kept.md", "k"))

@@ -57,7 +57,7 @@ func TestPackCarriesAVersionToAnotherDevice(t *testing.T) {
 	}
 }
 
-func TestUnpackMendsWhatIsDamaged(t *testing.T) {
+func TestUnpackRepairsDamagedObjects(t *testing.T) {
 	ctx, dir := context.Background(), t.TempDir()
 	r := open(t, dir)
 	first, err := r.Init(ctx, starter(t), commitInfo("ana", 0))

@@ -10,12 +10,12 @@ import (
 )
 
 // If the program is killed while it unpacks, the objects written so far must not refer to missing ones.
-func TestAPackIsWrittenWithWhatItLeadsToFirst(t *testing.T) {
+func TestPackIsWrittenInDependencyOrder(t *testing.T) {
 	r, err := Open(t.Context(), t.TempDir(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	entry := Entry{Author: "Ana", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Write"}
+	entry := CommitInfo{Author: "Ana", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Write"}
 	var head []Hash
 	for n := range 8 {
 		commit, err := r.Commit(t.Context(), head, []FileEdit{{Path: "templates/kinds/a.yaml", Content: fmt.Sprint(n)}}, entry)

@@ -27,7 +27,7 @@ const damagedSuffix = ".damaged"
 
 // CountDamaged returns how many objects in the whole history of the commits are unreadable or do not match their hash. Objects that are
 // reachable only through a damaged one are not counted.
-func (r *Repository) Damaged(ctx context.Context, commits ...Hash) (int, error) {
+func (r *Repository) CountDamaged(ctx context.Context, commits ...Hash) (int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
@@ -78,7 +78,7 @@ func readVerifiedLinks(s *filesystem.Storage, from link) ([]link, error) {
 
 // Repair makes the repository readable and writable again by setting aside damaged pack files and a damaged packed-refs file, which
 // only native git creates. Damaged loose objects are replaced when Commit or Unpack writes them again.
-func (r *Repository) Mend() error {
+func (r *Repository) Repair() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	packs, err := filepath.Glob(filepath.Join(r.dir, "objects", "pack", "pack-*.pack"))
@@ -124,7 +124,7 @@ func setAside(paths ...string) error {
 
 // NewestRootTree returns the root tree that was written last, whether or not a commit refers to it, or "" if none is readable. Call it
 // before repairing, which rewrites older objects.
-func (r *Repository) Newest() Hash {
+func (r *Repository) NewestRootTree() Hash {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
@@ -138,7 +138,7 @@ func (r *Repository) Newest() Hash {
 
 // SalvageTree returns the files of a root tree, taking unreadable ones from the commit published. It returns nil if the tree belongs to
 // a commit in the history of published.
-func (r *Repository) Remnant(ctx context.Context, folder, published Hash) (Tree, error) {
+func (r *Repository) SalvageTree(ctx context.Context, folder, published Hash) (Tree, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()

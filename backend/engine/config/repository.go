@@ -50,7 +50,7 @@ type Repository struct {
 }
 
 // BackupSuffix replaces ".git" in the name of the folder that holds the branch backups.
-const KeptEnding = ".kept"
+const BackupSuffix = ".kept"
 
 var errDamagedHead = errors.New("not the name of a commit")
 
@@ -117,7 +117,7 @@ func (r *Repository) Empty() (bool, error) {
 
 // Init commits the tree as the root commit and points Main at it, unless Main already exists. It returns the commit of Main. The same
 // tree and info produce the same commit on every device.
-func (r *Repository) Init(ctx context.Context, tree Tree, info Entry) (Hash, error) {
+func (r *Repository) Init(ctx context.Context, tree Tree, info CommitInfo) (Hash, error) {
 	head, err := r.Head(Main)
 	if err == nil || !fault.Is(err, fault.NotFound) {
 		return head, err
@@ -215,7 +215,7 @@ func (r *Repository) setHead(branch string, commit Hash) error {
 
 // BackUpBranch writes the objects of a branch to one file beside the repository, unless that backup is current. It leaves out the
 // commits in have, which are stored elsewhere. RestoreBranch recovers them if an object is damaged or the repository is lost.
-func (r *Repository) Keep(ctx context.Context, branch string, have []Hash) error {
+func (r *Repository) BackUpBranch(ctx context.Context, branch string, have []Hash) error {
 	head, err := r.Head(branch)
 	if err != nil {
 		return err
@@ -240,7 +240,7 @@ func (r *Repository) Keep(ctx context.Context, branch string, have []Hash) error
 
 // RestoreBranch unpacks the backup of a branch and returns the commit that the branch pointed at. It does not move the branch. The
 // error is a NotFound fault if there is no backup.
-func (r *Repository) Kept(ctx context.Context, branch string) (Hash, error) {
+func (r *Repository) RestoreBranch(ctx context.Context, branch string) (Hash, error) {
 	const op = "config.Kept"
 	content, err := os.ReadFile(r.backupFile(branch))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -257,7 +257,7 @@ func (r *Repository) Kept(ctx context.Context, branch string) (Hash, error) {
 	return head, r.Unpack(ctx, pack)
 }
 
-func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".git") + KeptEnding }
+func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".git") + BackupSuffix }
 
 func (r *Repository) backupFile(branch string) string { return filepath.Join(r.backupFolder(), branch) }
 

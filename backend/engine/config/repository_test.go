@@ -37,8 +37,8 @@ func open(t testing.TB, dir string) *config.Repository {
 }
 
 // commitInfo returns the details of a commit made some minutes after a fixed time.
-func commitInfo(author string, minute int) config.Entry {
-	return config.Entry{
+func commitInfo(author string, minute int) config.CommitInfo {
+	return config.CommitInfo{
 		Author:  author,
 		Email:   author + "@example.org",
 		At:      time.Date(2026, 3, 9, 9, minute, 0, 0, time.UTC),
@@ -166,7 +166,7 @@ func TestTheSameEntryGivesTheSameHash(t *testing.T) {
 	}
 }
 
-func TestCommitChangesNothingButWhatItSays(t *testing.T) {
+func TestCommitChangesOnlyTheEditedFiles(t *testing.T) {
 	r := open(t, t.TempDir())
 	first := commit(t, r, "", 0, set("README.md", "one\r\n"), set("runbooks/a.md", "a"), set("runbooks/b.md", "b"))
 	second := commit(t, r, first, 1, config.FileEdit{Path: "runbooks/a.md", Remove: true}, set("runbooks/b.md", "cafe\u0301"))
@@ -181,10 +181,10 @@ func TestCommitChangesNothingButWhatItSays(t *testing.T) {
 	wantFault(t, err, fault.NotFound)
 }
 
-func TestHostileAuthorsAndMessagesStayInTheirPlace(t *testing.T) {
+func TestHostileAuthorsAndMessagesAreSanitized(t *testing.T) {
 	dir := t.TempDir()
 	r := open(t, dir)
-	entry := config.Entry{Author: "Eve\nparent 0000 <x>", Email: "e>\n", At: time.Unix(-5, 0), Message: "a\x00b\r\nsecond line\n\n"}
+	entry := config.CommitInfo{Author: "Eve\nparent 0000 <x>", Email: "e>\n", At: time.Unix(-5, 0), Message: "a\x00b\r\nsecond line\n\n"}
 	hash, err := r.Commit(context.Background(), nil, []config.FileEdit{set("README.md", "x")}, entry)
 	if err != nil {
 		t.Fatal(err)
@@ -202,7 +202,7 @@ func TestHostileAuthorsAndMessagesStayInTheirPlace(t *testing.T) {
 	git(t, dir, "fsck", "--strict", "--no-dangling", "--no-progress")
 }
 
-func TestNamesThatNotEverySystemKeeps(t *testing.T) {
+func TestNonPortablePathsAreRejected(t *testing.T) {
 	r := open(t, t.TempDir())
 	for _, path := range []string{
 		"", "/a", "a/", "../a", "a/../b", ".git/config", "a/.GIT/hooks", "git~1", "con", "runbooks/NUL.md", "com1.yaml", "a.", "a ", "a:b", "a\\b",
@@ -260,7 +260,7 @@ func TestBranches(t *testing.T) {
 	}
 }
 
-func TestManyMayWorkAtOnce(t *testing.T) {
+func TestConcurrentUse(t *testing.T) {
 	ctx, r := context.Background(), open(t, t.TempDir())
 	head, err := r.Init(ctx, config.Tree{"README.md": "start\n"}, commitInfo("ana", 0))
 	if err != nil {

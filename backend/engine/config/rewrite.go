@@ -15,7 +15,7 @@ import (
 )
 
 // ParseYAML parses a YAML file into the types that encoding/json uses.
-func Value(text string) (any, error) {
+func ParseYAML(text string) (any, error) {
 	var value any
 	if err := decode(quoteHours(text), &value); err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "config.Value", "The file cannot be read as YAML. Mend its text first.")
@@ -54,7 +54,7 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 	}
 	w := rewriter{lines: strings.Split(strings.TrimRight(text, "\n"), "\n")}
 	written := strings.Join(w.rewriteMapping(entries, value, shape, 0, len(w.lines)), "\n") + "\n"
-	if now, err := Value(written); err != nil || !reflect.DeepEqual(now, any(value)) {
+	if now, err := ParseYAML(written); err != nil || !reflect.DeepEqual(now, any(value)) {
 		return "", fault.New(fault.Invalid, op, "This file is written in a way that the form cannot change. Change its text instead.")
 	}
 	return written, nil

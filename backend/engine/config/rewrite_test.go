@@ -34,7 +34,7 @@ closures:
 
 func rewritten(t *testing.T, change func(value map[string]any)) string {
 	t.Helper()
-	read, err := config.Value(commented)
+	read, err := config.ParseYAML(commented)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func rewritten(t *testing.T, change func(value map[string]any)) string {
 	return text
 }
 
-func TestAFormLeavesEveryOtherLineAlone(t *testing.T) {
+func TestRewritePreservesUnchangedLines(t *testing.T) {
 	if same := rewritten(t, func(map[string]any) {}); same != commented {
 		t.Errorf("nothing changed, and the text is\n%s", same)
 	}
@@ -95,7 +95,7 @@ func TestAFormLeavesEveryOtherLineAlone(t *testing.T) {
 	}
 }
 
-func TestAFormWritesLongTextsAsPeopleDo(t *testing.T) {
+func TestRewriteUsesBlockScalarsForLongText(t *testing.T) {
 	const before = "label: Ask back # by Mara\ntext: |\n  Hello {caller},\n\n  which one?\n# since May\nstatus: on_hold\n"
 	schema, _ := new(config.Schema).Describe("replies/ask.yaml")
 	for text, want := range map[string]string{
@@ -110,7 +110,7 @@ func TestAFormWritesLongTextsAsPeopleDo(t *testing.T) {
 	}
 }
 
-func TestWhateverAFormSaysIsReadBack(t *testing.T) {
+func TestRewriteRoundTrips(t *testing.T) {
 	schema, _ := new(config.Schema).Describe("calendars/office.yaml")
 	text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"yes", "1", "# no", "a: b", "08:00-12:00", "Ténérife, x", " x", "", "-", "12e3", "~", "{}"}))
 	rapid.Check(t, func(t *rapid.T) {
@@ -121,7 +121,7 @@ func TestWhateverAFormSaysIsReadBack(t *testing.T) {
 			if err != nil {
 				continue // Rewrite may refuse, and then writes nothing
 			}
-			if got, err := config.Value(written); err != nil || !reflect.DeepEqual(got, any(value)) {
+			if got, err := config.ParseYAML(written); err != nil || !reflect.DeepEqual(got, any(value)) {
 				t.Fatalf("%v became %v: %v\n%s", value, got, err, written)
 			}
 		}

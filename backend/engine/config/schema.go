@@ -48,7 +48,7 @@ func (s *Schema) KindNames() []string {
 func (s *Schema) ticketKinds() []string {
 	var names []string
 	for _, kind := range s.Kinds {
-		if kind.Has(trait.Promised) {
+		if kind.Has(trait.HasSLA) {
 			names = append(names, kind.Name)
 		}
 	}

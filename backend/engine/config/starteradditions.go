@@ -14,7 +14,7 @@ var extensibleFolders = []string{"forms", "templates", "templates/kinds", "repli
 // StarterAdditions returns what the current starter configuration has and a tree lacks: new files, and roles.yaml extended by the
 // missing roles. It changes nothing that exists, and leaves out files that would not be valid in this tree. The files are in the
 // language that the tree started with.
-func (s *Schema) StarterNews(tree Tree) (Tree, error) {
+func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 	starter, err := starterInLanguageOf(tree)
 	if err != nil {
 		return nil, err

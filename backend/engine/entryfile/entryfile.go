@@ -65,7 +65,7 @@ func Of(state *record.State) *Index {
 	}
 	for _, e := range entriesOf(state) {
 		ids, hasList := listedIDs(e.Value)
-		text, _ := trait.Said(e.Value)
+		text, _ := trait.SplitComment(e.Value)
 		var named []record.ID
 		if !hasList {
 			named = x.namedIn(text, e.Origin)
@@ -89,7 +89,7 @@ func entriesOf(state *record.State) (entries []entry) {
 		entries = append(entries, entry{item, true})
 	}
 	replies := state.Fields[trait.FieldReplies].Items
-	retracted := trait.TakenBack(replies)
+	retracted := trait.Retracted(replies)
 	for _, item := range replies {
 		if _, void := retracted[item.ID]; !void {
 			entries = append(entries, entry{item, false})

@@ -35,7 +35,7 @@ func (h *history) add(field string, value record.Value) record.ID {
 }
 
 func (h *history) attach(name string) record.ID {
-	return h.add(attachment.Field, (&attachment.File{Name: name, Media: attachment.Anything}).Value())
+	return h.add(attachment.Field, (&attachment.File{Name: name, Media: attachment.OctetStream}).Value())
 }
 
 func (h *history) comment(field, text string, list record.Value) record.ID {

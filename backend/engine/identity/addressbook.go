@@ -10,14 +10,14 @@ import (
 
 // Fields for a person's identity in other systems and their notification preferences.
 const (
-	FieldLanguage    = "language"
-	FieldOtherEmails = "other_emails"
-	FieldBounced     = "email_bounced" // no e-mail is sent while this equals the person's address
-	FieldDepartment  = "department"
-	FieldSuperior    = "superior"
-	FieldDirectoryID = "directory_id" // the directory, and the person's permanent id in it
-	FieldSignInID    = "sign_in_id"   // issuer and subject at an identity provider
-	FieldWishes      = "notice_wishes"
+	FieldLanguage                = "language"
+	FieldOtherEmails             = "other_emails"
+	FieldBounced                 = "email_bounced" // no e-mail is sent while this equals the person's address
+	FieldDepartment              = "department"
+	FieldSuperior                = "superior"
+	FieldDirectoryID             = "directory_id" // the directory, and the person's permanent id in it
+	FieldSignInID                = "sign_in_id"   // issuer and subject at an identity provider
+	FieldNotificationPreferences = "notice_wishes"
 )
 
 // German is the key of the second language; any other means English.
@@ -38,13 +38,13 @@ func contactFields() []record.Definition {
 		{Name: FieldSuperior, Label: "Reports to", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 		{Name: FieldDirectoryID, Label: "Id in the directory", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldSignInID, Label: "Id for single sign-on", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldWishes, Label: "Notifications", Rule: record.RuleRegister, Type: record.TypeEntry},
+		{Name: FieldNotificationPreferences, Label: "Notifications", Rule: record.RuleRegister, Type: record.TypeEntry},
 	}
 }
 
 // Address returns the address to send a person's e-mail to, or "" if they are inactive, have none, or it bounced.
 func Address(person *record.State) string {
-	if person == nil || !Works(person) || strings.EqualFold(person.Text(FieldEmail), person.Text(FieldBounced)) {
+	if person == nil || !IsActive(person) || strings.EqualFold(person.Text(FieldEmail), person.Text(FieldBounced)) {
 		return ""
 	}
 	return person.Text(FieldEmail)
@@ -61,11 +61,11 @@ func IDByAddress(address string) record.ID {
 }
 
 // AddressBook finds people by e-mail address, directory id or single sign-on id.
-type Book map[string]*record.State
+type AddressBook map[string]*record.State
 
 // NewAddressBook indexes people, who must be given oldest first. If two share an address, the first active one gets it.
-func NewBook(all []*record.State) Book {
-	book := Book{}
+func NewAddressBook(all []*record.State) AddressBook {
+	book := AddressBook{}
 	for _, person := range all {
 		for _, key := range append(OtherEmails(person), person.Text(FieldEmail)) {
 			book.add("mailto:"+strings.ToLower(key), person)
@@ -78,13 +78,13 @@ func NewBook(all []*record.State) Book {
 	return book
 }
 
-func (b Book) add(key string, person *record.State) {
-	if first := b[key]; first == nil || !Works(first) {
+func (b AddressBook) add(key string, person *record.State) {
+	if first := b[key]; first == nil || !IsActive(first) {
 		b[key] = person
 	}
 }
 
 // ByAddress returns the person with an e-mail address, or nil.
-func (b Book) At(address string) *record.State {
+func (b AddressBook) ByAddress(address string) *record.State {
 	return b["mailto:"+strings.ToLower(strings.TrimSpace(address))]
 }

@@ -23,8 +23,8 @@ func ContactStale(person *record.State, now time.Time) bool {
 
 // TouchesOnlyOwnContact reports whether the mutations only set the author's own emergency contact, language or notification
 // preferences. Everyone may do that.
-func OwnContact(author record.ID, mutations []record.Mutation) bool {
-	fields := []string{FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldWishes}
+func TouchesOnlyOwnContact(author record.ID, mutations []record.Mutation) bool {
+	fields := []string{FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldNotificationPreferences}
 	return len(mutations) > 0 && !slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		return m.Record != author || m.Op != record.OpSet || len(m.With) > 0 || !slices.Contains(fields, m.Field)
 	})

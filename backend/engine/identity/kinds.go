@@ -24,33 +24,33 @@ const (
 
 // Names of the fields that rules and lists refer to.
 const (
-	FieldTitle    = "title"
-	FieldLogin    = "login"
-	FieldEmail    = "email"
-	FieldPhone    = "phone"
-	FieldRoles    = "roles"
-	FieldActive   = "active"
-	FieldTeam     = "team"
-	FieldDeputy   = "deputy" // who may approve in this person's place
-	FieldCode     = "code"
-	FieldZone     = "zone" // of a site: its time zone
-	FieldLead     = "team_lead"
-	FieldCapacity = "capacity_hours" // of a team: for its services
-	FieldMembers  = "members"
-	FieldPerson   = "person"   // of a device: who works on it
-	FieldRole     = "role"     // of a device: RoleDesktop or RoleNode
-	FieldKey      = "key"      // of a device: its Ed25519 public key
-	FieldSite     = "site"     // of a device or person: the site's code
-	FieldSites    = "sites"    // of a device: codes of further sites whose data it receives
-	FieldDevice   = "device"   // of an invite: the id of the device that it admitted
-	FieldAddress  = "address"  // of a device: "host:port" where others reach it
-	FieldRevoked  = "revoked"  // of a device: why it was revoked, or empty
-	FieldShutOut  = "shut_out" // of a revoked device: Left or Compromised
-	FieldCopied   = "copied"   // of a device: two copies of it wrote under one identity, and nobody has marked that as resolved
-	FieldWipe     = "wipe"     // of a revoked device: its data is to be wiped at the next contact
-	FieldRuns     = "runs"     // of a device: the program version that a sync node last saw; empty if it reported none
+	FieldTitle     = "title"
+	FieldLogin     = "login"
+	FieldEmail     = "email"
+	FieldPhone     = "phone"
+	FieldRoles     = "roles"
+	FieldActive    = "active"
+	FieldTeam      = "team"
+	FieldDeputy    = "deputy" // who may approve in this person's place
+	FieldCode      = "code"
+	FieldZone      = "zone" // of a site: its time zone
+	FieldLead      = "team_lead"
+	FieldCapacity  = "capacity_hours" // of a team: for its services
+	FieldMembers   = "members"
+	FieldPerson    = "person"   // of a device: who works on it
+	FieldRole      = "role"     // of a device: RoleDesktop or RoleNode
+	FieldKey       = "key"      // of a device: its Ed25519 public key
+	FieldSite      = "site"     // of a device or person: the site's code
+	FieldSites     = "sites"    // of a device: codes of further sites whose data it receives
+	FieldDevice    = "device"   // of an invite: the id of the device that it admitted
+	FieldAddress   = "address"  // of a device: "host:port" where others reach it
+	FieldRevoked   = "revoked"  // of a device: why it was revoked, or empty
+	FieldRevokedAs = "shut_out" // of a revoked device: Left or Compromised
+	FieldCopied    = "copied"   // of a device: two copies of it wrote under one identity, and nobody has marked that as resolved
+	FieldWipe      = "wipe"     // of a revoked device: its data is to be wiped at the next contact
+	FieldVersion   = "runs"     // of a device: the program version that a sync node last saw; empty if it reported none
 	// of a device: seconds that its clock is ahead of the sync nodes, negative if behind; empty if it agrees
-	FieldClockOff = "clock_off"
+	FieldClockSkew = "clock_off"
 )
 
 // What a device is enrolled as.
@@ -74,7 +74,7 @@ func InviteRecord(invite [16]byte) record.ID {
 }
 
 // IsActive reports whether a person is neither archived nor marked as inactive.
-func Works(person *record.State) bool {
+func IsActive(person *record.State) bool {
 	active := person.Shown(FieldActive)
 	return !person.Archived && (len(active) == 0 || active.AsFlag())
 }
@@ -139,11 +139,11 @@ func Kinds() []record.Kind {
 			{Name: FieldKey, Label: "Public key", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAddress, Label: "Address", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldRevoked, Label: "Shut out", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldShutOut, Label: "Shut out as", Rule: record.RuleRegister, Type: record.TypeChoice},
+			{Name: FieldRevokedAs, Label: "Shut out as", Rule: record.RuleRegister, Type: record.TypeChoice},
 			{Name: FieldWipe, Label: "Data to be removed", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldCopied, Label: "Copied", Rule: record.RuleRegister, Type: record.TypeFlag},
-			{Name: FieldRuns, Label: "Version of Holdfast", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldClockOff, Label: "Seconds that its clock is ahead", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldVersion, Label: "Version of Holdfast", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldClockSkew, Label: "Seconds that its clock is ahead", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}},
 		{Name: Invite, Label: "Used invite", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "For", Rule: record.RuleRegister, Type: record.TypeText, Required: true},

@@ -10,7 +10,7 @@ import (
 
 // SimilarNames reports whether two names may belong to one person: they differ only in accents, letter case, word order or a small
 // typing error.
-func Alike(a, b string) bool {
+func SimilarNames(a, b string) bool {
 	for _, spelt := range []func(string) string{normaliseName, normaliseWithDigraphs} {
 		for _, other := range []func(string) string{normaliseName, normaliseWithDigraphs} {
 			x, y := []rune(spelt(a)), []rune(other(b))

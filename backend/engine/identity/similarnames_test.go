@@ -2,7 +2,7 @@ package identity
 
 import "testing"
 
-func TestNamesThatMayBeOnePersons(t *testing.T) {
+func TestSimilarNames(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		want bool
@@ -23,7 +23,7 @@ func TestNamesThatMayBeOnePersons(t *testing.T) {
 		{"Trainee 11", "Trainee 12", false},
 		{"", "", false},
 	} {
-		if Alike(c.a, c.b) != c.want || Alike(c.b, c.a) != c.want {
+		if SimilarNames(c.a, c.b) != c.want || SimilarNames(c.b, c.a) != c.want {
 			t.Errorf("%q and %q: want %t", c.a, c.b, c.want)
 		}
 	}

@@ -31,7 +31,7 @@ var followedLinks = map[Direction]map[string]struct{ firm bool }{
 // FollowedLinks returns the link types that a walk in the direction follows, in a stable order.
 func FollowedLinks(direction Direction) []string {
 	var keys []string
-	for _, meaning := range link.Meanings() {
+	for _, meaning := range link.Types() {
 		if _, leads := followedLinks[direction][meaning.Key]; leads {
 			keys = append(keys, meaning.Key)
 		}
@@ -53,16 +53,16 @@ type Node struct {
 	ID    record.ID
 	Steps int // distance from the start of the walk
 	// Degraded means that the record keeps working and only loses a backup or a connection.
-	Loose bool
+	Degraded bool
 }
 
 // Edge leads from a record to a dependant or a dependency.
 type Edge struct {
 	From, To record.ID
 	As       string // the link type, as seen from From
-	Loose    bool
+	Soft     bool
 	// Cycle means that the edge leads back to a record on the path to it.
-	Circle bool
+	Cycle bool
 }
 
 // Graph is what a walk found.
@@ -70,7 +70,7 @@ type Graph struct {
 	Nodes []Node // the starting records first, then by distance
 	Edges []Edge
 	// DepthExceeded means that more records lie beyond the depth limit, and Truncated that the record limit was reached.
-	Further, Cut bool
+	DepthExceeded, Truncated bool
 }
 
 // Limits bound a walk.
@@ -98,7 +98,7 @@ func Walk(from []record.ID, direction Direction, relations Relations, limits Lim
 		node := w.graph.Nodes[at]
 		for _, relation := range relations(node.ID, linkTypes) {
 			edge := Edge{From: node.ID, To: relation.To, As: relation.As}
-			if edge.Loose = !followedLinks[direction][relation.As].firm; edge.Loose {
+			if edge.Soft = !followedLinks[direction][relation.As].firm; edge.Soft {
 				loose = append(loose, edge)
 			} else {
 				w.follow(edge, node.Steps+1)
@@ -118,7 +118,7 @@ type walk struct {
 
 // follow adds an edge and its target node, if the limits allow.
 func (w *walk) follow(edge Edge, steps int) {
-	if w.addNode(edge.To, steps, edge.Loose) {
+	if w.addNode(edge.To, steps, edge.Soft) {
 		w.graph.Edges = append(w.graph.Edges, edge)
 	}
 }
@@ -129,15 +129,15 @@ func (w *walk) addNode(id record.ID, steps int, loose bool) bool {
 		return true
 	}
 	if steps > w.limits.Steps {
-		w.graph.Further = true
+		w.graph.DepthExceeded = true
 		return false
 	}
 	if len(w.graph.Nodes) >= w.limits.Records {
-		w.graph.Cut = true
+		w.graph.Truncated = true
 		return false
 	}
 	w.nodeIndex[id] = len(w.graph.Nodes)
-	w.graph.Nodes = append(w.graph.Nodes, Node{ID: id, Steps: steps, Loose: loose})
+	w.graph.Nodes = append(w.graph.Nodes, Node{ID: id, Steps: steps, Degraded: loose})
 	return true
 }
 
@@ -169,7 +169,7 @@ func (w *walk) markCycles() {
 		for _, i := range leaving[at] {
 			switch to := w.nodeIndex[w.graph.Edges[i].To]; status[to] {
 			case onPath:
-				w.graph.Edges[i].Circle = true
+				w.graph.Edges[i].Cycle = true
 			case 0:
 				visit(to)
 			}
@@ -187,7 +187,7 @@ func (w *walk) markCycles() {
 // lose a backup or a connection.
 func Reach(from []record.ID, direction Direction, relations Relations) (reached []record.ID) {
 	for _, node := range Walk(from, direction, relations, Limits{Steps: DepthMax, Records: RecordsMax}).Nodes {
-		if !node.Loose {
+		if !node.Degraded {
 			reached = append(reached, node.ID)
 		}
 	}

@@ -50,13 +50,13 @@ func formatGraph(graph impact.Graph) string {
 	var words []string
 	for _, node := range graph.Nodes {
 		word := fmt.Sprintf("%d@%d", node.ID[15]-1, node.Steps)
-		if node.Loose {
+		if node.Degraded {
 			word += "~"
 		}
 		words = append(words, word)
 	}
 	for _, edge := range graph.Edges {
-		if edge.Circle {
+		if edge.Cycle {
 			words = append(words, fmt.Sprintf("%d↺%d", edge.From[15]-1, edge.To[15]-1))
 		}
 	}
@@ -83,13 +83,13 @@ func TestAWalkFollowsWhatBreaksOrWhatIsNeeded(t *testing.T) {
 		if got := formatGraph(graph); got != c.want {
 			t.Errorf("%s of %d within %d steps: %s, want %s", c.direction, c.from, c.steps, got, c.want)
 		}
-		if graph.Further != (c.from == 3 && c.steps == 1) {
-			t.Errorf("%s of %d within %d steps: further is %t", c.direction, c.from, c.steps, graph.Further)
+		if graph.DepthExceeded != (c.from == 3 && c.steps == 1) {
+			t.Errorf("%s of %d within %d steps: further is %t", c.direction, c.from, c.steps, graph.DepthExceeded)
 		}
 	}
 }
 
-func TestACircleEndsTheWalkAndIsShown(t *testing.T) {
+func TestCycleEndsTheWalkAndIsMarked(t *testing.T) {
 	ring := landscape{"1 depends_on 2", "2 depends_on 3", "3 depends_on 1", "4 depends_on 2", "4 depends_on 3"}
 	if got := formatGraph(impact.Walk([]record.ID{id(1)}, impact.Needs, ring.relations, all)); got != "1@0 2@1 3@2 3↺1" {
 		t.Error(got)
@@ -101,14 +101,14 @@ func TestACircleEndsTheWalkAndIsShown(t *testing.T) {
 	}
 }
 
-func TestAWalkTakesInNoMoreThanItsLimit(t *testing.T) {
+func TestWalkRespectsItsLimits(t *testing.T) {
 	var star landscape
 	for n := range 20 {
 		star = append(star, fmt.Sprintf("%d runs_on 0", n+1))
 	}
 	graph := impact.Walk([]record.ID{id(0)}, impact.Breaks, star.relations, impact.Limits{Steps: 2, Records: 5})
-	if len(graph.Nodes) != 5 || len(graph.Edges) != 4 || !graph.Cut {
-		t.Errorf("%d records, %d edges, cut: %t", len(graph.Nodes), len(graph.Edges), graph.Cut)
+	if len(graph.Nodes) != 5 || len(graph.Edges) != 4 || !graph.Truncated {
+		t.Errorf("%d records, %d edges, cut: %t", len(graph.Nodes), len(graph.Edges), graph.Truncated)
 	}
 }
 

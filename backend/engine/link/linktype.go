@@ -38,7 +38,7 @@ const (
 )
 
 // Type is a type of link from one record to another.
-type Meaning struct {
+type Type struct {
 	Key     string
 	Label   string // completes "this record …": "is caused by"
 	Inverse string // the key of the same link as seen from the other record
@@ -47,7 +47,7 @@ type Meaning struct {
 }
 
 // DefaultType returns the key of the usual link from one kind to another, as either kind defines it, or else RelatesTo.
-func Usual(one, other *record.Kind) string {
+func DefaultType(one, other *record.Kind) string {
 	if as, defined := one.LinkedAs[other.Name]; defined {
 		return as
 	}
@@ -64,7 +64,7 @@ func Counted(name, label, as, kind string) record.Counted {
 	return record.Counted{Name: name, Label: label, As: as, From: linkType.Inverse, Kind: kind}
 }
 
-var types = []Meaning{
+var types = []Type{
 	{Key: RelatesTo, Label: "relates to", Inverse: RelatesTo},
 	{Key: CausedBy, Label: "is caused by", Inverse: Causes},
 	{Key: Causes, Label: "causes", Inverse: CausedBy},
@@ -94,7 +94,7 @@ var types = []Meaning{
 }
 
 // Types returns all link types in display order.
-func Meanings() []Meaning { return slices.Clone(types) }
+func Types() []Type { return slices.Clone(types) }
 
 // Relations returns the keys of the link types that are dependencies between assets and services.
 func Relations() []string {
@@ -108,11 +108,11 @@ func Relations() []string {
 }
 
 // Of returns the link type for a key, and whether it is known. An unknown key is its own label and inverse.
-func Of(key string) (Meaning, bool) {
+func Of(key string) (Type, bool) {
 	for _, linkType := range types {
 		if linkType.Key == key {
 			return linkType, true
 		}
 	}
-	return Meaning{Key: key, Label: key, Inverse: key}, false
+	return Type{Key: key, Label: key, Inverse: key}, false
 }

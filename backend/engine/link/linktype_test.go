@@ -6,8 +6,8 @@ import (
 	"holdfast/backend/engine/link"
 )
 
-func TestEveryMeaningReadsBackFromTheOtherSide(t *testing.T) {
-	for _, meaning := range link.Meanings() {
+func TestEveryLinkTypeHasAnInverse(t *testing.T) {
+	for _, meaning := range link.Types() {
 		inverse, known := link.Of(meaning.Inverse)
 		if !known || inverse.Inverse != meaning.Key || meaning.Label == "" {
 			t.Errorf("%+v, seen from the other side: %+v", meaning, inverse)

@@ -42,7 +42,7 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 		if slices.ContainsFunc(roles[:i], func(before Role) bool { return before.Key == r.Key }) {
 			findings = append(findings, finding.Finding{Path: path + ".key", What: fmt.Sprintf("The role %q is defined twice.", r.Key)})
 		}
-		findings = append(findings, Unknown(path+".may", r.May, further...)...)
+		findings = append(findings, CheckActions(path+".may", r.May, further...)...)
 		repairable = repairable || slices.ContainsFunc(r.May, func(action string) bool { return covers(action, ConfigPublish) })
 	}
 	if !repairable {
@@ -54,7 +54,7 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 }
 
 // CheckActions returns a notice for each unknown action in the list at path. further lists actions in addition to Actions.
-func Unknown(path string, may []string, further ...Action) []finding.Finding {
+func CheckActions(path string, may []string, further ...Action) []finding.Finding {
 	var findings []finding.Finding
 	known := actionNames(append(Actions(), further...))
 	for i, action := range may {

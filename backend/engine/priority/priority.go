@@ -26,7 +26,7 @@ type Definition struct {
 }
 
 // Defaults are the impact and the urgency of a new ticket that specifies none.
-type Usual struct {
+type Defaults struct {
 	Impact  string `yaml:"impact"`
 	Urgency string `yaml:"urgency"`
 }
@@ -35,7 +35,7 @@ type Usual struct {
 type Matrix struct {
 	definition Definition
 	cells      map[[2]string]string
-	defaults   Usual
+	defaults   Defaults
 }
 
 // Check returns every problem of a matrix. In particular, a higher impact or urgency must never lower the priority.
@@ -135,12 +135,12 @@ func New(d Definition) (*Matrix, error) {
 }
 
 // defaultsOf returns the lowest impact and the middle urgency, which fit most tickets: one person is affected and can still work.
-func defaultsOf(d Definition) Usual {
-	return Usual{Impact: d.Impacts[len(d.Impacts)-1].Key, Urgency: d.Urgencies[len(d.Urgencies)/2].Key}
+func defaultsOf(d Definition) Defaults {
+	return Defaults{Impact: d.Impacts[len(d.Impacts)-1].Key, Urgency: d.Urgencies[len(d.Urgencies)/2].Key}
 }
 
 // CheckDefaults returns a finding for each default that is not on its scale. Empty values are valid.
-func (m *Matrix) CheckUsual(u Usual) []finding.Finding {
+func (m *Matrix) CheckDefaults(u Defaults) []finding.Finding {
 	var findings []finding.Finding
 	for _, chosen := range []struct {
 		name, key string
@@ -156,14 +156,14 @@ func (m *Matrix) CheckUsual(u Usual) []finding.Finding {
 }
 
 // WithDefaults returns a copy of the matrix with the non-empty defaults of u, which must be on the scales.
-func (m *Matrix) WithUsual(u Usual) *Matrix {
+func (m *Matrix) WithDefaults(u Defaults) *Matrix {
 	changed := *m
-	changed.defaults = Usual{Impact: cmp.Or(u.Impact, m.defaults.Impact), Urgency: cmp.Or(u.Urgency, m.defaults.Urgency)}
+	changed.defaults = Defaults{Impact: cmp.Or(u.Impact, m.defaults.Impact), Urgency: cmp.Or(u.Urgency, m.defaults.Urgency)}
 	return &changed
 }
 
 // Defaults returns the impact and the urgency of a new ticket that specifies none.
-func (m *Matrix) Usual() Usual { return m.defaults }
+func (m *Matrix) Defaults() Defaults { return m.defaults }
 
 // Priority returns the priority key for an impact and an urgency, or false if either is not on its scale.
 func (m *Matrix) Priority(impact, urgency string) (string, bool) {

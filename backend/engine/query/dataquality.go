@@ -7,7 +7,7 @@ import (
 )
 
 // Duplicates returns, for each key of a facet that several records share, those records.
-func (t *Table) Shared(facet string) [][]record.ID {
+func (t *Table) Duplicates(facet string) [][]record.ID {
 	i := t.facetIndex(facet)
 	if i < 0 {
 		return nil
@@ -33,7 +33,7 @@ func (t *Table) Shared(facet string) [][]record.ID {
 }
 
 // DatesOutOfOrder returns the records in which date is set and is earlier than the date that it should follow.
-func (t *Table) Misdated(date, follows string) []record.ID {
+func (t *Table) DatesOutOfOrder(date, follows string) []record.ID {
 	columnOf := func(name string) int {
 		return slices.IndexFunc(t.spec.StampColumns, func(m StampColumn) bool { return m.Name == name })
 	}
@@ -54,8 +54,8 @@ func (t *Table) Misdated(date, follows string) []record.ID {
 }
 
 // WithDate returns the records that have the named date and at least one of the listed keys in every named facet.
-func (t *Table) Dated(date string, wanted map[string][]string) []record.ID {
-	return slices.DeleteFunc(t.Having(wanted), func(id record.ID) bool {
+func (t *Table) WithDate(date string, wanted map[string][]string) []record.ID {
+	return slices.DeleteFunc(t.Matching(wanted), func(id record.ID) bool {
 		row, listed := t.Row(id)
 		return !listed || t.Date(&row, date) == 0
 	})

@@ -10,7 +10,7 @@ import (
 )
 
 // CountLinked returns how many records of another kind are linked to a record, whichever side stores the link.
-func (t *Table) Counted(of record.ID, counted *record.Counted) int {
+func (t *Table) CountLinked(of record.ID, counted *record.Counted) int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	at, known := t.index[of]

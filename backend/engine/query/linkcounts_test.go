@@ -12,7 +12,7 @@ import (
 
 // A problem manager starts with the problem that causes the most incidents. Either side may store the link, and a link on both counts
 // once.
-func TestRecordsAreSortedByHowManyAreLinkedWithThem(t *testing.T) {
+func TestSortByLinkCount(t *testing.T) {
 	incidents := link.Counted("incidents", "Incidents", link.Causes, "incident")
 	kinds := record.Catalogue{
 		trait.Compose(record.Kind{Name: "incident", Title: "title"}, trait.Titled, trait.Linked),
@@ -46,7 +46,7 @@ func TestRecordsAreSortedByHowManyAreLinkedWithThem(t *testing.T) {
 		}
 		for i := range page.Rows {
 			titles += page.Rows[i].Title
-			counts = append(counts, tables.For("problem").Counted(page.Rows[i].ID, &incidents))
+			counts = append(counts, tables.For("problem").CountLinked(page.Rows[i].ID, &incidents))
 		}
 		return titles, counts
 	}

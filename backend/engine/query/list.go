@@ -139,7 +139,7 @@ func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
 }
 
 // Matching returns the records that have at least one of the listed keys in every named facet, in no particular order.
-func (t *Table) Having(wanted map[string][]string) []record.ID {
+func (t *Table) Matching(wanted map[string][]string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	matching := intersect(t.live, t.filterBitmaps(wanted), -1)
@@ -151,7 +151,7 @@ func (t *Table) Having(wanted map[string][]string) []record.ID {
 }
 
 // FindByTitle returns the records with the given title, ignoring case.
-func (t *Table) Called(title string) []record.ID {
+func (t *Table) FindByTitle(title string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var ids []record.ID

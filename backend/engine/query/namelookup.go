@@ -7,7 +7,7 @@ import (
 )
 
 // FindByName returns the records whose title, or whose key in one of the given facets, satisfies matches.
-func (t *Table) KnownAs(matches func(name string) bool, facets ...string) []record.ID {
+func (t *Table) FindByName(matches func(name string) bool, facets ...string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	keyed := roaring.New()

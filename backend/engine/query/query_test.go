@@ -100,7 +100,7 @@ func drawToy(t *rapid.T, n int) toy {
 }
 
 //holdfast:slow
-func TestListEqualsThePlainWay(t *testing.T) {
+func TestListMatchesReferenceModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		table, model := newTable(), map[int]toy{}
 		for range rapid.IntRange(1, 30).Draw(t, "rounds") {
@@ -236,7 +236,7 @@ func (s fakeStore) EachView(_ context.Context, yield func(*record.State) error) 
 	return nil
 }
 
-func TestLoadingAgainLeavesNothingBehind(t *testing.T) {
+func TestReloadRemovesStaleRows(t *testing.T) {
 	store := fakeStore{1: {n: 1, title: "stays", status: "new"}, 2: {n: 2, title: "goes", status: "new"}}
 	tables := query.NewTables(query.TablesConfig{
 		Store: store, Kinds: kinds, Phase: phase,
@@ -256,18 +256,18 @@ func TestLoadingAgainLeavesNothingBehind(t *testing.T) {
 	}
 }
 
-func TestHavingGivesWhatTheFiltersKeep(t *testing.T) {
+func TestMatchingAppliesFilters(t *testing.T) {
 	table := newTable()
 	for n := range 10 {
 		table.Put(toy{n: n, status: []string{"new", "closed"}[n%2], team: []string{"red", "blue", "green"}[n%3]}.source())
 	}
-	got := table.Having(map[string][]string{"team": {"red"}, "phase": {"open"}})
+	got := table.Matching(map[string][]string{"team": {"red"}, "phase": {"open"}})
 	if len(got) != 2 || !slices.Contains(got, id(0)) || !slices.Contains(got, id(6)) {
 		t.Errorf("got %v, want the records 0 and 6", got)
 	}
 }
 
-func TestAQuietFacetFiltersAndCountsOnlyWhatIsAskedFor(t *testing.T) {
+func TestFilterOnlyFacetCountsRequestedKeys(t *testing.T) {
 	table := newTable()
 	for n := range 10 {
 		table.Put(toy{n: n, status: []string{"new", "closed"}[n%2], caller: []string{"ana", "ben", "eve"}[n%3]}.source())
@@ -282,7 +282,7 @@ func TestAQuietFacetFiltersAndCountsOnlyWhatIsAskedFor(t *testing.T) {
 	}
 }
 
-func TestAFlagThatNobodySetIsNeitherYesNorNo(t *testing.T) {
+func TestUnsetFlagIsNeitherYesNorNo(t *testing.T) {
 	kinds := record.Catalogue{
 		{Name: "toy", Title: "title", Fields: []record.Definition{{Name: "active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true}}},
 	}
@@ -293,7 +293,7 @@ func TestAFlagThatNobodySetIsNeitherYesNorNo(t *testing.T) {
 		table.Put(source)
 	}
 	for n, key := range []string{query.None, query.Yes, query.No} {
-		if got := table.Having(map[string][]string{"active": {key}}); len(got) != 1 || got[0] != id(n) {
+		if got := table.Matching(map[string][]string{"active": {key}}); len(got) != 1 || got[0] != id(n) {
 			t.Errorf("%s: %v", key, got)
 		}
 	}
@@ -316,7 +316,7 @@ func TestAPageAroundARecord(t *testing.T) {
 	}
 }
 
-func TestRefusesWhatTheListDoesNotHave(t *testing.T) {
+func TestInvalidListRequestsAreRejected(t *testing.T) {
 	for name, q := range map[string]query.Request{
 		"order":  {Order: "shoe size", Limit: 1},
 		"filter": {Order: "title", Limit: 1, Filters: map[string][]string{"shoe size": {"43"}}},

@@ -20,7 +20,7 @@ func comparisonSort(rows []keyedRow) []keyedRow {
 	return rows
 }
 
-func TestSortingByDigitsGivesWhatComparingDoes(t *testing.T) {
+func TestRadixSortMatchesComparisonSort(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for name, number := range map[string]func() int64{
 		"any":      func() int64 { return int64(random.Uint64()) },

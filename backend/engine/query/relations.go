@@ -24,7 +24,7 @@ func (r *relationGraph) put(kinds record.Catalogue, sources []Source) {
 		state := sources[i].State
 		kind, known := kinds.Kind(state.Kind)
 		switch {
-		case !known || !kind.Has(trait.Related):
+		case !known || !kind.Has(trait.HasDependencies):
 		case state.Archived:
 			r.remove(state.ID)
 		default:

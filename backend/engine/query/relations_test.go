@@ -34,7 +34,7 @@ func assetState(n int, links ...record.Link) *record.State {
 	return state
 }
 
-func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
+func TestRelationsAreBidirectionalAndFollowUpdates(t *testing.T) {
 	tables := newRelationTables()
 	blade := assetState(2)
 	blade.Fields[asset.FieldParent] = record.Field{Values: []record.Held{{Value: record.Ref(id(1))}}}
@@ -77,6 +77,6 @@ func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
 	other.Archived = true
 	tables.Refresh(other)
 	check(3, "")
-	tables.Forget(id(1))
+	tables.Remove(id(1))
 	check(2, "")
 }

@@ -27,7 +27,7 @@ func acceptAnyNote(string) bool { return true }
 func dumpTables(t interface{ Fatal(...any) }, tables *query.Tables) string {
 	table := tables.For("toy")
 	var all []string
-	for _, id := range table.Having(nil) {
+	for _, id := range table.Matching(nil) {
 		row, _ := table.Row(id)
 		line := fmt.Sprint(row.ID, row.Kind, row.Space, row.Provisional, row.Title, row.Created, row.Changed)
 		for _, facet := range []string{"kind", "site", "status", "team", "tags", "phase"} {
@@ -55,7 +55,7 @@ func saveSnapshot(t interface{ Fatal(...any) }, tables *query.Tables, key []byte
 	return file.Bytes()
 }
 
-func TestRestoredTablesAreThoseThatWereSaved(t *testing.T) {
+func TestSnapshotRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		store := fakeStore{}
 		for range rapid.IntRange(0, 400).Draw(t, "records") {
@@ -78,7 +78,7 @@ func TestRestoredTablesAreThoseThatWereSaved(t *testing.T) {
 	})
 }
 
-func TestADamagedOrForeignFileIsPassedOver(t *testing.T) {
+func TestDamagedOrMismatchedSnapshotIsRejected(t *testing.T) {
 	store := fakeStore{}
 	for n := range 300 {
 		store[n] = toy{n: n, title: "A secret title", status: "new", team: "red", tags: []string{"vip"}}
@@ -137,7 +137,7 @@ func FuzzRestore(f *testing.F) {
 	})
 }
 
-func TestAKeyThatNoRowHasIsNotSaved(t *testing.T) {
+func TestSnapshotOmitsUnusedFacetKeys(t *testing.T) {
 	store := fakeStore{1: toy{n: 1, status: "new", tags: []string{"vip", "her-login"}}}
 	tables := tablesOf(store)
 	if _, err := tables.Load(t.Context()); err != nil {

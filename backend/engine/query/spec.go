@@ -117,18 +117,18 @@ func numericStampOf(value record.Value) clock.Stamp {
 	if len(value) == 0 {
 		return 0
 	}
-	return Figure(value.AsInteger())
+	return NumericStamp(value.AsInteger())
 }
 
 // MinNumericStamp encodes the smallest number. Records without a number sort before it, so that a descending list starts with the
 // largest.
-const LeastFigure clock.Stamp = 1
+const MinNumericStamp clock.Stamp = 1
 
 // NoNumber is the range that selects records without a number.
-var Figureless = Range{To: LeastFigure}
+var NoNumber = Range{To: MinNumericStamp}
 
 // NumericStamp encodes a number as a stamp that sorts in the same order. Numbers beyond half the int64 range are clamped.
-func Figure(number int64) clock.Stamp {
+func NumericStamp(number int64) clock.Stamp {
 	const most = math.MaxInt64 / 2
 	return clock.Stamp(max(-most+1, min(number, most-1)) + most)
 }

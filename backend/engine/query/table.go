@@ -189,7 +189,7 @@ func (t *Table) Dates() []string {
 }
 
 // NumericFields returns the names of the numeric fields that support range filters.
-func (t *Table) Figures() []string {
+func (t *Table) NumericFields() []string {
 	return t.rangeOrders(true)
 }
 
@@ -439,10 +439,10 @@ func (t *Table) Revision() uint64 {
 
 // Version compares equal to an earlier one for as long as the table is unchanged. It identifies the table as well, because tables are
 // rebuilt when the configuration changes their fields.
-type Edition struct {
+type Version struct {
 	table    *Table
 	revision uint64
 }
 
 // Version returns the table's current version.
-func (t *Table) Edition() Edition { return Edition{t, t.Revision()} }
+func (t *Table) Version() Version { return Version{t, t.Revision()} }

@@ -137,7 +137,7 @@ func (t *Tables) Load(ctx context.Context) ([]record.ID, error) {
 		return nil, err
 	}
 	gone := slices.Collect(maps.Keys(known))
-	t.Forget(gone...)
+	t.Remove(gone...)
 	return gone, nil
 }
 
@@ -145,7 +145,7 @@ func (t *Tables) Load(ctx context.Context) ([]record.ID, error) {
 func (t *Tables) listedRecords() map[record.ID]bool {
 	known := map[record.ID]bool{}
 	for _, table := range t.tables() {
-		for _, id := range table.Having(nil) {
+		for _, id := range table.Matching(nil) {
 			known[id] = true
 		}
 	}
@@ -153,7 +153,7 @@ func (t *Tables) listedRecords() map[record.ID]bool {
 }
 
 // Remove deletes the rows of records that no longer exist, and returns the kind of each deleted row.
-func (t *Tables) Forget(ids ...record.ID) []string {
+func (t *Tables) Remove(ids ...record.ID) []string {
 	var kinds []string
 	for _, table := range t.tables() {
 		kinds = append(kinds, table.Remove(ids...)...)
@@ -206,7 +206,7 @@ func (t *Tables) put(sources []Source) {
 func (t *Tables) buildSource(state *record.State) Source {
 	conflicts := 0
 	if kind, known := t.current.Load().kinds.Kind(state.Kind); known {
-		for _, definition := range kind.Contested(state) {
+		for _, definition := range kind.ConflictedFields(state) {
 			field := state.Fields[definition.Name]
 			conflicts += len(field.Conflicts())
 		}
@@ -254,23 +254,23 @@ func (t *Tables) Len() int {
 }
 
 // Matching returns the records of all kinds that have at least one of the keys in a facet. Every table must have that facet.
-func (t *Tables) Having(facet string, keys ...string) []record.ID {
+func (t *Tables) Matching(facet string, keys ...string) []record.ID {
 	var ids []record.ID
 	for _, table := range t.tables() {
-		ids = append(ids, table.Having(map[string][]string{facet: keys})...)
+		ids = append(ids, table.Matching(map[string][]string{facet: keys})...)
 	}
 	return ids
 }
 
 // LinkingTo returns the records of all kinds that store a link to the given record.
-func (t *Tables) Pointing(id record.ID) []record.ID { return t.Naming(record.FieldLinks, id) }
+func (t *Tables) LinkingTo(id record.ID) []record.ID { return t.ReferringTo(record.FieldLinks, id) }
 
 // ReferringTo returns the records of all kinds that refer to the given record in a filterable field.
-func (t *Tables) Naming(field string, id record.ID) []record.ID {
+func (t *Tables) ReferringTo(field string, id record.ID) []record.ID {
 	var ids []record.ID
 	for _, table := range t.tables() {
 		if slices.Contains(table.Facets(), field) {
-			ids = append(ids, table.Having(map[string][]string{field: {id.String()}})...)
+			ids = append(ids, table.Matching(map[string][]string{field: {id.String()}})...)
 		}
 	}
 	return ids

@@ -45,7 +45,7 @@ func titles(rows []query.Row) string {
 	return all
 }
 
-func TestDatesOfOwnFieldsSortAndCut(t *testing.T) {
+func TestDateFieldsSortAndFilterByRange(t *testing.T) {
 	table := visitTable()
 	if !slices.Contains(table.Dates(), "planned") {
 		t.Fatalf("dates are %v", table.Dates())
@@ -71,7 +71,7 @@ func TestDatesOfOwnFieldsSortAndCut(t *testing.T) {
 	}
 }
 
-func TestAGroupedListGoesOnOverItsPages(t *testing.T) {
+func TestGroupsContinueAcrossPages(t *testing.T) {
 	table := visitTable()
 	q := query.Request{Order: "title", Limit: 2, GroupBy: "status", Groups: []string{"done", "held", "new"}}
 	all := ""
@@ -94,7 +94,7 @@ func TestAGroupedListGoesOnOverItsPages(t *testing.T) {
 	}
 }
 
-func TestABoardAndDaysCountAllAndGiveTheFirst(t *testing.T) {
+func TestBoardAndDaysCountAllRowsAndReturnTheFirst(t *testing.T) {
 	table := visitTable()
 	board, err := table.Board(query.Request{Order: "title", Descending: true, Limit: 1}, "status", []string{"new", "done", "held"})
 	if err != nil || board[0].Count != 3 || titles(board[0].Rows) != "e" || board[1].Count != 2 || board[2].Count != 0 {
@@ -110,7 +110,7 @@ func TestABoardAndDaysCountAllAndGiveTheFirst(t *testing.T) {
 	}
 }
 
-func TestNumbersSortAndCut(t *testing.T) {
+func TestNumbersSortAndFilterByRange(t *testing.T) {
 	parts := record.Catalogue{{Name: "part", Title: "title", Fields: []record.Definition{
 		{Name: "title", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: "price", Rule: record.RuleRegister, Type: record.TypeMoney},
@@ -125,18 +125,18 @@ func TestNumbersSortAndCut(t *testing.T) {
 	table.Put(query.Source{State: &record.State{ID: record.ID{9}, Kind: "part", Fields: map[string]record.Field{
 		"title": {Values: []record.Held{{Value: record.Text("e")}}},
 	}}})
-	if !slices.Equal(table.Figures(), []string{"price"}) || slices.Contains(table.Dates(), "price") {
-		t.Fatalf("numbers %v, dates %v", table.Figures(), table.Dates())
+	if !slices.Equal(table.NumericFields(), []string{"price"}) || slices.Contains(table.Dates(), "price") {
+		t.Fatalf("numbers %v, dates %v", table.NumericFields(), table.Dates())
 	}
 	for _, c := range []struct {
 		ranges []query.Range
 		want   string
 	}{
 		{nil, "ebcda"},
-		{[]query.Range{{From: query.Figure(0), To: query.Figure(90) + 1}}, "cd"},
-		{[]query.Range{{From: query.LeastFigure, To: query.Figure(0)}}, "b"},
-		{[]query.Range{{From: query.Figure(91)}}, "a"},
-		{[]query.Range{query.Figureless}, "e"},
+		{[]query.Range{{From: query.NumericStamp(0), To: query.NumericStamp(90) + 1}}, "cd"},
+		{[]query.Range{{From: query.MinNumericStamp, To: query.NumericStamp(0)}}, "b"},
+		{[]query.Range{{From: query.NumericStamp(91)}}, "a"},
+		{[]query.Range{query.NoNumber}, "e"},
 	} {
 		q := query.Request{Order: "price", Limit: 10}
 		if c.ranges != nil {
@@ -150,7 +150,7 @@ func TestNumbersSortAndCut(t *testing.T) {
 }
 
 // Choices and flags, such as impact and "major", can be filtered by even if their definition does not ask for it.
-func TestListsAreFilteredByWhateverPeopleChoose(t *testing.T) {
+func TestChoiceAndFlagFieldsAreAlwaysFacets(t *testing.T) {
 	kinds := record.Catalogue{{Name: "fault", Title: "title", Fields: []record.Definition{
 		{Name: "title", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: "impact", Rule: record.RuleRegister, Type: record.TypeChoice},

@@ -58,7 +58,7 @@ func TestArchiveTwiceAndRestore(t *testing.T) {
 	}
 }
 
-func TestArchiveThatSawWhatComesLater(t *testing.T) {
+func TestArchiveThatSawALateArrivingEdit(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	comment := b.write(t, at(5), "note", note(boat, "n1", "done"))
 	g.decide(a.write(t, at(6), "archive", archive(boat, first.ID, comment.ID)))

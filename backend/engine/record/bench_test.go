@@ -171,7 +171,7 @@ func BenchmarkDecodeOutcome(b *testing.B) {
 	}
 }
 
-func BenchmarkDecodeOutcomePlace(b *testing.B) {
+func BenchmarkDecodeOutcomeHeader(b *testing.B) {
 	_, o, _ := evaluatedCreation(b)
 	raw, err := record.Encode(o)
 	if err != nil {
@@ -179,7 +179,7 @@ func BenchmarkDecodeOutcomePlace(b *testing.B) {
 	}
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, err := record.DecodeOutcomePlace(raw); err != nil {
+		if _, err := record.DecodeOutcomeHeader(raw); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -109,9 +109,9 @@ func isValidRuleForType(rule Rule, t Type) bool {
 }
 
 // KindByWord returns the kind with a given name, label or plural label, ignoring case.
-func (c Catalogue) Called(word string) (*Kind, bool) {
+func (c Catalogue) KindByWord(word string) (*Kind, bool) {
 	for i := range c {
-		if kind := &c[i]; strings.EqualFold(word, kind.Label) || strings.EqualFold(word, kind.Several()) {
+		if kind := &c[i]; strings.EqualFold(word, kind.Label) || strings.EqualFold(word, kind.PluralLabel()) {
 			return kind, true
 		}
 	}

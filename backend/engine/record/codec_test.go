@@ -32,14 +32,14 @@ func fullyPopulatedState(t testing.TB) *record.State {
 		b.write(t, at(4), "x", archive(boat, first.ID), set(boat, "field of a newer version", "kept")),
 	} {
 		if o := g.decide(e); o.Result == record.Parked || o.Result == record.Poison {
-			t.Fatalf("%s %+v %s", o.Result, o.Reason, o.Trouble)
+			t.Fatalf("%s %+v %s", o.Result, o.Reason, o.PanicMessage)
 		}
 	}
 	tentative := c.write(t, at(9), "x", set(boat, "name", "Eva", first.ID))
 	return record.Fold(boat, g.states[boat], []*record.Edit{tentative})
 }
 
-func TestStateComesBackFromItsBytes(t *testing.T) {
+func TestStateRoundTrip(t *testing.T) {
 	s := fullyPopulatedState(t)
 	raw := record.EncodeState(s)
 	back, err := record.DecodeState(raw)
@@ -56,7 +56,7 @@ func TestStateComesBackFromItsBytes(t *testing.T) {
 	}
 }
 
-func TestStateComesBackWhateverTheEdits(t *testing.T) {
+func TestStateRoundTripForRandomEdits(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		s := drawHistory(r, t, drawAny)
 		state := s.fold(s.edits)
@@ -85,7 +85,7 @@ func TestDamagedStatesAreRefused(t *testing.T) {
 	}
 }
 
-func TestOutcomeComesBackFromItsBytes(t *testing.T) {
+func TestOutcomeRoundTrip(t *testing.T) {
 	yes := true
 	held := record.Held{Origin: record.Origin{Edit: newLaptop("a").next(), Author: id("a"), At: at(1), On: at(2)}, Value: record.Flag(true)}
 	o := record.Outcome{
@@ -119,18 +119,18 @@ func TestOutcomeComesBackFromItsBytes(t *testing.T) {
 			t.Errorf("%d bytes of %d were read", len(broken), len(raw))
 		}
 	}
-	place, err := record.DecodeOutcomePlace(raw)
+	place, err := record.DecodeOutcomeHeader(raw)
 	if err != nil || place.Edit != o.Edit || place.Hash != o.Hash || place.Commit != o.Commit {
 		t.Errorf("its place: %v\n%+v\n%+v", err, o, place)
 	}
 	for n := range 60 {
-		if _, err := record.DecodeOutcomePlace(raw[:n]); !fault.Is(err, fault.Invalid) {
+		if _, err := record.DecodeOutcomeHeader(raw[:n]); !fault.Is(err, fault.Invalid) {
 			t.Errorf("the place was read from %d bytes: %v", n, err)
 		}
 	}
 }
 
-func TestHistoryComesBackFromItsBytes(t *testing.T) {
+func TestHistoryRoundTrip(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(3), "paint", set(boat, "colour", "red"), note(boat, "n", "x")))
 	g.decide(b.write(t, at(4), "sail", transition(boat, "moored", "flying", record.Pair{Field: "reason", Value: record.Text("why not")})))
@@ -195,7 +195,7 @@ func TestChainHashIsFixed(t *testing.T) {
 	}
 }
 
-func TestKeysOfNewerProgramsStandOnceEach(t *testing.T) {
+func TestUnknownKeysMustBeDistinct(t *testing.T) {
 	sealed, err := newLaptop("a").seal(at(1), "create", creationMutations(1)...)
 	if err != nil {
 		t.Fatal(err)

@@ -45,14 +45,14 @@ func Evaluate(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.St
 	defer func() {
 		if panicValue := recover(); panicValue != nil {
 			outcome, touched, err = v.poisonOutcome(), nil, nil
-			outcome.Trouble = fmt.Sprint(panicValue)
+			outcome.PanicMessage = fmt.Sprint(panicValue)
 		}
 	}()
 	if e.Unreadable != "" {
 		return v.poisonOutcome(), nil, nil
 	}
 	if reason := rules.Permit(r, e); reason != nil {
-		if reason.Speaks {
+		if reason.KeepComments {
 			return v.park(reason)
 		}
 		return v.buildOutcome(Parked, reason), nil, nil
@@ -68,7 +68,7 @@ func Evaluate(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.St
 }
 
 // NoOpOutcome returns the outcome for an obsolete edit that needs no review: it counts as applied but writes nothing.
-func PassOver(e *Edit, received clock.Stamp) *Outcome {
+func NoOpOutcome(e *Edit, received clock.Stamp) *Outcome {
 	v := newEvaluation(nil, nil, nil, e, received)
 	return v.buildOutcome(Applied, nil)
 }

@@ -66,8 +66,8 @@ func processEdit(t *testing.T, e *record.Edit) {
 		record.Fold(e.Mutations[i].Record, g.states[e.Mutations[i].Record], []*record.Edit{e})
 	}
 	record.Changes(e, nil, func(id record.ID) *record.State { return g.states[id] })
-	if o := g.decide(e); o.Trouble != "" {
-		t.Fatalf("the evaluation panicked: %s", o.Trouble)
+	if o := g.decide(e); o.PanicMessage != "" {
+		t.Fatalf("the evaluation panicked: %s", o.PanicMessage)
 	}
 	if e.Unreadable != "" || len(e.Mutations) == 0 {
 		return
@@ -105,9 +105,9 @@ func FuzzDecode(f *testing.F) {
 			err == nil && !reflect.DeepEqual(short, o) {
 			t.Fatalf("the outcome is %+v (%v), to the general decoder %+v (%v)", short, err, o, general)
 		}
-		place, err := record.DecodeOutcomePlace(raw)
+		place, err := record.DecodeOutcomeHeader(raw)
 		if whole := (record.Outcome{}); record.Decode(raw, &whole) == nil {
-			if err != nil || place != (record.OutcomePlace{Edit: whole.Edit, Hash: whole.Hash, Commit: whole.Commit}) {
+			if err != nil || place != (record.OutcomeHeader{Edit: whole.Edit, Hash: whole.Hash, Commit: whole.Commit}) {
 				t.Fatalf("place %+v of %+v, %v", place, whole, err)
 			}
 		}

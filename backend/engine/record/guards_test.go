@@ -49,7 +49,7 @@ func TestFirstClaimWins(t *testing.T) {
 	}
 }
 
-func TestClaimTakesOverWhatItExpected(t *testing.T) {
+func TestClaimReplacesTheExpectedValue(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(50), "take", claim(boat, record.ID{}, a.person)))
 	if o := g.decide(b.write(t, at(5), "take", claim(boat, a.person, b.person))); o.Result != record.Applied {
@@ -60,7 +60,7 @@ func TestClaimTakesOverWhatItExpected(t *testing.T) {
 	}
 }
 
-func TestTransitionThatNoLongerFitsIsParkedWithItsText(t *testing.T) {
+func TestStaleTransitionIsParkedAndItsTextKept(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(5), "sink", transition(boat, "moored", "sunk", record.Pair{Field: "reason", Value: record.Text("a storm")})))
 	late := b.write(t, at(6), "sail",
@@ -103,7 +103,7 @@ func TestFieldsOfATransitionKeepWhatTheAuthorDidNotSee(t *testing.T) {
 	}
 }
 
-func TestImportedStepsAreApplied(t *testing.T) {
+func TestImportedTransitionsAreApplied(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	sunk, risen := transition(boat, "", "sunk"), transition(boat, "sunk", "moored")
 	sunk.On, sunk.By = at(-500), id("old hand")
@@ -136,7 +136,7 @@ func TestImportedStepsAreApplied(t *testing.T) {
 	}
 }
 
-func TestForbiddenEditLeavesNothing(t *testing.T) {
+func TestForbiddenEditWritesNothing(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	g.rules.forbidden = "paint"
 	before := string(record.EncodeState(g.states[boat]))

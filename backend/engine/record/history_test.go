@@ -84,7 +84,7 @@ func TestTentativeRowsHaveNoResult(t *testing.T) {
 	}
 }
 
-func TestOvertakenValueIsInTheHistory(t *testing.T) {
+func TestSupersededValueIsInTheHistory(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	early := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID))
 	g.decide(b.write(t, at(6), "paint", set(boat, "colour", "blue", early.ID, first.ID)))
@@ -100,17 +100,17 @@ func TestOvertakenValueIsInTheHistory(t *testing.T) {
 }
 
 // Two successive leaders may both save the same system edit. The history shows it only once.
-func TestWhatIsPassedOverIsNotInTheHistory(t *testing.T) {
+func TestNoOpOutcomeAddsNoHistory(t *testing.T) {
 	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	a.person = record.ID{}
 	e := a.write(t, at(5), "tidy", set(boat, "colour", "red", first.ID))
 	before := func(id record.ID) *record.State { return g.states[id] }
-	if changes := record.Changes(e, record.PassOver(e, at(6)), before); len(changes) != 0 {
+	if changes := record.Changes(e, record.NoOpOutcome(e, at(6)), before); len(changes) != 0 {
 		t.Errorf("%v", changes)
 	}
 	a.person = id("Ada")
 	e = a.write(t, at(7), "paint", set(boat, "colour", "red", first.ID))
-	if changes := record.Changes(e, record.PassOver(e, at(8)), before); len(changes[boat]) != 1 {
+	if changes := record.Changes(e, record.NoOpOutcome(e, at(8)), before); len(changes[boat]) != 1 {
 		t.Errorf("what a person did is not told of: %v", changes)
 	}
 }

@@ -38,7 +38,7 @@ type Definition struct {
 	Facet      bool   // lists filter by it and show counts per value
 	Filter     bool   // lists filter by it but count only the requested values, because it has too many
 	Searchable bool   // included in full-text search
-	// Day marks a date without a time. It is stored as an instant and means the same date in every time zone; see sla.DateMeant.
+	// Day marks a date without a time. It is stored as an instant and means the same date in every time zone; see sla.DateFromStored.
 	Day bool
 	// Judged marks a field that is subject to approval: a decision applies only to the value that the approver saw.
 	Judged bool
@@ -71,7 +71,7 @@ func (d *Definition) Shown(value func(field string) Value) bool {
 
 // CustomFieldPrefix starts the names of an organisation's custom fields. No built-in field uses it. A record may still hold a custom
 // field's values after its definition was deleted.
-const OwnPrefix = "own_"
+const CustomFieldPrefix = "own_"
 
 // Choice is one value that people can choose.
 type Choice struct {
@@ -111,7 +111,7 @@ type Counted struct {
 }
 
 // PluralLabel returns the English plural of the kind's label.
-func (k *Kind) Several() string {
+func (k *Kind) PluralLabel() string {
 	if stem, ends := strings.CutSuffix(k.Label, "y"); ends {
 		return stem + "ies"
 	}
@@ -139,25 +139,25 @@ func (k *Kind) Field(name string) (Definition, bool) {
 
 // ResolveFieldName converts a name that a user typed into the stored field name. A custom field may be given without its prefix, and
 // "title" or "name" stands for the kind's title field.
-func (k *Kind) Called(name string) string {
+func (k *Kind) ResolveFieldName(name string) string {
 	if _, known := k.Field(name); known || name == "" {
 		return name
 	}
-	if _, own := k.Field(OwnPrefix + name); own {
-		return OwnPrefix + name
+	if _, own := k.Field(CustomFieldPrefix + name); own {
+		return CustomFieldPrefix + name
 	}
-	if CallsTitle(name) && k.Title != "" {
+	if IsTitleAlias(name) && k.Title != "" {
 		return k.Title
 	}
 	return name
 }
 
 // IsTitleAlias reports whether a word may stand for a kind's title field: a ticket has a title, an asset a name.
-func CallsTitle(word string) bool { return word == "title" || word == "name" }
+func IsTitleAlias(word string) bool { return word == "title" || word == "name" }
 
 // ConflictedFields returns the fields in which a record has conflicting values that a person can resolve. That includes FieldArchived
 // if the record was archived concurrently with another edit.
-func (k *Kind) Contested(s *State) []Definition {
+func (k *Kind) ConflictedFields(s *State) []Definition {
 	var fields []Definition
 	addIfConflicted := func(definition *Definition) {
 		if field := s.Fields[definition.Name]; field.hasConflict() {

@@ -73,7 +73,7 @@ func duplicates(g *fakeLeader, name string) []record.ID {
 	return ids
 }
 
-func TestUniqueValueStaysWithTheFirstAndPassesOn(t *testing.T) {
+func TestUniqueValueGoesToTheFirstRecordThenTheNext(t *testing.T) {
 	g, a := newFakeLeader(t), newLaptop("a")
 	first := createWithMark(t, g, a, "first", "FR-1")
 	second := createWithMark(t, g, a, "second", "FR-1")
@@ -100,7 +100,7 @@ func TestUniqueValueStaysWithTheFirstAndPassesOn(t *testing.T) {
 	}
 }
 
-func TestUniqueInConflictHoldsBoth(t *testing.T) {
+func TestConflictingUniqueValuesAreBothReserved(t *testing.T) {
 	g, a, b := newFakeLeader(t), newLaptop("a"), newLaptop("b")
 	createWithMark(t, g, a, "one", "FR-1")
 	createWithMark(t, g, a, "two", "FR-2")

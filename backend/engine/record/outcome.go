@@ -21,7 +21,7 @@ type Reason struct {
 	// Args holds the message's parameters for a UI that localizes it: ids as text, times in RFC 3339.
 	Args map[string]string `cbor:"3,keyasint,omitempty"`
 	// KeepComments makes an edit that Rules.Permit rejects keep its comments, as other parked edits do. It is never encoded.
-	Speaks bool `cbor:"-"`
+	KeepComments bool `cbor:"-"`
 }
 
 // Outcome is the leader's decision on one edit. It contains everything that a replica must write, so applying it needs no business
@@ -41,7 +41,7 @@ type Outcome struct {
 	// Redacts describes what the outcome erases, or is nil.
 	Redacts *Redaction `cbor:"10,keyasint,omitempty"`
 	// PanicMessage is the panic behind a Poison result. It is only for the leader's log and is never encoded.
-	Trouble string `cbor:"-"`
+	PanicMessage string `cbor:"-"`
 }
 
 // Write replaces the committed state of one field of one record; a list's Field carries only the new items.

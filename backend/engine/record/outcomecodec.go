@@ -188,7 +188,7 @@ func (o *Outcome) unpack(raw []byte) error {
 }
 
 // OutcomeHeader identifies an outcome by its edit, that edit's hash and its commit number.
-type OutcomePlace struct {
+type OutcomeHeader struct {
 	Edit   EditID
 	Hash   Hash
 	Commit uint64
@@ -196,21 +196,21 @@ type OutcomePlace struct {
 
 // DecodeOutcomeHeader decodes only the header of an outcome, which is much cheaper than DecodeOutcome, and does not validate the rest.
 // It fails with fault.Invalid.
-func DecodeOutcomePlace(raw []byte) (OutcomePlace, error) {
+func DecodeOutcomeHeader(raw []byte) (OutcomeHeader, error) {
 	packed, err := packedOutcome(raw)
 	if err != nil {
-		return OutcomePlace{}, errUnreadable(err)
+		return OutcomeHeader{}, errUnreadable(err)
 	}
 	u := newUnpacker(packed, outcomeVersion)
 	place := u.outcomeHeader()
 	if u.broken {
-		return OutcomePlace{}, errUnreadable(errDamaged("record.DecodeOutcomePlace"))
+		return OutcomeHeader{}, errUnreadable(errDamaged("record.DecodeOutcomePlace"))
 	}
 	return place, nil
 }
 
-func (u *unpacker) outcomeHeader() OutcomePlace {
-	place := OutcomePlace{Edit: u.edit()}
+func (u *unpacker) outcomeHeader() OutcomeHeader {
+	place := OutcomeHeader{Edit: u.edit()}
 	copy(place.Hash[:16], u.take(16))
 	copy(place.Hash[16:], u.take(16))
 	place.Commit = u.uint()

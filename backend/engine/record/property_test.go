@@ -237,7 +237,7 @@ func TestFoldEqualsDecision(t *testing.T) {
 		cut := rapid.IntRange(1, len(all)).Draw(r, "committed")
 		for _, e := range all[:cut] {
 			if o := g.decide(e); o.Result == record.Parked || o.Result == record.Poison {
-				r.Fatalf("%q: %+v %s", o.Result, o.Reason, o.Trouble)
+				r.Fatalf("%q: %+v %s", o.Result, o.Reason, o.PanicMessage)
 			}
 		}
 		view := record.Fold(s.boat, g.states[s.boat], all[cut:])

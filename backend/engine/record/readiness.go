@@ -5,7 +5,7 @@ import "slices"
 // Ready reports whether the leader can decide an edit. An edit must wait while a record that it modifies is not committed, its payload
 // is missing, or it needs a newer release. A Reader error counts as not ready.
 func Ready(r Reader, e *Edit) bool {
-	if e.Redacted() || Newer(e) {
+	if e.Redacted() || NeedsNewerRelease(e) {
 		return false
 	}
 	missing, err := findMissingRecords(r, e, 1)
@@ -14,7 +14,7 @@ func Ready(r Reader, e *Edit) bool {
 
 // NeedsNewerRelease reports whether an edit has a format or an op that this release does not know. Catalogue.Understands checks its
 // kinds.
-func Newer(e *Edit) bool {
+func NeedsNewerRelease(e *Edit) bool {
 	if e.MaySkip {
 		return false
 	}
@@ -23,8 +23,8 @@ func Newer(e *Edit) bool {
 
 // MissingRecords returns the distinct records that an edit modifies but that are neither committed nor created by the edit itself, in
 // order. It returns none for an edit that needs a newer release.
-func Lacks(r Reader, e *Edit) ([]ID, error) {
-	if Newer(e) {
+func MissingRecords(r Reader, e *Edit) ([]ID, error) {
+	if NeedsNewerRelease(e) {
 		return nil, nil
 	}
 	return findMissingRecords(r, e, len(e.Mutations))
@@ -61,7 +61,7 @@ func (e *Edit) Creates(id ID) bool {
 }
 
 // ResolvesParked reports whether the edit resolves another one, which then needs no further waiting or review.
-func (e *Edit) GivesUp(other EditID) bool {
+func (e *Edit) ResolvesParked(other EditID) bool {
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool { return resolvesParkedEdit(&m) && slices.Contains(m.Seen, other) })
 }
 

@@ -143,7 +143,7 @@ func (r *Redaction) eraseItemIn(s *State) {
 }
 
 // Affects reports whether an edit contains data that is being erased, so that its payload must be erased too.
-func (r *Redaction) Names(e *Edit) bool {
+func (r *Redaction) Affects(e *Edit) bool {
 	if r.Item != (ID{}) && e.ID == r.Edit {
 		return true
 	}
@@ -160,7 +160,7 @@ func (r *Redaction) Names(e *Edit) bool {
 
 // EraseFromHistory returns a copy of the record's history rows without the erased data, and reports whether any row held it. affected
 // identifies the edits that Affects matched. The redaction's own row is kept.
-func (r *Redaction) Clean(rows []Change, affected func(EditID) bool) ([]Change, bool) {
+func (r *Redaction) EraseFromHistory(rows []Change, affected func(EditID) bool) ([]Change, bool) {
 	touched := false
 	rows = slices.Clone(rows)
 	for i := range rows {

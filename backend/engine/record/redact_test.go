@@ -54,10 +54,10 @@ func TestRedactionLeavesNothingInTheRecord(t *testing.T) {
 				t.Fatalf("%s, %+v, %+v", o.Result, o.Reason, o.Redacts)
 			}
 			assertPasswordErased(t, g, boat, o)
-			if !o.Redacts.Names(e) || o.Redacts.Names(a.write(t, at(8), "edit", set(boat, "name", "x"))) {
+			if !o.Redacts.Affects(e) || o.Redacts.Affects(a.write(t, at(8), "edit", set(boat, "name", "x"))) {
 				t.Error("it does not name what held it, or names what did not")
 			}
-			rows, touched := o.Redacts.Clean(g.history[boat], func(record.EditID) bool { return true })
+			rows, touched := o.Redacts.EraseFromHistory(g.history[boat], func(record.EditID) bool { return true })
 			if raw := record.EncodeChanges(rows); !touched || bytes.Contains(raw, []byte("hunter2")) {
 				t.Errorf("the history says it: %s", raw)
 			}
@@ -118,7 +118,7 @@ func redactSparingMutation(boat record.ID, field, item string) record.Mutation {
 	return m
 }
 
-func TestASetIsRemovedWhole(t *testing.T) {
+func TestRedactionErasesAWholeSet(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	tag := func(text string) record.Mutation {
 		return record.Mutation{Op: record.OpAdd, Record: boat, Field: "tags", Value: record.Text(text)}
@@ -130,12 +130,12 @@ func TestASetIsRemovedWhole(t *testing.T) {
 	g.decide(b.write(t, at(6), "edit", record.Mutation{Op: record.OpRemove, Record: boat, Field: "tags", Value: record.Text(password), Seen: []record.EditID{added.ID}}))
 	g.decide(b.write(t, at(8), "edit", tag("green")))
 	assertPasswordErased(t, g, boat, o)
-	if tags := g.states[boat].Texts("tags"); !slices.Equal(tags, []string{"green"}) || !o.Redacts.Names(added) {
+	if tags := g.states[boat].Texts("tags"); !slices.Equal(tags, []string{"green"}) || !o.Redacts.Affects(added) {
 		t.Errorf("the tags are %v", tags)
 	}
 }
 
-func TestARemovedUniqueValueIsFreeForWhoWaits(t *testing.T) {
+func TestErasedUniqueValueGoesToTheNextRecord(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	twin := id("twin")
 	g.decide(a.write(t, at(5), "edit", set(boat, "mark", password)))
@@ -150,19 +150,19 @@ func TestARemovedUniqueValueIsFreeForWhoWaits(t *testing.T) {
 		t.Error("two that were removed are each other's duplicates")
 	}
 	inherited := slices.DeleteFunc(slices.Clone(g.history[twin]), func(row record.Change) bool { return row.Edit != first.Edit })
-	if _, found := second.Redacts.Clean(inherited, nil); !found {
+	if _, found := second.Redacts.EraseFromHistory(inherited, nil); !found {
 		t.Error("the outcome that handed the value on repeats it, and is not found")
 	}
 }
 
-func TestSparingTakesThePastOfAFieldAndNotTheFileOfAnEntry(t *testing.T) {
+func TestSparingRedactionKeepsCurrentValueAndFile(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	wrong := a.write(t, at(5), "edit", set(boat, "colour", password))
 	g.decide(wrong)
 	g.decide(a.write(t, at(6), "edit", set(boat, "colour", "blue", wrong.ID)))
 	o := g.decide(a.write(t, at(7), record.ActionRedact, redactSparingMutation(boat, "colour", "")))
-	rows, _ := o.Redacts.Clean(g.history[boat], nil)
-	if g.states[boat].Text("colour") != "blue" || len(o.Writes) > 0 || !o.Redacts.Names(wrong) || bytes.Contains(record.EncodeChanges(rows), []byte("hunter2")) {
+	rows, _ := o.Redacts.EraseFromHistory(g.history[boat], nil)
+	if g.states[boat].Text("colour") != "blue" || len(o.Writes) > 0 || !o.Redacts.Affects(wrong) || bytes.Contains(record.EncodeChanges(rows), []byte("hunter2")) {
 		t.Errorf("%+v, %+v", g.states[boat], o)
 	}
 	file := note(boat, "n1", "")

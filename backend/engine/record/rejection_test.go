@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestEditsThatDoNotFitAreParked(t *testing.T) {
+func TestInvalidEditsAreParked(t *testing.T) {
 	boat := id("boat")
 	for name, c := range map[string]struct {
 		space     record.Space
@@ -33,8 +33,8 @@ func TestEditsThatDoNotFitAreParked(t *testing.T) {
 		before := string(record.EncodeState(g.states[boat]))
 		e := newLaptop("odd").writeIn(t, c.space, at(5), "odd", append(c.mutations, set(boat, "colour", "red"))...)
 		o := g.decide(e)
-		if o.Result != record.Parked || o.Reason.Code != c.code || o.Reason.Sentence == "" || o.Trouble != "" {
-			t.Errorf("%s: %s %+v %s", name, o.Result, o.Reason, o.Trouble)
+		if o.Result != record.Parked || o.Reason.Code != c.code || o.Reason.Sentence == "" || o.PanicMessage != "" {
+			t.Errorf("%s: %s %+v %s", name, o.Result, o.Reason, o.PanicMessage)
 		}
 		if string(record.EncodeState(g.states[boat])) != before {
 			t.Errorf("%s: the record changed", name)
@@ -42,7 +42,7 @@ func TestEditsThatDoNotFitAreParked(t *testing.T) {
 	}
 }
 
-func TestStepWithAFieldOfAnotherRuleStaysOutOfTheView(t *testing.T) {
+func TestTransitionWithMismatchedFieldIsNotFolded(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	e := a.write(t, at(5), "odd", transition(boat, "moored", "sailing", record.Pair{Field: "number", Value: record.Text("x")}))
 	if view := record.Fold(boat, g.states[boat], []*record.Edit{e}); shown(view, "state") != "moored" || view.Pending != 1 {
@@ -121,7 +121,7 @@ func TestReady(t *testing.T) {
 	}
 }
 
-func TestSkippedStepsLeaveTheRest(t *testing.T) {
+func TestSkippableMutationsLeaveTheRestApplied(t *testing.T) {
 	g, boat, first, a, _ := setUpBoatAndTwoLaptops(t)
 	e := a.write(t, at(5), "x", record.Mutation{Op: "teleport", Record: id("ghost")}, set(boat, "colour", "red", first.ID))
 	e.MaySkip = true
@@ -130,7 +130,7 @@ func TestSkippedStepsLeaveTheRest(t *testing.T) {
 	}
 }
 
-func TestFaultOfTheReaderIsNoOutcome(t *testing.T) {
+func TestReaderErrorIsNotAnOutcome(t *testing.T) {
 	e := newLaptop("a").write(t, at(5), "x", set(id("boat"), "name", "x"))
 	if o, touched, err := record.Evaluate(failingReader{}, rules{}, kinds(), e, at(9)); err == nil || o != nil || touched != nil {
 		t.Errorf("%+v %+v %v", o, touched, err)
@@ -154,7 +154,7 @@ func TestFoldOfNothing(t *testing.T) {
 }
 
 // TestEditWithHugeSeenListIsCheap checks that a maximum-size edit that lists nonexistent edits as seen takes only one pass over them.
-func TestEditFullOfSightsIsCheap(t *testing.T) {
+func TestEditWithHugeSeenListIsCheap(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	seen := make([]record.EditID, 20_000)
 	for i := range seen {
@@ -165,7 +165,7 @@ func TestEditFullOfSightsIsCheap(t *testing.T) {
 		{Op: record.OpRemove, Record: boat, Field: "tags", Value: record.Text("x"), Seen: seen},
 	} {
 		if o := g.decide(a.write(t, at(5), "x", m)); o.Result == record.Poison {
-			t.Fatalf("%s: %s", m.Op, o.Trouble)
+			t.Fatalf("%s: %s", m.Op, o.PanicMessage)
 		}
 		g.decide(b.write(t, at(6), "x", m))
 	}

@@ -14,7 +14,7 @@ func setUpBoatAndTwoLaptops(t *testing.T) (g *fakeLeader, boat record.ID, first 
 	g, boat, a, b = newFakeLeader(t), id("boat"), newLaptop("a"), newLaptop("b")
 	first = newLaptop("founder").write(t, at(0), "create", append(create(boat, "Ida"), set(boat, "colour", "white"))...)
 	if o := g.decide(first); o.Result != record.Applied {
-		t.Fatalf("the creation was %s: %+v %s", o.Result, o.Reason, o.Trouble)
+		t.Fatalf("the creation was %s: %+v %s", o.Result, o.Reason, o.PanicMessage)
 	}
 	return g, boat, first, a, b
 }
@@ -55,7 +55,7 @@ func TestSameFieldBothOrders(t *testing.T) {
 	}
 }
 
-func TestEqualTimesAreToldApartByDevice(t *testing.T) {
+func TestDeviceBreaksTiesInTime(t *testing.T) {
 	var winners []string
 	for _, swapped := range []bool{false, true} {
 		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
@@ -91,7 +91,7 @@ func TestDifferentFieldsAndEqualValuesDoNotConflict(t *testing.T) {
 	}
 }
 
-func TestWhoSawWinsWhateverTheClocks(t *testing.T) {
+func TestCausalOrderBeatsClockOrder(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	seen := a.write(t, at(120), "paint", set(boat, "colour", "red", first.ID))
 	g.decide(seen)
@@ -103,7 +103,7 @@ func TestWhoSawWinsWhateverTheClocks(t *testing.T) {
 	}
 }
 
-func TestClockFarAheadIsCutBackAndFlagged(t *testing.T) {
+func TestClockFarAheadIsClampedAndFlagged(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	far := clock.Stamp(uint64(at(0)) + uint64(1)<<58)
 	wrong := a.write(t, far, "paint", set(boat, "colour", "red", first.ID))
@@ -123,7 +123,7 @@ func TestClockFarAheadIsCutBackAndFlagged(t *testing.T) {
 
 // TestCycleOfCausalAndTimeOrder covers a cycle: y saw x, x is later than z, and z is later than y. In every order y and z survive, and
 // z is shown.
-func TestCircleOfSawAndLater(t *testing.T) {
+func TestCycleOfCausalAndTimeOrder(t *testing.T) {
 	orders := [][3]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}}
 	for _, order := range orders {
 		g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
@@ -148,7 +148,7 @@ func TestCircleOfSawAndLater(t *testing.T) {
 	}
 }
 
-func TestSettlingNamesTheLosers(t *testing.T) {
+func TestResolvingAConflictListsTheLosingEdits(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	red := a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID))
 	blue := b.write(t, at(7), "paint", set(boat, "colour", "blue", first.ID))
@@ -188,7 +188,7 @@ func TestLaterSetInOneEditReplacesTheEarlier(t *testing.T) {
 	}
 }
 
-func TestClearedValueStandsAgainstAConcurrentOne(t *testing.T) {
+func TestClearedValueConflictsWithAConcurrentOne(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	g.decide(a.write(t, at(5), "paint", set(boat, "colour", "red", first.ID)))
 	if o := g.decide(b.write(t, at(7), "clear", set(boat, "colour", "", first.ID))); o.Result != record.Conflict {

@@ -123,7 +123,7 @@ func sealWithPayload(t *testing.T, a *laptop, payload []byte) record.Sealed {
 	return record.Sealed{Header: header, Payload: payload}
 }
 
-func TestPoisonIsDecidedAndHoldsUpNothing(t *testing.T) {
+func TestPoisonIsDecidedAndBlocksNothing(t *testing.T) {
 	nested := append(bytes.Repeat([]byte{0x81}, 1_000_000), 0x00)
 	badText := []byte{0xa2, 0x01, 0x40, 0x02, 0x81, 0xa2, 0x01, 0x62, 0xff, 0xfe, 0x02, 0x50}
 	badText = append(badText, make([]byte, 16)...)
@@ -144,8 +144,8 @@ func TestPoisonIsDecidedAndHoldsUpNothing(t *testing.T) {
 		if !record.Ready(g, e) || record.Fold(boat, nil, []*record.Edit{e}) != nil {
 			t.Errorf("%s: waits, or folds into something", name)
 		}
-		if o := g.decide(e); o.Result != record.Poison || o.Trouble != "" || e.Unreadable == "" {
-			t.Errorf("%s: %s %q", name, o.Result, o.Trouble)
+		if o := g.decide(e); o.Result != record.Poison || o.PanicMessage != "" || e.Unreadable == "" {
+			t.Errorf("%s: %s %q", name, o.Result, o.PanicMessage)
 		}
 		if o := g.decide(a.write(t, at(3), "paint", set(boat, "colour", "red", first.ID))); o.Result != record.Applied {
 			t.Errorf("%s: the next edit was %s", name, o.Result)
@@ -164,7 +164,7 @@ func TestPanicGivesTheSamePoisonEachTime(t *testing.T) {
 	var first []byte
 	for range 3 {
 		o, touched, err := record.Evaluate(g, g.rules, kinds(), e, g.now)
-		if err != nil || touched != nil || o.Result != record.Poison || !strings.Contains(o.Trouble, "boom") {
+		if err != nil || touched != nil || o.Result != record.Poison || !strings.Contains(o.PanicMessage, "boom") {
 			t.Fatalf("%+v %v %v", o, touched, err)
 		}
 		raw, err := record.Encode(o)

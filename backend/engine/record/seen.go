@@ -5,7 +5,7 @@ import "slices"
 // FillSeen fills in m.Seen from s, the record as shown to the author, where the caller left it out: the values that a transition
 // replaces, the adds that a removal undoes, the whole record for archiving and restoring, and the archiving edits of an archived
 // record. For OpSet and OpText the form must supply the seen values, because the record may have changed since the form was opened.
-func (s *State) Complete(m *Mutation) {
+func (s *State) FillSeen(m *Mutation) {
 	switch m.Op {
 	case OpArchive, OpRestore:
 		if len(m.Seen) == 0 {
@@ -49,6 +49,6 @@ func (s *State) seenForTransition(m *Mutation) []EditID {
 }
 
 // SetMutation returns the mutation that replaces all current values of a register with value.
-func (s *State) Setting(field string, value Value) Mutation {
+func (s *State) SetMutation(field string, value Value) Mutation {
 	return Mutation{Op: OpSet, Record: s.ID, Field: field, Value: value, Seen: s.SeenIn(field)}
 }

@@ -6,12 +6,12 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestCompleteNamesWhatTheAuthorSaw(t *testing.T) {
+func TestFillSeenListsWhatTheAuthorSaw(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	act := func(l *laptop, minute int, m record.Mutation) record.Result {
 		t.Helper()
 		m.Record = boat
-		g.states[boat].Complete(&m)
+		g.states[boat].FillSeen(&m)
 		return g.decide(l.write(t, at(minute), "act", m)).Result
 	}
 	fast := record.Mutation{Field: "tags", Value: record.Text("fast")}
@@ -40,7 +40,7 @@ func TestCompleteNamesWhatTheAuthorSaw(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 	m := set(boat, "colour", "red")
-	s.Complete(&m)
+	s.FillSeen(&m)
 	if len(m.Seen) != 1 {
 		t.Errorf("a set on an archived record saw %v", m.Seen)
 	}

@@ -76,7 +76,7 @@ func TestLineEndsAndAccentsAreNoConflict(t *testing.T) {
 
 // TestTextBasedOnAMissingEditIsNotMerged checks that a text whose base has not arrived is not merged, which would undo the base's
 // changes.
-func TestTextOnTopOfOneThatIsNotThere(t *testing.T) {
+func TestTextBasedOnAMissingEditIsNotMerged(t *testing.T) {
 	g, boat, written, a, b := withManual(t)
 	c := newLaptop("c")
 	x := strings.Replace(manual, "Switch it on.", "Press the button.", 1)

@@ -8,7 +8,7 @@ import (
 )
 
 // FuzzValueFastPathsMatchTheDecoder compares the fast paths for reading a value with the general decoder.
-func FuzzValueIsWhatTheDecoderSays(f *testing.F) {
+func FuzzValueFastPathsMatchTheDecoder(f *testing.F) {
 	for _, v := range []Value{
 		nil, Text("a"), Text(strings.Repeat("b", 23)), Text(strings.Repeat("c", 24)), Text(strings.Repeat("d", 255)), Text(strings.Repeat("e", 256)),
 		Text(strings.Repeat("f", 65_536)), Text("Zürich, 東京"), Integer(7), Flag(true), Ref(ID{1, 2, 3}), Bytes([]byte("short")), Bytes(make([]byte, 300)),

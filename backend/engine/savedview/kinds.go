@@ -72,7 +72,7 @@ func Kinds() []record.Kind {
 
 // TouchesOnlyPersonalViews reports whether the mutations affect only views that are, and remain, the author's personal ones. Everyone
 // may edit those.
-func Own(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
+func TouchesOnlyPersonalViews(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
 	created := map[record.ID]bool{}
 	for i := range mutations {
 		m := &mutations[i]

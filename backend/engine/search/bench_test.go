@@ -48,7 +48,7 @@ func benchmark(b *testing.B, key []byte) {
 	for some := range slices.Chunk(documents, 1000) {
 		x.Put(some...)
 	}
-	if err := x.Settle(b.Context()); err != nil {
+	if err := x.Flush(b.Context()); err != nil {
 		b.Fatal(err)
 	}
 	rate := benchmarkTickets / time.Since(start).Seconds()

@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 // results match the records.
 //
 //holdfast:slow
-func TestAStopAtAnyWriteLeavesASearchThatAgrees(t *testing.T) {
+func TestCrashAtAnyWriteLeavesConsistentIndex(t *testing.T) {
 	whole := func(dir string) {
 		if err := fillIndex(dir, nil); err != nil {
 			t.Fatal(err)
@@ -72,7 +72,7 @@ func TestAStopAtAnyWriteLeavesASearchThatAgrees(t *testing.T) {
 // Wherever the program is killed, what is left of an encrypted index contains no plaintext.
 //
 //holdfast:slow
-func TestAStopAtAnyWriteLeavesNothingInTheClear(t *testing.T) {
+func TestCrashAtAnyWriteLeavesNoPlaintext(t *testing.T) {
 	t.Setenv(childEncrypts, "yes")
 	signs := plaintextMarkers()
 	dir, stops := filepath.Join(t.TempDir(), "search"), 0

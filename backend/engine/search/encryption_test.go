@@ -69,9 +69,9 @@ func openWith(t testing.TB, dir string, key []byte) *search.Index {
 // flushCheckpoint sets a checkpoint and waits until it is on disk.
 func flushCheckpoint(t testing.TB, x *search.Index, mark string) {
 	t.Helper()
-	x.SetMark(mark)
-	if err := x.Settle(t.Context()); err != nil || x.Mark() != mark {
-		t.Fatalf("the index stands for %q, want %q: %v", x.Mark(), mark, err)
+	x.SetCheckpoint(mark)
+	if err := x.Flush(t.Context()); err != nil || x.Checkpoint() != mark {
+		t.Fatalf("the index stands for %q, want %q: %v", x.Checkpoint(), mark, err)
 	}
 }
 
@@ -82,7 +82,7 @@ func closeIndex(t *testing.T, x *search.Index) {
 	}
 }
 
-func TestAnEncryptedIndexSaysNothing(t *testing.T) {
+func TestEncryptedIndexContainsNoPlaintext(t *testing.T) {
 	signs := plaintextMarkers()
 	for name, c := range map[string]struct {
 		key  []byte
@@ -112,7 +112,7 @@ func TestAnEncryptedIndexSaysNothing(t *testing.T) {
 			look("once it is closed")
 			x = openWith(t, dir, c.key)
 			defer closeIndex(t, x)
-			if x.Fresh() || x.Mark() != filledMark {
+			if x.WasReset() || x.Checkpoint() != filledMark {
 				t.Error("it is made anew at the next start")
 			}
 			check(t, x)
@@ -121,7 +121,7 @@ func TestAnEncryptedIndexSaysNothing(t *testing.T) {
 }
 
 // An index with another key is rebuilt, and an unencrypted index of an earlier version leaves nothing behind.
-func TestAnIndexOfAnotherKeyIsMadeAnew(t *testing.T) {
+func TestIndexWithAnotherKeyIsReset(t *testing.T) {
 	signs := plaintextMarkers()
 	for name, keys := range map[string][2][]byte{
 		"in the clear before": {nil, folderKey}, "encrypted before": {folderKey, nil}, "another key": {folderKey, bytes.Repeat([]byte{8}, 32)},
@@ -134,11 +134,11 @@ func TestAnIndexOfAnotherKeyIsMadeAnew(t *testing.T) {
 			closeIndex(t, x)
 			x = openWith(t, dir, keys[1])
 			defer closeIndex(t, x)
-			if !x.Fresh() || len(findPlaintext(t, dir, signs)) > 0 {
+			if !x.WasReset() || len(findPlaintext(t, dir, signs)) > 0 {
 				t.Errorf("it is taken as it is, or something is left of it: %v", findPlaintext(t, dir, signs))
 			}
 			x.Put(documents()...)
-			if err := x.Settle(t.Context()); err != nil {
+			if err := x.Flush(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			check(t, x)

@@ -9,7 +9,7 @@ import (
 
 // Highlights yields the start and end byte offsets of each word in text that matches the request. Words that match only with a typo are
 // not included.
-func Places(text, request string) iter.Seq2[int, int] {
+func Highlights(text, request string) iter.Seq2[int, int] {
 	var wanted []queryWord
 	for _, d := range parseQuery(request) {
 		for i, word := range d.words {

@@ -94,18 +94,18 @@ func Open(c Config) (*Index, error) {
 }
 
 // WasReset reports whether the index was empty at Open or has been emptied since.
-func (x *Index) Fresh() bool { return x.wasReset.Load() }
+func (x *Index) WasReset() bool { return x.wasReset.Load() }
 
 // Resets receives a value whenever the index was found damaged after Open and was emptied. The caller must then index every record
 // again.
-func (x *Index) Anew() <-chan struct{} { return x.resets }
+func (x *Index) Resets() <-chan struct{} { return x.resets }
 
 // Checkpoint returns the last checkpoint that reached the disk. Everything added before it was set is stored and survives a crash.
-func (x *Index) Mark() string { return string(x.stored.Load().Checkpoint) }
+func (x *Index) Checkpoint() string { return string(x.stored.Load().Checkpoint) }
 
 // SetCheckpoint records how far the caller has got with the documents added so far. It does not wait: Checkpoint returns the new value
 // once those documents are on disk.
-func (x *Index) SetMark(mark string) {
+func (x *Index) SetCheckpoint(mark string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if len(x.resets) == 0 { // otherwise the caller has not yet learned that the index was reset
@@ -158,7 +158,7 @@ func (x *Index) applyBackpressure() {
 // Rebuild empties the index and refills it. source must pass every record to put, as of one instant after the call. Put may be called
 // meanwhile, and its documents take precedence. The checkpoint, or one that is set meanwhile, becomes valid once source has returned
 // without an error.
-func (x *Index) Refill(mark string, source func(put func(documents ...Document)) error) error {
+func (x *Index) Rebuild(mark string, source func(put func(documents ...Document)) error) error {
 	x.rebuildMu.Lock()
 	defer x.rebuildMu.Unlock()
 	if err := x.startRebuild(mark); err != nil {

@@ -23,7 +23,7 @@ func TestNumbersAreFoundAsPeopleTypeThem(t *testing.T) {
 		search.Document{ID: id(6), Kind: "incident", Title: "Dry", Names: []string{"INC-LYO-00015", "RITM0010003"}},
 		search.Document{ID: id(7), Kind: "incident", Title: "server0058", Names: []string{"INC-LYO-00016"}},
 	)
-	if err := x.Settle(t.Context()); err != nil {
+	if err := x.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for text, want := range map[string]record.ID{
@@ -43,7 +43,7 @@ func TestNumbersAreFoundAsPeopleTypeThem(t *testing.T) {
 	}
 	marked := []string{}
 	const text = "see INC-LYO-00896 and 00897"
-	for from, to := range search.Places(text, "896") {
+	for from, to := range search.Highlights(text, "896") {
 		marked = append(marked, text[from:to])
 	}
 	if !slices.Equal(marked, strings.Fields("00896")) {

@@ -106,7 +106,7 @@ func (x *Index) flush() error {
 
 // isFlushed reports whether all documents and the checkpoint are on disk. The caller holds mu.
 func (x *Index) isFlushed() bool {
-	return x.flushing == nil && len(x.active.ids) == 0 && x.validCheckpoint() == x.Mark()
+	return x.flushing == nil && len(x.active.ids) == 0 && x.validCheckpoint() == x.Checkpoint()
 }
 
 // persistMemtable writes a memtable as a segment and adds it to the manifest. For an empty memtable it stores only the checkpoint and
@@ -304,7 +304,7 @@ func (x *Index) startRebuild(checkpoint string) error {
 }
 
 // Flush writes everything added so far to disk without delay, and waits until it is there or the context ends.
-func (x *Index) Settle(ctx context.Context) error {
+func (x *Index) Flush(ctx context.Context) error {
 	release := context.AfterFunc(ctx, x.flushed.Broadcast)
 	defer release()
 	x.mu.Lock()
@@ -319,7 +319,7 @@ func (x *Index) Settle(ctx context.Context) error {
 
 // Purge rewrites the files on disk without the terms that only deleted documents had.
 func (x *Index) Purge(ctx context.Context) error {
-	if err := x.Settle(ctx); err != nil {
+	if err := x.Flush(ctx); err != nil {
 		return err
 	}
 	return x.merge(ctx, 0, math.MaxInt)

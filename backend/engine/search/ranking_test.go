@@ -10,7 +10,7 @@ import (
 )
 
 // Someone who searches years of tickets for "printer" usually wants the open ones.
-func TestWhatIsOpenComesBeforeWhatIsDone(t *testing.T) {
+func TestOpenRecordsRankAboveDoneOnes(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
 	day := time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)

@@ -13,27 +13,27 @@ import (
 	"holdfast/backend/engine/search"
 )
 
-func TestWhatIsPutWhileTheIndexIsRefilledIsNewer(t *testing.T) {
+func TestPutDuringRebuildTakesPrecedence(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
 	x.Put(search.Document{ID: id(9), Kind: "incident", Title: "From another life"})
 	flushCheckpoint(t, x, "an old mark")
-	err := x.Refill("1", func(put func(...search.Document)) error {
+	err := x.Rebuild("1", func(put func(...search.Document)) error {
 		put(fixtureDocuments(false)[:50]...)
 		x.Put(
 			search.Document{ID: id(7), Kind: "incident", Title: "Elephant"},
 			search.Document{ID: id(60), Kind: "incident", Title: "Giraffe"},
 			search.Document{ID: id(61), Gone: true},
 		)
-		x.SetMark("2")
-		if err := x.Settle(t.Context()); err != nil || x.Mark() != "" {
-			t.Errorf("half filled, it stands for %q: %v", x.Mark(), err)
+		x.SetCheckpoint("2")
+		if err := x.Flush(t.Context()); err != nil || x.Checkpoint() != "" {
+			t.Errorf("half filled, it stands for %q: %v", x.Checkpoint(), err)
 		}
 		put(fixtureDocuments(false)[50:]...)
 		return nil
 	})
-	if err := errors.Join(err, x.Settle(t.Context())); err != nil || x.Mark() != "2" {
-		t.Fatalf("it stands for %q, want 2: %v", x.Mark(), err)
+	if err := errors.Join(err, x.Flush(t.Context())); err != nil || x.Checkpoint() != "2" {
+		t.Fatalf("it stands for %q, want 2: %v", x.Checkpoint(), err)
 	}
 	for range 2 {
 		for text, want := range map[string][]record.ID{"another life": {}, "elephant": {id(7)}, "giraffe": {id(60)}, "INC-LYO-00007": {}, "INC-LYO-00060": {}, "INC-LYO-00061": {}, "INC-LYO-00062": {id(62)}} {
@@ -47,11 +47,11 @@ func TestWhatIsPutWhileTheIndexIsRefilledIsNewer(t *testing.T) {
 	closeIndex(t, x)
 }
 
-func TestARefillThatFailsLeavesNoMark(t *testing.T) {
+func TestFailedRebuildLeavesNoCheckpoint(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
 	failure := errors.New("the records cannot be read")
-	err := x.Refill("1", func(put func(...search.Document)) error {
+	err := x.Rebuild("1", func(put func(...search.Document)) error {
 		put(documents()...)
 		return failure
 	})
@@ -61,14 +61,14 @@ func TestARefillThatFailsLeavesNoMark(t *testing.T) {
 	closeIndex(t, x)
 	x = open(t, dir, time.Millisecond)
 	defer closeIndex(t, x)
-	if x.Mark() != "" {
-		t.Errorf("it stands for %q", x.Mark())
+	if x.Checkpoint() != "" {
+		t.Errorf("it stands for %q", x.Checkpoint())
 	}
 }
 
 // A file may be damaged while the program runs, or in a way that Open does not notice. The search or check that finds the damage resets
 // the index and reports it.
-func TestDamageThatIsMetLaterIsSaid(t *testing.T) {
+func TestDamageFoundAfterOpenIsReported(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "index")
 	x := open(t, dir, time.Millisecond)
 	x.Put(fixtureDocuments(true)...)
@@ -90,24 +90,24 @@ func TestDamageThatIsMetLaterIsSaid(t *testing.T) {
 	x.Put(search.Document{ID: id(500), Kind: "incident", Title: "Mended since"})
 	x.Check(t.Context())
 	select {
-	case <-x.Anew():
+	case <-x.Resets():
 	default:
 		t.Fatal("nobody was told that the index was begun anew")
 	}
-	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Mark() != "" {
-		t.Errorf("found %v, and it stands for %q", got, x.Mark())
+	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "" {
+		t.Errorf("found %v, and it stands for %q", got, x.Checkpoint())
 	}
-	x.SetMark("new")
+	x.SetCheckpoint("new")
 	closeIndex(t, x)
 	x = open(t, dir, time.Millisecond)
 	defer closeIndex(t, x)
-	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Mark() != "new" {
-		t.Errorf("after the next start: found %v, and it stands for %q", got, x.Mark())
+	if got := searchIDs(t, x, "mended"); !slices.Equal(got, []record.ID{id(500)}) || x.Checkpoint() != "new" {
+		t.Errorf("after the next start: found %v, and it stands for %q", got, x.Checkpoint())
 	}
 }
 
 // If writes fail, here because the folder is gone, the only cost is a rebuild at the next start.
-func TestADiskThatTakesNothingKeepsNobodyWaiting(t *testing.T) {
+func TestWriteFailuresDoNotBlockCallers(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
 	if err := os.RemoveAll(dir); err != nil {
@@ -125,7 +125,7 @@ func TestADiskThatTakesNothingKeepsNobodyWaiting(t *testing.T) {
 	}
 	x = open(t, dir, time.Millisecond)
 	defer closeIndex(t, x)
-	if !x.Fresh() {
+	if !x.WasReset() {
 		t.Error("the next start takes it for whole")
 	}
 }

@@ -55,8 +55,8 @@ func fillIndex(dir string, key []byte) error {
 		for some := range slices.Chunk(version, filledAtOnce) {
 			x.Put(some...)
 			step++
-			x.SetMark(fmt.Sprint(filledMark, step))
-			if err := x.Settle(ctx); err != nil {
+			x.SetCheckpoint(fmt.Sprint(filledMark, step))
+			if err := x.Flush(ctx); err != nil {
 				return err
 			}
 			if step%filledSteps == filledSteps-1 {
@@ -69,7 +69,7 @@ func fillIndex(dir string, key []byte) error {
 
 // checkpointStep returns the number of steps that the index's checkpoint claims.
 func checkpointStep(x *search.Index) (step int) {
-	fmt.Sscanf(x.Mark(), filledMark+"%d", &step)
+	fmt.Sscanf(x.Checkpoint(), filledMark+"%d", &step)
 	return step
 }
 
@@ -119,8 +119,8 @@ func recoverAndCheck(t *testing.T, dir string, key []byte, steps int, when strin
 	step := checkpointStep(x)
 	// Records are added before their checkpoint is set, so the first ones may reach the disk without one.
 	held, _ := x.Search(t.Context(), search.Request{Text: "broken", Limit: 1})
-	if x.Fresh() != (step == 0 && len(held) == 0) || err != nil && step > 0 {
-		t.Errorf("%s: it is new: %v, damaged: %v, and has %d steps", when, x.Fresh(), err, step)
+	if x.WasReset() != (step == 0 && len(held) == 0) || err != nil && step > 0 {
+		t.Errorf("%s: it is new: %v, damaged: %v, and has %d steps", when, x.WasReset(), err, step)
 	}
 	since := fixtureDocuments(true)
 	if missing := steps - step; missing < filledSteps/2 { // they changed the last ones only
@@ -128,7 +128,7 @@ func recoverAndCheck(t *testing.T, dir string, key []byte, steps int, when strin
 	}
 	x.Put(since...)
 	assertMatchesRecords(t, x, when)
-	if err := errors.Join(x.Settle(t.Context()), x.Close(), os.RemoveAll(left)); err != nil {
+	if err := errors.Join(x.Flush(t.Context()), x.Close(), os.RemoveAll(left)); err != nil {
 		t.Fatalf("%s: %v", when, err)
 	}
 	return step == steps
@@ -138,7 +138,7 @@ func recoverAndCheck(t *testing.T, dir string, key []byte, steps int, when strin
 // crashes or blocks, and never claims to contain what it does not.
 //
 //holdfast:slow
-func TestADamagedIndexIsMadeAnew(t *testing.T) {
+func TestDamagedIndexIsReset(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "search")
 	if err := fillIndex(dir, nil); err != nil {
 		t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/search"
 )
 
-func TestAWholeWordComesBeforeItsBeginningAndATitleBeforeAText(t *testing.T) {
+func TestWholeWordsRankAbovePrefixesAndTitlesAboveText(t *testing.T) {
 	x := open(t, t.TempDir()+"/index", time.Millisecond)
 	defer x.Close()
 	x.Put(
@@ -18,7 +18,7 @@ func TestAWholeWordComesBeforeItsBeginningAndATitleBeforeAText(t *testing.T) {
 		search.Document{ID: id(3), Kind: "incident", Title: "Screen is black", Text: "Since Monday."},
 		search.Document{ID: id(4), Kind: "incident", Title: "画面が暗い", Text: ""},
 	)
-	if err := x.Settle(t.Context()); err != nil {
+	if err := x.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for text, want := range map[string][]record.ID{"screen": {id(3), id(2), id(1)}, "screensh": {id(1)}, "画面": {id(4)}} {

@@ -89,7 +89,7 @@ func check(t *testing.T, x *search.Index) {
 	}
 }
 
-func TestFindsAtOnceFromTheTail(t *testing.T) {
+func TestFindsUnflushedDocuments(t *testing.T) {
 	x := open(t, t.TempDir()+"/index", time.Hour)
 	defer x.Close()
 	x.Put(documents()...)
@@ -102,7 +102,7 @@ func TestFindsAtOnceFromTheTail(t *testing.T) {
 func TestFindsFromTheIndexAndAfterReopening(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
-	if !x.Fresh() {
+	if !x.WasReset() {
 		t.Error("a new index must say that it is empty")
 	}
 	x.Put(documents()...)
@@ -113,8 +113,8 @@ func TestFindsFromTheIndexAndAfterReopening(t *testing.T) {
 	}
 	x = open(t, dir, time.Millisecond)
 	defer x.Close()
-	if x.Fresh() || x.Mark() != "commit \xff\x007" {
-		t.Errorf("reopened: fresh %v, mark %q", x.Fresh(), x.Mark())
+	if x.WasReset() || x.Checkpoint() != "commit \xff\x007" {
+		t.Errorf("reopened: fresh %v, mark %q", x.WasReset(), x.Checkpoint())
 	}
 	check(t, x)
 }
@@ -123,7 +123,7 @@ func TestNewerVersionHidesTheOlder(t *testing.T) {
 	x := open(t, t.TempDir()+"/index", time.Millisecond)
 	defer x.Close()
 	x.Put(documents()...)
-	if err := x.Settle(t.Context()); err != nil {
+	if err := x.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	x.Put(search.Document{ID: id(2), Kind: "incident", Title: "Scanner offline"})
@@ -139,7 +139,7 @@ func TestNewerVersionHidesTheOlder(t *testing.T) {
 	}
 }
 
-func TestUnreadableIndexIsMadeAnew(t *testing.T) {
+func TestUnreadableIndexIsReset(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
 	flushCheckpoint(t, x, "commit \xff\x007")
@@ -147,14 +147,14 @@ func TestUnreadableIndexIsMadeAnew(t *testing.T) {
 	damageManifest(t, dir)
 	x = open(t, dir, time.Millisecond)
 	defer x.Close()
-	if !x.Fresh() {
+	if !x.WasReset() {
 		t.Error("a damaged index must be made anew")
 	}
 	x.Put(documents()...)
 	check(t, x)
 }
 
-func TestAllGivesEveryRecordThatASearchFinds(t *testing.T) {
+func TestAllReturnsEveryMatch(t *testing.T) {
 	x := open(t, t.TempDir(), time.Hour)
 	defer x.Close()
 	const count = 2500

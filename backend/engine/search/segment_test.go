@@ -33,7 +33,7 @@ func segmentContent(tb testing.TB, s *segment) []byte {
 }
 
 // A segment with valid seals and arbitrary content must neither crash nor block a search or a merge.
-func FuzzShelf(f *testing.F) {
+func FuzzSegment(f *testing.F) {
 	written := sampleMemtable(0, 20)
 	whole, err := written.writeSegment(f.TempDir(), 1, nil)
 	if err != nil {
@@ -81,7 +81,7 @@ func FuzzShelf(f *testing.F) {
 }
 
 // Merged segments equal a single segment of the same documents.
-func TestJoinedShelvesAreAsOne(t *testing.T) {
+func TestMergedSegmentsEqualOneSegment(t *testing.T) {
 	dir := t.TempDir()
 	save := func(d *memtable, number uint64) *segment {
 		s, err := d.writeSegment(dir, number, nil)
@@ -112,7 +112,7 @@ func TestJoinedShelvesAreAsOne(t *testing.T) {
 	}
 }
 
-func TestShelvesAreJoinedByLikeSize(t *testing.T) {
+func TestSegmentsOfSimilarSizeAreMerged(t *testing.T) {
 	for _, c := range []struct {
 		sizes    []int
 		from, to int

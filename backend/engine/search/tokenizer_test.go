@@ -39,7 +39,7 @@ var queryCases = []struct {
 	{"打印机坏了", "", []string{"打印机", "打印机坏了"}, []string{"机打"}},
 }
 
-func TestWhatWasTypedIsFoundAsItStandsThere(t *testing.T) {
+func TestTextIsFoundAsWritten(t *testing.T) {
 	for name, delay := range map[string]time.Duration{"before it is on disk": time.Hour, "on disk": time.Millisecond} {
 		t.Run(name, func(t *testing.T) {
 			x := open(t, t.TempDir()+"/index", delay)

@@ -22,7 +22,7 @@ const (
 )
 
 // Fields returns the definitions of the fields of a move.
-func MovingFields() []record.Definition {
+func Fields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldMovedTo, Label: "Moved to", Rule: record.RuleRegister, Type: record.TypeEntry},
 		{Name: FieldMovedAs, Label: "Moved as", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
@@ -31,12 +31,12 @@ func MovingFields() []record.Definition {
 }
 
 // IsMoveField reports whether a field is one of Fields.
-func IsMoving(field string) bool {
+func IsMoveField(field string) bool {
 	return field == FieldMovedTo || field == FieldMovedAs || field == FieldMovedFrom
 }
 
 // MovedToValue returns the value of FieldMovedTo for a destination site.
-func Toward(site string) record.Value {
+func MovedToValue(site string) record.Value {
 	return record.Named(map[string]record.Value{itemSite: record.Text(site)})
 }
 
@@ -47,7 +47,7 @@ func SiteIn(value record.Value) string { return value.AsNamed()[itemSite].AsText
 func MovedTo(state *record.State) string { return SiteIn(state.Shown(FieldMovedTo)) }
 
 // MovedFromValue returns the value of FieldMovedFrom that points to the old ticket.
-func From(old *record.State) record.Value {
+func MovedFromValue(old *record.State) record.Value {
 	return record.Named(map[string]record.Value{itemSite: record.Text(old.Space.Site()), itemRecord: record.Ref(old.ID)})
 }
 
@@ -62,7 +62,7 @@ const idAttemptsMax = 8
 
 // Destination returns the id of a moved ticket at its new site, and its state if it has arrived. The id is derived from the old ticket
 // alone, so every device that carries out the move creates the same record. The id is zero if other records have taken all candidates.
-func Landing(r record.Reader, old *record.State) (record.ID, *record.State, error) {
+func Destination(r record.Reader, old *record.State) (record.ID, *record.State, error) {
 	name := []byte("moved to " + MovedTo(old) + " ")
 	for n := range byte(idAttemptsMax) {
 		id := uuid.NewSHA1(old.ID, append(name, n))

@@ -75,7 +75,7 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 // appendLoop is the appender, the only goroutine that writes the journal.
 func (s *Store) appendLoop() {
 	tidy, lost := s.trimSignal, s.reissueSignal
-	if s.cfg.ByHand {
+	if s.cfg.Manual {
 		tidy, lost = nil, nil
 	}
 	for {
@@ -294,12 +294,12 @@ func (s *Store) now() clock.Stamp {
 // edits written with the wrong time is tentative, because later edits must sort after those. Other replicas may still hold them as
 // tentative, and stamps must increase within an incarnation, so new incarnations are started.
 func (s *Store) resetSkewedClock() {
-	if !s.hybrid.Load().Astray() {
+	if !s.hybrid.Load().IsFarAhead() {
 		return
 	}
 	floor := s.newestCommitTime()
 	right := clock.NewHybrid(s.cfg.Wall, floor)
-	if right.Astray() || s.hasFutureOwnEdit(floor) {
+	if right.IsFarAhead() || s.hasFutureOwnEdit(floor) {
 		return
 	}
 	s.hybrid.Store(right)

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestAnEntryIsAppliedOnceAndWhole(t *testing.T) {
+func TestAnEntryIsAppliedOnceAndAtomically(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
 	_, err := s.Append(ctx, draftOf(newID(), true, "One"), draftOf(newID(), true, "Two"))
@@ -98,7 +98,7 @@ func TestAGenerationIsRaisedByAnEntryWithoutEdits(t *testing.T) {
 	}
 }
 
-func TestAnEditThatIsHeldNeedNotTravelAgain(t *testing.T) {
+func TestAnEntryMayOmitEditsThatAreStored(t *testing.T) {
 	ctx := context.Background()
 	a, b := newSigner("A"), newSigner("B")
 	from, to := newStoreOf(t, a), newStoreOf(t, b)
@@ -160,7 +160,7 @@ func TestParkedEditsAndConflictsAreListedUntilSettled(t *testing.T) {
 	}
 }
 
-func TestARecordIsRefusedOnceItsCreationWasParked(t *testing.T) {
+func TestCreationRejectedAfterItWasParked(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
 	made, turnedDown := newID(), newID()
@@ -169,7 +169,7 @@ func TestARecordIsRefusedOnceItsCreationWasParked(t *testing.T) {
 	wantRefused := func(when string, want map[record.ID]bool) {
 		t.Helper()
 		for id, refused := range want {
-			if got, err := s.Refused(lyon, id); err != nil || got != refused {
+			if got, err := s.CreationRejected(lyon, id); err != nil || got != refused {
 				t.Errorf("%s, %s is refused: %v, %v", when, id, got, err)
 			}
 		}
@@ -226,7 +226,7 @@ func TestParkedEditsComeInPages(t *testing.T) {
 }
 
 // TestAWriteLargerThanATransactionIsAtomic commits records whose states together exceed one Badger transaction.
-func TestAChangeLargerThanATransactionIsWholeToo(t *testing.T) {
+func TestAWriteLargerThanATransactionIsAtomic(t *testing.T) {
 	ctx := context.Background()
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(ctx, configIn(dir, device))
@@ -254,7 +254,7 @@ func TestAChangeLargerThanATransactionIsWholeToo(t *testing.T) {
 }
 
 // TestAnInterruptedLargeWriteIsFinishedAtOpen simulates a crash after the redo marker was written but before the rows.
-func TestALargeChangeIsFinishedAtOpening(t *testing.T) {
+func TestAnInterruptedLargeWriteIsFinishedAtOpen(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)
@@ -276,7 +276,7 @@ func TestALargeChangeIsFinishedAtOpening(t *testing.T) {
 	}
 }
 
-func TestHalfOfALargeChangeIsDropped(t *testing.T) {
+func TestRedoRowsWithoutAMarkerAreDropped(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)

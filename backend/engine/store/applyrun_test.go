@@ -28,7 +28,7 @@ func consecutiveEntries(t *testing.T, s *Store, id record.ID, n int) (entries []
 	return entries
 }
 
-func TestARunOfEntriesIsWhatItsEntriesAreOneByOne(t *testing.T) {
+func TestApplyRunEqualsApplyingOneByOne(t *testing.T) {
 	ctx := context.Background()
 	a, b := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	id := newID()
@@ -56,7 +56,7 @@ func TestARunOfEntriesIsWhatItsEntriesAreOneByOne(t *testing.T) {
 	}
 }
 
-func TestARunOfWhichOneEntryDoesNotFitChangesNothing(t *testing.T) {
+func TestApplyRunWithABadEntryChangesNothing(t *testing.T) {
 	ctx := context.Background()
 	a := newStoreOf(t, newSigner("A"))
 	for name, spoil := range map[string]func([]record.Entry) []record.Entry{

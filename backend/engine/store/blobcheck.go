@@ -101,7 +101,7 @@ func (b *Blobs) moveDamagedAside(h record.Hash, checked fs.FileInfo) {
 	b.mu.Unlock()
 	if err == nil {
 		b.invalidateIndex()
-		err = b.Wish(h)
+		err = b.Request(h)
 	}
 	b.store.cfg.Log.Warn("An attachment is damaged and is requested from other devices.", "hash", h, "error", err)
 	if notify != nil {

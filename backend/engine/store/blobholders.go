@@ -21,7 +21,7 @@ func (b *Blobs) holderPath(h record.Hash) string {
 
 // Request asks for a blob to be downloaded regardless of what else is wanted. The request is stored as an empty partial download, so it
 // survives a restart. It does nothing if the blob is present.
-func (b *Blobs) Wish(h record.Hash) error {
+func (b *Blobs) Request(h record.Hash) error {
 	if b.Has(h) {
 		return nil
 	}
@@ -39,13 +39,13 @@ func (b *Blobs) Wish(h record.Hash) error {
 }
 
 // IsRequested reports whether a blob has been requested or partly downloaded.
-func (b *Blobs) Begun(h record.Hash) bool {
+func (b *Blobs) IsRequested(h record.Hash) bool {
 	_, err := os.Stat(b.partialPath(h))
 	return err == nil
 }
 
 // StoredAt returns when a blob was stored on this device.
-func (b *Blobs) Since(h record.Hash) (time.Time, error) {
+func (b *Blobs) StoredAt(h record.Hash) (time.Time, error) {
 	info, err := os.Stat(b.path(h))
 	if err != nil {
 		return time.Time{}, b.notFoundError(err)
@@ -55,15 +55,15 @@ func (b *Blobs) Since(h record.Hash) (time.Time, error) {
 
 // SetHolder records that another device holds a blob, replacing any earlier holder. It ignores blobs that are not present, so that a
 // peer cannot fill the disk with such records.
-func (b *Blobs) NoteHeld(h record.Hash, by record.DeviceID) error {
-	if keeper, known := b.Keeper(h); known && keeper == by || !b.Has(h) {
+func (b *Blobs) SetHolder(h record.Hash, by record.DeviceID) error {
+	if keeper, known := b.Holder(h); known && keeper == by || !b.Has(h) {
 		return nil
 	}
 	return folderFault(diskfile.Replace(b.holderPath(h), []byte(hex.EncodeToString(by[:])), fileMode), "store.Blobs.NoteHeld", b.folder)
 }
 
 // Holder returns another device that is known to hold a blob.
-func (b *Blobs) Keeper(h record.Hash) (record.DeviceID, bool) {
+func (b *Blobs) Holder(h record.Hash) (record.DeviceID, bool) {
 	raw, err := os.ReadFile(b.holderPath(h))
 	if err != nil {
 		return record.DeviceID{}, false
@@ -79,7 +79,7 @@ func (b *Blobs) Keeper(h record.Hash) (record.DeviceID, bool) {
 // to hold it.
 func (b *Blobs) Drop(blob Missing) error {
 	const op = "store.Blobs.Drop"
-	if _, known := b.Keeper(blob.Hash); !known {
+	if _, known := b.Holder(blob.Hash); !known {
 		return fault.New(fault.Conflict, op, "Nobody else is known to keep this attached file, so it stays here.")
 	}
 	b.mu.Lock()

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestWhatNobodyElseKeepsIsNotDropped(t *testing.T) {
+func TestABlobWithoutAnotherHolderIsNotDropped(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
 	b := s.Blobs()
@@ -26,12 +26,12 @@ func TestWhatNobodyElseKeepsIsNotDropped(t *testing.T) {
 		t.Fatalf("it was dropped: %v", err)
 	}
 	keeper := newSigner("N").ID()
-	must(t, b.NoteHeld(record.Hash{9}, keeper))
-	must(t, b.NoteHeld(hash, keeper))
-	if by, known := b.Keeper(hash); !known || by != keeper {
+	must(t, b.SetHolder(record.Hash{9}, keeper))
+	must(t, b.SetHolder(hash, keeper))
+	if by, known := b.Holder(hash); !known || by != keeper {
 		t.Fatalf("%s keeps it, %v", by, known)
 	}
-	if _, known := b.Keeper(record.Hash{9}); known {
+	if _, known := b.Holder(record.Hash{9}); known {
 		t.Error("a note was made on what is not here")
 	}
 	if missing, _ := b.Missing(); len(missing) != 0 {
@@ -47,7 +47,7 @@ func TestWhatNobodyElseKeepsIsNotDropped(t *testing.T) {
 	if b.Has(hash) || len(missing) != 1 || missing[0] != (Missing{hash, about}) {
 		t.Errorf("after the drop %v is missing", missing)
 	}
-	if _, known := b.Keeper(hash); known {
+	if _, known := b.Holder(hash); known {
 		t.Error("who keeps it is not asked again")
 	}
 }
@@ -85,25 +85,25 @@ func TestMissingFilesNameTheirRecord(t *testing.T) {
 	check(openStore(t, configIn(dir, device)))
 }
 
-func TestAWishOutlastsARestartAndWrongBytes(t *testing.T) {
+func TestABlobRequestSurvivesARestartAndWrongBytes(t *testing.T) {
 	ctx := context.Background()
 	dir, device := t.TempDir(), newSigner("A")
 	hash := record.Hash(sha256.Sum256([]byte("right")))
 	s, err := Open(ctx, configIn(dir, device))
 	must(t, err)
 	before := s.Blobs().MissingRevision()
-	must(t, s.Blobs().Wish(hash))
+	must(t, s.Blobs().Request(hash))
 	if s.Blobs().MissingRevision() == before {
 		t.Error("nobody is told of the wish")
 	}
 	must(t, s.Close())
 	b := openStore(t, configIn(dir, device)).Blobs()
-	if !b.Begun(hash) || b.Partial(hash) != 0 {
+	if !b.IsRequested(hash) || b.Partial(hash) != 0 {
 		t.Fatal("the wish is forgotten")
 	}
 	for _, wrong := range []string{"wrong", "too long"} {
-		if _, err := b.WriteChunk(ctx, hash, 0, int64(len(wrong)), []byte(wrong)); !fault.Is(err, fault.Corrupt) || !b.Begun(hash) {
-			t.Errorf("%s: %v, wished %v", wrong, err, b.Begun(hash))
+		if _, err := b.WriteChunk(ctx, hash, 0, int64(len(wrong)), []byte(wrong)); !fault.Is(err, fault.Corrupt) || !b.IsRequested(hash) {
+			t.Errorf("%s: %v, wished %v", wrong, err, b.IsRequested(hash))
 		}
 	}
 	// A dishonest peer sends the start of a longer file and disconnects. That must not block an honest peer.
@@ -112,7 +112,7 @@ func TestAWishOutlastsARestartAndWrongBytes(t *testing.T) {
 	if _, err := b.WriteChunk(ctx, hash, 5, 5, nil); !fault.Is(err, fault.Corrupt) || b.Partial(hash) != 0 {
 		t.Errorf("the lie stays: %v, %d bytes", err, b.Partial(hash))
 	}
-	if done, err := b.WriteChunk(ctx, hash, 0, 5, []byte("right")); !done || err != nil || b.Begun(hash) {
+	if done, err := b.WriteChunk(ctx, hash, 0, 5, []byte("right")); !done || err != nil || b.IsRequested(hash) {
 		t.Errorf("done %v, %v", done, err)
 	}
 }

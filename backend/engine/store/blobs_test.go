@@ -61,14 +61,14 @@ func blobIsStoredOnce(t *testing.T, key []byte) {
 		t.Errorf("stored are %q", all)
 	}
 	var each []record.Hash
-	must(t, b.NoteHeld(sha256.Sum256(content), record.DeviceID{1}))
+	must(t, b.SetHolder(sha256.Sum256(content), record.DeviceID{1}))
 	must(t, b.Each(context.Background(), func(h record.Hash) error { each = append(each, h); return nil }))
 	if len(each) != 1 || each[0] != sha256.Sum256(content) {
 		t.Errorf("each of them is %v", each)
 	}
 }
 
-func TestADownloadGoesOnWhereItStopped(t *testing.T) { plainAndEncrypted(t, downloadResumes) }
+func TestAnInterruptedDownloadResumes(t *testing.T) { plainAndEncrypted(t, downloadResumes) }
 
 func downloadResumes(t *testing.T, key []byte) {
 	ctx := context.Background()
@@ -137,8 +137,8 @@ func TestAttachedFilesOfAnEncryptedFolderAreEncrypted(t *testing.T) {
 	b := s.Blobs()
 	content := bytes.Repeat([]byte("the password of the safe "), 40_000)
 	hash := uploadInChunks(t, b, content, limit.BlobChunkBytes)
-	must(t, b.NoteHeld(hash, record.DeviceID{1}))
-	_, err = b.Extend(ctx, newID(), 0, content[:100_000])
+	must(t, b.SetHolder(hash, record.DeviceID{1}))
+	_, err = b.AppendUpload(ctx, newID(), 0, content[:100_000])
 	must(t, err)
 	other := record.Hash(sha256.Sum256(content[1:]))
 	_, err = b.WriteChunk(ctx, other, 0, int64(len(content)-1), content[1:1000])
@@ -157,7 +157,7 @@ func TestAttachedFilesOfAnEncryptedFolderAreEncrypted(t *testing.T) {
 		return err
 	}))
 	b = openStore(t, cfg).Blobs()
-	if keeper, known := b.Keeper(hash); !b.Has(hash) || !known || keeper != (record.DeviceID{1}) || b.Partial(other) != 999 {
+	if keeper, known := b.Holder(hash); !b.Has(hash) || !known || keeper != (record.DeviceID{1}) || b.Partial(other) != 999 {
 		t.Errorf("here: %v, held by %v, %d bytes of the other", b.Has(hash), keeper, b.Partial(other))
 	}
 }
@@ -195,7 +195,7 @@ func TestPlainFilesOfAnEncryptedFolderAreSealed(t *testing.T) {
 			t.Errorf("%q was %q", got, raw)
 		}
 	}
-	if _, known := b.Keeper(one); !known || !b.Begun(begun) {
+	if _, known := b.Holder(one); !known || !b.IsRequested(begun) {
 		t.Error("who holds a file, or what was asked for, is forgotten")
 	}
 	if _, err := os.Stat(older.folder); !errors.Is(err, fs.ErrNotExist) {
@@ -217,7 +217,7 @@ func TestWhatPutLeftBehindIsRemoved(t *testing.T) {
 	}
 }
 
-func TestWantedNamesWhatHeldEditsNeed(t *testing.T) {
+func TestWantedListsBlobsThatEditsReference(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("A"))
 	hash := record.Hash(sha256.Sum256([]byte("content")))

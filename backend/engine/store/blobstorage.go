@@ -164,7 +164,7 @@ func (s encryptedStorage) repairTail(path string, tail int64) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.Mend(max(tail, sealedfile.PieceBytes)), f.Close())
+	return errors.Join(f.RepairTail(max(tail, sealedfile.PieceBytes)), f.Close())
 }
 
 func (s encryptedStorage) finish(path string, h record.Hash, size int64) error {

@@ -51,7 +51,7 @@ func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 
 // moveUnlabelledAside moves aside an encrypted file whose label cannot be read, if a stored edit references it.
 func (b *Blobs) moveUnlabelledAside(path string) error {
-	named, err := b.Named()
+	named, err := b.Referenced()
 	for _, one := range named {
 		if b.path(one.Hash) != path {
 			continue
@@ -112,8 +112,8 @@ func (b *Blobs) encryptPlaintextBlobs() error {
 		if err == nil && whole && !b.Has(hash) {
 			err = b.encryptFile(path, hash)
 		}
-		if keeper, known := plain.Keeper(hash); err == nil && known {
-			err = b.NoteHeld(hash, keeper)
+		if keeper, known := plain.Holder(hash); err == nil && known {
+			err = b.SetHolder(hash, keeper)
 		}
 		return errors.Join(err, os.Remove(path))
 	})
@@ -160,7 +160,7 @@ func (b *Blobs) copyRequestsTo(other *Blobs) error {
 	for _, entry := range entries {
 		raw, hexErr := hex.DecodeString(entry.Name())
 		if hexErr == nil && len(raw) == len(record.Hash{}) && !strings.HasPrefix(entry.Name(), uploadPrefix) {
-			err = errors.Join(err, other.Wish(record.Hash(raw)))
+			err = errors.Join(err, other.Request(record.Hash(raw)))
 		}
 	}
 	return err

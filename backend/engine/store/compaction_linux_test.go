@@ -88,7 +88,7 @@ func compactOnAFullDisk(t *testing.T, dir string) {
 	// Create two levels of tables, so that there is something to compact.
 	titles := fillTables(t, configIn(data, newSigner("A")), true)
 	byHand := configIn(data, newSigner("A"))
-	byHand.ByHand = true
+	byHand.Manual = true
 	for id, title := range fillTables(t, byHand, false) {
 		titles[id] = title
 	}
@@ -146,7 +146,7 @@ func fillTables(t *testing.T, cfg Config, join bool) map[record.ID]string {
 // compactUntilFull starts a compaction just after the disk has been filled.
 func compactUntilFull(t *testing.T, dir string) {
 	cfg := configIn(filepath.Join(dir, "data"), newSigner("A"))
-	cfg.ByHand = true
+	cfg.Manual = true
 	s, err := Open(context.Background(), cfg)
 	must(t, err)
 	fillDisk(t, dir)

@@ -28,10 +28,10 @@ type Config struct {
 	Log    *slog.Logger     // nil: nothing is logged
 	Files  FileSystem       // where the journal lives; nil: the operating system's
 	Key    []byte           // 16, 24 or 32 random bytes: encrypts database, journal and blobs; nil: unencrypted
-	ByHand bool             // background work runs only in Settle, which makes simulations deterministic
+	Manual bool             // background work runs only in Settle, which makes simulations deterministic
 	// Rebuild moves the database aside and starts a new one from this replica's local rows and journal. All committed state then comes
 	// from peers.
-	Afresh           bool
+	Rebuild          bool
 	compactionTables int // number of level-0 tables that trigger a compaction; 0 means levelZeroTables. Tests lower it
 }
 

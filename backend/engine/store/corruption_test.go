@@ -242,7 +242,7 @@ func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 
 // TestABlockWithAHugeLengthIsNotDecompressed matters because Badger allocates whatever a damaged length says, up to 4 GiB, which a
 // laptop may not have.
-func TestABlockThatClaimsToBeHugeIsNotUnfolded(t *testing.T) {
+func TestABlockWithAHugeLengthIsNotDecompressed(t *testing.T) {
 	dir := t.TempDir()
 	createCommittedStore(t, dir, newSigner("A"))
 	name := tablesOf(t, dir)[0]

@@ -85,7 +85,7 @@ func (y *saveLog) check(t *testing.T, s *Store) {
 // TestACrashAtAnyWriteLosesNoAcknowledgedSave is scenario 16 for the journal, both with and without the database.
 //
 //holdfast:slow
-func TestAStopAtAnyWriteLosesNoAnsweredSave(t *testing.T) {
+func TestACrashAtAnyWriteLosesNoAcknowledgedSave(t *testing.T) {
 	for stopAt := 1; ; stopAt++ {
 		dir := t.TempDir()
 		disk := newFaultyDisk(uint64(stopAt), stopAt)
@@ -232,7 +232,7 @@ func TestATornEndIsCutOff(t *testing.T) {
 	}
 }
 
-func TestADamagedJournalIsSetAsideAndTold(t *testing.T) {
+func TestADamagedJournalIsMovedAsideAndReported(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	s, err := Open(context.Background(), configIn(dir, device))
 	must(t, err)

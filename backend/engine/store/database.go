@@ -148,7 +148,7 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 	if cfg.Key != nil {
 		o = o.WithEncryptionKey(cfg.Key)
 	}
-	if cfg.ByHand { // the set of tables must not depend on the timing of compactions
+	if cfg.Manual { // the set of tables must not depend on the timing of compactions
 		o = o.WithNumCompactors(0).WithNumLevelZeroTables(manualCompactionTables).WithNumLevelZeroTablesStall(2 * manualCompactionTables)
 	}
 	return o

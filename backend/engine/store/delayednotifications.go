@@ -21,7 +21,7 @@ const (
 // delayNotification reports whether a save is a bulk save whose notification is delayed, and if so remembers the records that it
 // creates.
 func (s *Store) delayNotification(edits []*record.Edit) bool {
-	if len(edits) < bulkSaveEdits || s.cfg.ByHand {
+	if len(edits) < bulkSaveEdits || s.cfg.Manual {
 		for _, e := range edits {
 			s.delayed.remove(affectedRecords(e))
 		}

@@ -34,7 +34,7 @@ func newRecordDrafts(count int) (drafts []record.Draft, ids []record.ID) {
 }
 
 // An import's records are published once, when they are committed. An interactive save in between is published immediately.
-func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
+func TestABulkSaveIsPublishedWhenCommitted(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()
@@ -59,7 +59,7 @@ func TestALargeSaveIsToldOnceItIsDecided(t *testing.T) {
 	}
 }
 
-func TestALargeSaveThatNobodyDecidesIsToldAllTheSame(t *testing.T) {
+func TestAnUncommittedBulkSaveIsPublishedEventually(t *testing.T) {
 	s := openStore(t, configIn(t.TempDir(), newSigner("A")))
 	changes := s.Subscribe(16)
 	defer changes.Close()

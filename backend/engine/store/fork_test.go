@@ -133,7 +133,7 @@ func TestALostEditThatComesBackIsKnown(t *testing.T) {
 }
 
 // Edits that lose their ids while the disk is full must be reissued once there is space.
-func TestLostEditsAreOfferedAgainOnceTheDiskHasRoom(t *testing.T) {
+func TestLostEditsAreReissuedOnceTheDiskHasSpace(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	a, a2 := clonedStores(t, device)
 	node := newStoreOf(t, newSigner("N"))
@@ -169,7 +169,7 @@ func TestLostEditsAreOfferedAgainOnceTheDiskHasRoom(t *testing.T) {
 
 // A damaged database can yield a tentative edit without its predecessors. It is kept but not offered to peers until they have arrived
 // again.
-func TestWhatStandsBehindAGapIsKeptAndJoined(t *testing.T) {
+func TestEditsAfterAGapAreKeptUntilItIsFilled(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	author := newStoreOf(t, device)
 	id := newID()
@@ -211,7 +211,7 @@ func TestWhatStandsBehindAGapIsKeptAndJoined(t *testing.T) {
 }
 
 // Edits after a gap may descend from a clone's edits that lost to another fork. They are quarantined when the commits reach them.
-func TestWhatStandsBehindAGapMayHaveLost(t *testing.T) {
+func TestEditsAfterAGapCanLoseAFork(t *testing.T) {
 	device := newSigner("A")
 	a, a2 := clonedStores(t, device)
 	dir := t.TempDir()
@@ -254,7 +254,7 @@ func waitFor(t testing.TB, s *Store, done func() bool) {
 	}
 }
 
-func TestSameIDWithOtherContentIsKeptApart(t *testing.T) {
+func TestSameIDWithOtherContentIsQuarantined(t *testing.T) {
 	ctx := context.Background()
 	device := newSigner("A")
 	a, a2 := clonedStores(t, device)
@@ -283,7 +283,7 @@ func TestSameIDWithOtherContentIsKeptApart(t *testing.T) {
 	}
 }
 
-func TestANewIncarnationBeginsWhereTheOldMustNotGoOn(t *testing.T) {
+func TestANewIncarnationStartsWhenTheOldIsUnsafe(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	start := func(t *testing.T) (dir string, before record.EditID) {
 		dir = t.TempDir()
@@ -338,7 +338,7 @@ func TestANewIncarnationBeginsWhereTheOldMustNotGoOn(t *testing.T) {
 	})
 }
 
-func TestRunsThatDoNotFitAreRefused(t *testing.T) {
+func TestInvalidRunsAreRejected(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	from, to := newStoreOf(t, device), newStoreOf(t, newSigner("B"))
 	for range 3 {

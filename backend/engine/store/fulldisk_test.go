@@ -10,7 +10,7 @@ import (
 
 // Scenario 17: restoring a node's snapshot on a full disk reports that and changes nothing, and succeeds once there is space. The log
 // can still be trimmed.
-func TestAFullDiskStopsASnapshotAndNoTrimming(t *testing.T) {
+func TestAFullDiskBlocksARestoreButNotTrimming(t *testing.T) {
 	ctx := context.Background()
 	source := newStoreOf(t, newSigner("N"))
 	commitRecords(t, source, 300)

@@ -8,7 +8,7 @@ import (
 )
 
 // FullSnapshot is like Snapshot but first flushes the deferred rows, so that it includes every edit saved so far.
-func (s *Store) WholeSnapshot(ctx context.Context) (*Snapshot, error) {
+func (s *Store) FullSnapshot(ctx context.Context) (*Snapshot, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := s.repairIfBroken(); err != nil {

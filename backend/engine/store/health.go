@@ -40,7 +40,7 @@ func (s *Store) Incomplete() (string, error) {
 }
 
 // MarkComplete records that the replica has recovered everything that its peers hold.
-func (s *Store) Completed(ctx context.Context) error {
+func (s *Store) MarkComplete(ctx context.Context) error {
 	aside, err := s.Incomplete()
 	if err == nil && aside != "" {
 		err = s.SetMeta(ctx, incompleteName, nil)
@@ -176,7 +176,7 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 }
 
 // CheckTables verifies the checksums of the open database's tables and records the result for Health. It is meant for idle hours.
-func (s *Store) Look() error {
+func (s *Store) CheckTables() error {
 	r, err := s.reader()
 	if err != nil {
 		return err

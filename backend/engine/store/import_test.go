@@ -12,7 +12,7 @@ import (
 )
 
 // TestAnInterruptedFirstSyncResumes closes the receiving store halfway through.
-func TestAnInterruptedFirstSyncGoesOn(t *testing.T) {
+func TestAnInterruptedFirstSyncResumes(t *testing.T) {
 	ctx := context.Background()
 	from := newStoreOf(t, newSigner("A"))
 	commitRecords(t, from, 200)
@@ -54,7 +54,7 @@ func TestAnInterruptedFirstSyncGoesOn(t *testing.T) {
 
 // If a cluster is recovered on a device during its first sync, no peer can send the rest. The device must still accept the new
 // cluster's commits.
-func TestAFirstSyncThatNobodyCanFinishIsGivenUp(t *testing.T) {
+func TestAFirstSyncThatCannotFinishIsAbandoned(t *testing.T) {
 	ctx, other := context.Background(), newSigner("A")
 	from, to := newStoreOf(t, other), newStoreOf(t, newSigner("B"))
 	commitRecords(t, from, 20)
@@ -264,7 +264,7 @@ func TestRecordsAreSeenBeforeTheirHistory(t *testing.T) {
 
 // TestRecordsStayVisibleAfterAnInterruption interrupts the transfer after the records, with and without new commits on the sender and a
 // restart of the receiver.
-func TestRecordsStaySeenWhenTheRestIsCut(t *testing.T) {
+func TestRecordsStayVisibleAfterAnInterruption(t *testing.T) {
 	for _, moved := range []bool{false, true} {
 		for _, restarted := range []bool{false, true} {
 			from, dir, device := newStoreOf(t, newSigner("A")), t.TempDir(), newSigner("B")
@@ -353,7 +353,7 @@ func TestSomeRecordsAreSeenBeforeTheOthers(t *testing.T) {
 }
 
 // TestPreviewedRecordsMissingFromTheSnapshotDisappear previews records that the snapshot does not contain.
-func TestWhatOnlyAPreviewHeldIsGone(t *testing.T) {
+func TestPreviewedRecordsMissingFromTheSnapshotDisappear(t *testing.T) {
 	from, liar, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("L")), newStoreOf(t, newSigner("B"))
 	commitRecords(t, from, 5)
 	invented := commitRecords(t, liar, 1)
@@ -376,7 +376,7 @@ func TestWhatOnlyAPreviewHeldIsGone(t *testing.T) {
 	}
 }
 
-func TestHistoryWaitsForThoseWhoReadAllRecords(t *testing.T) {
+func TestHistoryImportWaitsForFullScans(t *testing.T) {
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	ids := commitRecords(t, from, 200)
 	snapshot, in := beginRecordsFirstTransfer(t, from, to)
@@ -399,7 +399,7 @@ func TestHistoryWaitsForThoseWhoReadAllRecords(t *testing.T) {
 	}
 }
 
-func TestWalksAreWaitedForUntilTheLastEnds(t *testing.T) {
+func TestScanTrackerWaitsForTheLastScan(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var w scanTracker
 		start := time.Now()

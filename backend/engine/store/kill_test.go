@@ -85,7 +85,7 @@ func saveUntilKilled(dir string, answers io.Writer) error {
 }
 
 // TestAKilledProcessLosesNoAcknowledgedSave is scenario 16 with a real process and its database.
-func TestAKilledProgramLosesNoAnsweredSave(t *testing.T) {
+func TestAKilledProcessLosesNoAcknowledgedSave(t *testing.T) {
 	dir := t.TempDir()
 	answered := map[int]bool{}
 	next := 0

@@ -50,20 +50,20 @@ func checkFormat(dir string) error {
 	if !fault.Is(err, fault.Corrupt) && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if _, spare := os.Stat(path + diskfile.SpareEnding); !errors.Is(spare, fs.ErrNotExist) {
+	if _, spare := os.Stat(path + diskfile.BackupSuffix); !errors.Is(spare, fs.ErrNotExist) {
 		return fault.Newf(
 			fault.Corrupt,
 			"store.Open",
 			"The files %s and %s are damaged: they should hold a number. Put one of them back from a copy of this folder; no other file was touched.",
 			path,
-			path+diskfile.SpareEnding,
+			path+diskfile.BackupSuffix,
 		)
 	}
 	version := formatVersion
 	if _, used := os.Stat(filepath.Join(dir, databasesName)); used == nil {
 		version = formatWithoutBackup
 	}
-	return folderFault(diskfile.Renew(path, []byte(strconv.Itoa(version)+"\n"), fileMode), "store.Open", dir)
+	return folderFault(diskfile.ReplaceDamaged(path, []byte(strconv.Itoa(version)+"\n"), fileMode), "store.Open", dir)
 }
 
 func readFormat(path string) (int, error) {
@@ -102,7 +102,7 @@ func currentDatabase(dir string) (string, error) {
 	path := filepath.Join(dir, currentName)
 	current, err := readNumber(path)
 	if err == nil {
-		diskfile.KeepSpare(path, fileMode)
+		diskfile.UpdateBackup(path, fileMode)
 		return strconv.Itoa(current), nil
 	}
 	if !fault.Is(err, fault.Corrupt) && !errors.Is(err, fs.ErrNotExist) {
@@ -113,17 +113,17 @@ func currentDatabase(dir string) (string, error) {
 		return "", err
 	}
 	name := nextDatabase(dir)
-	if spare, err := readNumber(path + diskfile.SpareEnding); err == nil && slices.Contains(there, spare) {
+	if spare, err := readNumber(path + diskfile.BackupSuffix); err == nil && slices.Contains(there, spare) {
 		name = strconv.Itoa(spare)
 	} else if len(there) > 0 {
 		name = strconv.Itoa(slices.Min(there))
 	}
-	return name, folderFault(diskfile.Renew(path, []byte(name+"\n"), fileMode), "store.Open", dir)
+	return name, folderFault(diskfile.ReplaceDamaged(path, []byte(name+"\n"), fileMode), "store.Open", dir)
 }
 
 // switchDatabase makes name the active database folder.
 func switchDatabase(dir, name string) error {
-	return diskfile.ReplaceBoth(filepath.Join(dir, currentName), []byte(name+"\n"), fileMode)
+	return diskfile.ReplaceWithBackup(filepath.Join(dir, currentName), []byte(name+"\n"), fileMode)
 }
 
 // databaseNumbers returns the numbers of the database folders, excluding damaged ones that were moved aside.

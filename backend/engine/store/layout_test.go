@@ -19,7 +19,7 @@ func renameDatabaseToTen(t *testing.T, dir string) {
 
 // TestADamagedCurrentFileIsRecovered matters because otherwise the wrong database would be opened as complete and the right one deleted
 // as stale.
-func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
+func TestADamagedCurrentFileIsRecovered(t *testing.T) {
 	for how, said := range map[string]string{"emptied": "", "cut": "1", "zeros": "\x00\x00\x00", "missing": "-"} {
 		for _, spared := range []bool{true, false} {
 			dir, device := t.TempDir(), newSigner("A")
@@ -27,7 +27,7 @@ func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
 			renameDatabaseToTen(t, dir)
 			path := filepath.Join(dir, currentName)
 			if !spared { // left by an older release while a replacement database was being filled
-				must(t, os.Remove(path+diskfile.SpareEnding))
+				must(t, os.Remove(path+diskfile.BackupSuffix))
 				must(t, os.Mkdir(filepath.Join(dir, databasesName, "11"), folderMode))
 			}
 			if how == "missing" {
@@ -44,7 +44,7 @@ func TestADamagedNameOfTheDatabaseIsFoundAgain(t *testing.T) {
 	}
 }
 
-func TestADamagedFormatIsNeverAnotherOne(t *testing.T) {
+func TestADamagedFormatFileKeepsItsVersion(t *testing.T) {
 	dir, device := t.TempDir(), newSigner("A")
 	told := createCommittedStore(t, dir, device)
 	path := filepath.Join(dir, formatName)
@@ -60,12 +60,12 @@ func TestADamagedFormatIsNeverAnotherOne(t *testing.T) {
 	for _, damaged := range []string{"", "\x00\x00"} {
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))
 		opens("damaged")
-		must(t, os.Remove(path+diskfile.SpareEnding)) // as older releases leave it
+		must(t, os.Remove(path+diskfile.BackupSuffix)) // as older releases leave it
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))
 		opens("damaged, without a spare")
 	}
 	// A newer release's format stays newer, even if it was truncated to a number that this release knows.
-	must(t, os.WriteFile(path+diskfile.SpareEnding, []byte("12\n"), fileMode))
+	must(t, os.WriteFile(path+diskfile.BackupSuffix, []byte("12\n"), fileMode))
 	for _, damaged := range []string{"", "1"} {
 		must(t, os.WriteFile(path, []byte(damaged), fileMode))
 		if _, err := Open(t.Context(), configIn(dir, device)); !fault.Is(err, fault.NewerFormat) {
@@ -75,7 +75,7 @@ func TestADamagedFormatIsNeverAnotherOne(t *testing.T) {
 			t.Errorf("%q became %q: %v", damaged, raw, err)
 		}
 	}
-	must(t, os.WriteFile(path+diskfile.SpareEnding, nil, fileMode))
+	must(t, os.WriteFile(path+diskfile.BackupSuffix, nil, fileMode))
 	if _, err := Open(t.Context(), configIn(dir, device)); !fault.Is(err, fault.Corrupt) || !strings.Contains(fault.SentenceOf(err), "Put one of them back") {
 		t.Errorf("with both damaged: %v", err)
 	}

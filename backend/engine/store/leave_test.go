@@ -34,7 +34,7 @@ func TestLeavingASpaceLeavesNothingOfItBehind(t *testing.T) {
 	commitAll(t, s)
 	commitIn(t, s, "site/BER")
 	before := s.Frontier(lyon)
-	if len(diskfiletest.Holding(t, dir, secret)) < 2 {
+	if len(diskfiletest.FilesContaining(t, dir, secret)) < 2 {
 		t.Fatal("the text is not where it is looked for")
 	}
 	s.Retire("site/BER")
@@ -50,7 +50,7 @@ func TestLeavingASpaceLeavesNothingOfItBehind(t *testing.T) {
 	}
 	wantNoFindings(t, s)
 	must(t, s.Close())
-	if found := diskfiletest.Holding(t, dir, secret); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, dir, secret); len(found) > 0 {
 		t.Errorf("what was left is still in %v", found)
 	}
 	s = openStore(t, configIn(dir, device))

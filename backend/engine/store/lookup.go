@@ -127,7 +127,7 @@ func decodeParkedEdit(row []byte) (ParkedEdit, error) {
 
 // CreationRejected reports whether the leader rejected a record's creation: the record does not exist, but it has history rows for the
 // parked edit.
-func (s *Store) Refused(space record.Space, id record.ID) (bool, error) {
+func (s *Store) CreationRejected(space record.Space, id record.ID) (bool, error) {
 	committed, err := s.CommittedIn(space, id)
 	// the rows of a space that is being imported are not conclusive
 	if err != nil || committed != nil || s.Frontier(space).Commit == 0 {

@@ -150,7 +150,7 @@ const valueFilesMax = 8
 
 // CollectGarbage reclaims disk space from Badger's value log. It needs some free space itself and fails as disk_full without it. Call
 // it about once a day, while idle.
-func (s *Store) Tend(ctx context.Context) error {
+func (s *Store) CollectGarbage(ctx context.Context) error {
 	r, err := s.reader()
 	if err != nil {
 		return err

@@ -36,7 +36,7 @@ func TestATrimmedLogKeepsTheRecords(t *testing.T) {
 		t.Error("the record or its history is gone")
 	}
 	must(t, s.TrimLog(ctx, lyon, 1000))
-	must(t, s.Tend(ctx))
+	must(t, s.CollectGarbage(ctx))
 	wantNoFindings(t, s)
 	commitRecords(t, s, 2)
 	wantNoFindings(t, s)

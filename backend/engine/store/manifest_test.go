@@ -105,7 +105,7 @@ func openWithManifest(t *testing.T, cfg Config, what string, manifest []byte, co
 }
 
 // A crash may leave tables that were compacted but not yet deleted. Rows deleted since must not come back with them.
-func TestATableThatWasJoinedStaysAway(t *testing.T) {
+func TestACompactedTableIsNotAdopted(t *testing.T) {
 	cfg := configIn(t.TempDir(), newSigner("A"))
 	for range 7 {
 		s, err := Open(t.Context(), cfg)

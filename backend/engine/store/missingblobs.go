@@ -83,7 +83,7 @@ func (s *Store) buildMissingIndex() {
 }
 
 // Referenced returns every blob that a stored edit references, present or not, once for each space.
-func (b *Blobs) Named() ([]Missing, error) { return b.store.referencedBlobs() }
+func (b *Blobs) Referenced() ([]Missing, error) { return b.store.referencedBlobs() }
 
 // referencedBlobs returns the blobs that edits reference, those of committed edits first.
 func (s *Store) referencedBlobs() ([]Missing, error) {
@@ -112,7 +112,7 @@ func (s *Store) referencedBlobs() ([]Missing, error) {
 }
 
 // ReferencedIn returns the sorted hashes of the blobs that a space's committed edits reference, present or not.
-func (b *Blobs) NamedIn(space record.Space) ([]record.Hash, error) {
+func (b *Blobs) ReferencedIn(space record.Space) ([]record.Hash, error) {
 	r, err := b.store.reader()
 	if err != nil {
 		return nil, err

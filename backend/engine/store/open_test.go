@@ -111,7 +111,7 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 		t.Errorf("at the next start, nothing tells that the database was rebuilt: %q, %v", aside, err)
 	}
 	transferSpace(t, peer, s, 1<<20)
-	must(t, s.Completed(ctx))
+	must(t, s.MarkComplete(ctx))
 	if aside, err := s.Incomplete(); err != nil || aside != "" {
 		t.Errorf("it is whole and said to be incomplete: %q, %v", aside, err)
 	}
@@ -125,7 +125,7 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 // TestADamagedDatabaseIsSalvaged uses a device without peers, whose only database loses a bit or a file.
 //
 //holdfast:slow
-func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
+func TestADamagedDatabaseIsSalvaged(t *testing.T) {
 	ctx := context.Background()
 	for name, spoil := range map[string]func(t testing.TB, dir string){
 		"one block": corruptFirstTable,
@@ -224,7 +224,7 @@ func TestAnEncryptedStoreOpensWithItsKeyOnly(t *testing.T) {
 	_, err = s.Append(ctx, draftOf(id, true, secret))
 	must(t, err)
 	must(t, s.Close())
-	if found := diskfiletest.Holding(t, cfg.Dir, secret); len(found) > 0 {
+	if found := diskfiletest.FilesContaining(t, cfg.Dir, secret); len(found) > 0 {
 		t.Errorf("%v hold the secret in the clear", found)
 	}
 	for _, key := range [][]byte{nil, []byte("0123456789abcdef0123456789abcdeX")} {
@@ -354,7 +354,7 @@ func TestADamagedKeyRegistryOfAPlainFolder(t *testing.T) {
 	}
 }
 
-func TestAWrongClockIsToldAndRefusesNothing(t *testing.T) {
+func TestAWrongClockIsReportedButBlocksNothing(t *testing.T) {
 	ctx := context.Background()
 	now := time.Date(2026, 11, 1, 12, 0, 0, 0, time.UTC)
 	cfg := configIn(t.TempDir(), newSigner("A"))
@@ -380,7 +380,7 @@ func TestAWrongClockIsToldAndRefusesNothing(t *testing.T) {
 	}
 }
 
-func TestAClosedStoreSaysSo(t *testing.T) {
+func TestAClosedStoreReturnsErrors(t *testing.T) {
 	ctx := context.Background()
 	s, err := Open(ctx, configIn(t.TempDir(), newSigner("A")))
 	must(t, err)
@@ -404,7 +404,7 @@ func TestAClosedStoreSaysSo(t *testing.T) {
 }
 
 // A node resumes from the Raft log. If salvage stopped inside an entry, no later entry would ever apply.
-func TestADamagedLogIsTakenUpToTheEndOfAnEntry(t *testing.T) {
+func TestADamagedLogIsSalvagedUpToAnEntryBoundary(t *testing.T) {
 	ctx := context.Background()
 	from := newStoreOf(t, newSigner("A"))
 	for i, edits := range []int{2, 3, 4} {

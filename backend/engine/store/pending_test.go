@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestTouchedNamesEachRecordOnce(t *testing.T) {
+func TestAffectedRecordsAreDistinct(t *testing.T) {
 	for _, many := range []int{0, 1, linearSearchMax - 1, linearSearchMax, linearSearchMax + 1, 40} {
 		var e record.Edit
 		var want []record.ID

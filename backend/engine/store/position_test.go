@@ -19,7 +19,7 @@ func changedSince(t *testing.T, s *Store, then Position) []record.ID {
 	return append([]record.ID{}, ids...)
 }
 
-func TestSinceNamesWhatMayLookDifferent(t *testing.T) {
+func TestSinceListsRecordsThatMayHaveChanged(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("a"))
 	agreed, waiting, later := newID(), newID(), newID()
@@ -57,7 +57,7 @@ func TestSinceNamesWhatMayLookDifferent(t *testing.T) {
 	}
 }
 
-func TestSinceDoesNotTellOfAnotherHistory(t *testing.T) {
+func TestSinceFailsForAnotherHistory(t *testing.T) {
 	ctx := context.Background()
 	s, other := newStoreOf(t, newSigner("a")), newStoreOf(t, newSigner("b"))
 	for _, store := range []*Store{s, other} {
@@ -86,7 +86,7 @@ func TestSinceDoesNotTellOfAnotherHistory(t *testing.T) {
 	}
 }
 
-func TestSinceDoesNotTellOfARemoval(t *testing.T) {
+func TestSinceFailsAfterARedaction(t *testing.T) {
 	ctx := context.Background()
 	s := newStoreOf(t, newSigner("a"))
 	id := newID()

@@ -184,7 +184,7 @@ func (w *world) checkConverged() {
 	}
 }
 
-func TestWhateverHappensEverySaveComesOutOnce(t *testing.T) {
+func TestEverySaveAppearsExactlyOnce(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		w := newWorld(t)
 		defer func() {

@@ -63,7 +63,7 @@ func whileSyncing(t *testing.T, drafts []record.Draft, happens func(s *Store) er
 	return s, cfg, saved
 }
 
-func TestASaveIsDecidedWhileTheJournalSyncsIt(t *testing.T) {
+func TestASaveIsCommittedWhileTheJournalSyncs(t *testing.T) {
 	id := newID()
 	s, cfg, err := whileSyncing(t, []record.Draft{draftOf(id, true, "Quick")}, func(s *Store) error {
 		if titleOf(t, s, id) != "Quick" || s.PendingCount() != 2 {
@@ -82,7 +82,7 @@ func TestASaveIsDecidedWhileTheJournalSyncsIt(t *testing.T) {
 }
 
 // No part of a multi-edit save may reach peers before a power failure.
-func TestALargerSaveIsShownOnceItIsSafe(t *testing.T) {
+func TestAMultiEditSaveIsPublishedAfterTheSync(t *testing.T) {
 	id := newID()
 	s, _, err := whileSyncing(t, []record.Draft{draftOf(id, true, "First"), draftOf(id, false, "Second")}, func(s *Store) error {
 		if titleOf(t, s, id) != "" || s.PendingCount() != 1 {
@@ -97,7 +97,7 @@ func TestALargerSaveIsShownOnceItIsSafe(t *testing.T) {
 	}
 }
 
-func TestASaveThatTheDiskRefusesAtLastIsHidden(t *testing.T) {
+func TestASaveIsRetractedWhenTheSyncFails(t *testing.T) {
 	for name, then := range map[string]struct {
 		happens func(t *testing.T, s *Store)
 		stays   bool
@@ -142,7 +142,7 @@ func TestASaveThatTheDiskRefusesAtLastIsHidden(t *testing.T) {
 }
 
 // The leader commits an edit that its own device loses in a power failure, before the journal was synced.
-func TestThePowerGoesWhileTheGroupHasASaveAlready(t *testing.T) {
+func TestPowerFailureAfterTheLeaderReceivedASave(t *testing.T) {
 	ctx, device := context.Background(), newSigner("A")
 	node, id, after := newStoreOf(t, newSigner("N")), newID(), t.TempDir()
 	s, _, err := whileSyncing(t, []record.Draft{draftOf(id, true, "Known elsewhere")}, func(s *Store) error {
@@ -170,8 +170,8 @@ func TestThePowerGoesWhileTheGroupHasASaveAlready(t *testing.T) {
 	commitAll(t, node)
 	copyCommits(t, node, s)
 	for _, each := range []*Store{s, node} {
-		if titleOf(t, each, id) != "Written after the restart" || each.PendingCount() != 0 || each.SetAside() != 0 {
-			t.Errorf("it is called %q, %d edits are pending, %d set aside", titleOf(t, each, id), each.PendingCount(), each.SetAside())
+		if titleOf(t, each, id) != "Written after the restart" || each.PendingCount() != 0 || each.QuarantineCount() != 0 {
+			t.Errorf("it is called %q, %d edits are pending, %d set aside", titleOf(t, each, id), each.PendingCount(), each.QuarantineCount())
 		}
 		wantNoFindings(t, each)
 	}

@@ -46,7 +46,7 @@ func (s *Store) quarantineReceived(set *writeSet, e *record.Edit) error {
 }
 
 // QuarantineCount returns the number of quarantined edits without reading them.
-func (s *Store) SetAside() int {
+func (s *Store) QuarantineCount() int {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.closed {

@@ -101,7 +101,7 @@ func (r *reader) findFork(tail []*record.Edit, committed committedSequence) (uin
 // has its id, and same that the row matches this edit. The effect of an edit from a newer release is unknown, so only its author and
 // time are compared.
 func (r *reader) findInHistory(e *record.Edit) (found, same bool, err error) {
-	wanted, newer := record.Changes(e, nil, func(record.ID) *record.State { return nil }), record.Newer(e)
+	wanted, newer := record.Changes(e, nil, func(record.ID) *record.State { return nil }), record.NeedsNewerRelease(e)
 	for _, id := range affectedRecords(e) {
 		err := scan(r.txn, recordKey(famHistory, e.Space, id), func(_, value []byte) error {
 			rows, err := record.DecodeChanges(value)

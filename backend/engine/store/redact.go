@@ -75,7 +75,7 @@ func (s *Store) Redactions() int {
 // PlanRedaction fills r.Commits with the commits that contain the data to erase and, if the log is complete, the chain hashes before
 // and after each. It fails with fault.Invalid if there are too many commits for one redaction. The leader calls it on the committed
 // state.
-func (s *Store) Redactable(ctx context.Context, space record.Space, r *record.Redaction) error {
+func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record.Redaction) error {
 	const op = "store.Redactable"
 	at, err := s.reader()
 	if err != nil {
@@ -122,7 +122,7 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 	if err != nil {
 		return false, err
 	}
-	_, inHistory := of.Clean(rows, func(id record.EditID) bool { return id == of.Edit })
+	_, inHistory := of.EraseFromHistory(rows, func(id record.EditID) bool { return id == of.Edit })
 	if raw == nil {
 		return inHistory, nil
 	}
@@ -134,7 +134,7 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 		return false, nil
 	}
 	edit, err := record.Open(c.Sealed)
-	return err == nil && of.Names(edit) || inHistory, nil
+	return err == nil && of.Affects(edit) || inHistory, nil
 }
 
 // redact removes the data that an outcome erases from this replica's rows. Purge later removes the old versions from the disk.
@@ -153,7 +153,7 @@ func (a *applier) redact(o *record.Outcome) error {
 		a.update.set.remove(editKey(famOwn, space, id))
 	}
 	err := a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
-		if clean, touched := r.Clean(rows, func(id record.EditID) bool { return named[id] }); touched {
+		if clean, touched := r.EraseFromHistory(rows, func(id record.EditID) bool { return named[id] }); touched {
 			a.update.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
 		}
 		return nil
@@ -215,7 +215,7 @@ func (a *applier) dropRedactedQuarantine(r *record.Redaction) error {
 		if err := record.Decode(value, &q); err != nil {
 			return err
 		}
-		if edit, err := record.Open(q.Sealed); err == nil && r.Names(edit) {
+		if edit, err := record.Open(q.Sealed); err == nil && r.Affects(edit) {
 			a.update.set.remove(bytes.Clone(key))
 		}
 		return nil
@@ -277,14 +277,14 @@ func (s *Store) purgeLoop() {
 			if err := s.Purge(context.Background()); err != nil && !s.isClosed() {
 				s.cfg.Log.Error("What was removed for good is still on the disk; it goes at the next start.", "error", err)
 			}
-			s.AwaitLull(s.stop, began)
+			s.AwaitRedactionPause(s.stop, began)
 		}
 	}
 }
 
 // AwaitRedactionPause debounces purges. It returns when stop is closed, or when no redaction has arrived for as long as the purge that
 // started at began took, up to 10 s. A burst of redactions therefore causes two purges instead of one each.
-func (s *Store) AwaitLull(stop <-chan struct{}, began time.Time) {
+func (s *Store) AwaitRedactionPause(stop <-chan struct{}, began time.Time) {
 	lull := min(time.Since(began), 10*time.Second)
 	for count := -1; count != s.Redactions(); {
 		count = s.Redactions()
@@ -350,7 +350,7 @@ func (s *Store) purgedCount() (int, error) {
 }
 
 // CommitsWithRedacted is like Commits but also returns redacted commits.
-func (s *Store) Steps(space record.Space, from uint64, maxBytes int) ([]Commit, error) {
+func (s *Store) CommitsWithRedacted(space record.Space, from uint64, maxBytes int) ([]Commit, error) {
 	return s.readCommits(space, from, maxBytes, true)
 }
 

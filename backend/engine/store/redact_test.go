@@ -41,7 +41,7 @@ func evaluateAndApply(t *testing.T, s *Store, others ...*Store) {
 			t.Fatalf("%s: %+v", o.Result, o.Reason)
 		}
 		if o.Commit = at.Commit + 1; o.Redacts != nil {
-			must(t, s.Redactable(ctx, lyon, o.Redacts))
+			must(t, s.PlanRedaction(ctx, lyon, o.Redacts))
 		}
 		raw, err := record.Encode(o)
 		must(t, err)
@@ -63,7 +63,7 @@ func evaluateAndApply(t *testing.T, s *Store, others ...*Store) {
 func filesWithPassword(t *testing.T, stores ...*Store) (found []string) {
 	t.Helper()
 	for _, s := range stores {
-		found = append(found, diskfiletest.Holding(t, s.cfg.Dir, "hunter2")...)
+		found = append(found, diskfiletest.FilesContaining(t, s.cfg.Dir, "hunter2")...)
 	}
 	return found
 }
@@ -84,7 +84,7 @@ func waitForPurge(t *testing.T, stores ...*Store) {
 // state later.
 //
 //holdfast:slow
-func TestWhatIsRemovedForGoodLeavesEveryDisk(t *testing.T) {
+func TestErasedDataLeavesEveryDisk(t *testing.T) {
 	ctx := context.Background()
 	cfgA, cfgB := configIn(t.TempDir(), newSigner("A")), configIn(t.TempDir(), newSigner("B"))
 	a, err := Open(ctx, cfgA)
@@ -180,9 +180,9 @@ func assertErased(t *testing.T, s *Store, id record.ID, blob record.Hash) {
 		t.Error("the file is here, or wanted")
 	}
 	upload := newID()
-	_, err = s.Blobs().Extend(ctx, upload, 0, []byte("a picture of "+pastedPassword))
+	_, err = s.Blobs().AppendUpload(ctx, upload, 0, []byte("a picture of "+pastedPassword))
 	must(t, err)
-	if _, err := s.Blobs().Adopt(ctx, upload, int64(len("a picture of "+pastedPassword)), blob); !fault.Is(err, fault.Forbidden) {
+	if _, err := s.Blobs().FinishUpload(ctx, upload, int64(len("a picture of "+pastedPassword)), blob); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("the file is attached again: %v", err)
 	}
 	picture := "a picture of " + pastedPassword
@@ -198,7 +198,7 @@ func assertErased(t *testing.T, s *Store, id record.ID, blob record.Hash) {
 }
 
 // TestARedactionInOneRunWithItsTarget covers a node that was offline and applies both from the Raft log at once.
-func TestARedactionComesInOneRunWithWhatItRemoves(t *testing.T) {
+func TestARedactionInOneRunWithItsTarget(t *testing.T) {
 	ctx := context.Background()
 	a, b := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	id := newID()
@@ -213,7 +213,7 @@ func TestARedactionComesInOneRunWithWhatItRemoves(t *testing.T) {
 		at := a.Frontier(lyon)
 		edit := a.Pending(lyon)[0]
 		evaluateAndApply(t, a)
-		steps, err := a.Steps(lyon, at.Commit+1, 1<<20)
+		steps, err := a.CommitsWithRedacted(lyon, at.Commit+1, 1<<20)
 		must(t, err)
 		run = append(
 			run,
@@ -232,7 +232,7 @@ func TestARedactionComesInOneRunWithWhatItRemoves(t *testing.T) {
 	if !applied || err != nil || b.Frontier(lyon) != a.Frontier(lyon) || b.RaftPosition().Index != 9 {
 		t.Fatalf("%v, %v: %+v, want %+v", applied, err, b.Frontier(lyon), a.Frontier(lyon))
 	}
-	if steps, err := b.Steps(lyon, 1, 1<<20); err != nil || len(steps) != 3 || !steps[0].Redacted || steps[1].Redacted || len(steps[0].Sealed.Payload) > 0 {
+	if steps, err := b.CommitsWithRedacted(lyon, 1, 1<<20); err != nil || len(steps) != 3 || !steps[0].Redacted || steps[1].Redacted || len(steps[0].Sealed.Payload) > 0 {
 		t.Errorf("%+v, %v", steps, err)
 	}
 	wantNoFindings(t, b)

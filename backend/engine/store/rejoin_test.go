@@ -102,7 +102,7 @@ func (r *rejoinFixture) assertWorks(t *testing.T) {
 }
 
 // The site's commits are applied again from the first one, including this device's own.
-func TestASiteThatWasLeftIsFollowedAgain(t *testing.T) {
+func TestASiteIsRejoinedFromItsLog(t *testing.T) {
 	for name, between := range map[string]func(*testing.T, *rejoinFixture){
 		"at once":                      func(*testing.T, *rejoinFixture) {},
 		"after a restart":              func(t *testing.T, r *rejoinFixture) { r.restart(t) },
@@ -128,7 +128,7 @@ func TestASiteThatWasLeftIsFollowedAgain(t *testing.T) {
 }
 
 // The site's state is imported as a snapshot, with and without a restart halfway.
-func TestASiteThatWasLeftIsTakenOverAgain(t *testing.T) {
+func TestASiteIsRejoinedFromASnapshot(t *testing.T) {
 	t.Run("in one go", func(t *testing.T) {
 		r := newRejoinFixture(t)
 		transferSpace(t, r.node, r.store, 1<<10)

@@ -18,7 +18,7 @@ type Rollback struct {
 const rollbackMetaName = "store/put_back"
 
 // LastRollback returns the most recently detected rollback, or the zero value if there was none.
-func (s *Store) PutBack() (Rollback, error) {
+func (s *Store) LastRollback() (Rollback, error) {
 	var p Rollback
 	raw, err := s.Meta(rollbackMetaName)
 	if err != nil || len(raw) == 0 {

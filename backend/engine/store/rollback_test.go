@@ -8,7 +8,7 @@ import (
 )
 
 // TestARollbackIsDetectedFromASnapshot covers a trimmed log, where no individual commit reveals what the restored copy lacks.
-func TestAnEarlierCopyThatTakesOverAWholeStateIsNoticed(t *testing.T) {
+func TestARollbackIsDetectedFromASnapshot(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		between []time.Duration // the times of the synced edits that the copy lacks
@@ -53,7 +53,7 @@ func TestAnEarlierCopyThatTakesOverAWholeStateIsNoticed(t *testing.T) {
 			copied := openStore(t, cfg)
 			stood := copied.Frontier(lyon).Time
 			c.taken(others, copied)
-			found, err := copied.PutBack()
+			found, err := copied.LastRollback()
 			must(t, err)
 			if noticed := found.Noticed != 0; noticed != c.want || noticed && found.Stood != stood {
 				t.Errorf("it is noticed as %+v; the copy stood at %v", found, stood)

@@ -8,7 +8,7 @@ import (
 )
 
 // A disk may damage a table while the store is open. A check must report it, whatever the damage is.
-func TestDamageOfARunningDatabaseIsNamed(t *testing.T) {
+func TestDamageToAnOpenDatabaseIsReported(t *testing.T) {
 	device := newSigner("a")
 	dir := t.TempDir()
 	s := openStore(t, configIn(dir, device))
@@ -33,7 +33,7 @@ func TestDamageOfARunningDatabaseIsNamed(t *testing.T) {
 		must(t, err)
 		must(t, file.Close())
 	}
-	must(t, s.Look())
+	must(t, s.CheckTables())
 	if !s.Health().Decayed {
 		t.Error("a look at the tables finds nothing")
 	}

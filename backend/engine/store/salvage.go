@@ -195,7 +195,7 @@ func (v *salvage) close() {
 
 // beginSalvage records the name to which a damaged database will be moved, before anything is moved.
 func beginSalvage(dir, aside string) error {
-	return diskfile.ReplaceBoth(filepath.Join(dir, salvageName), []byte(aside+"\n"), fileMode)
+	return diskfile.ReplaceWithBackup(filepath.Join(dir, salvageName), []byte(aside+"\n"), fileMode)
 }
 
 // interruptedSalvage returns the name recorded by a beginSalvage that was not followed by endSalvage, or "".
@@ -227,7 +227,7 @@ func readSalvage(path string) (string, error) {
 
 func endSalvage(dir string) error {
 	path := filepath.Join(dir, salvageName)
-	for _, name := range []string{path, path + diskfile.SpareEnding} {
+	for _, name := range []string{path, path + diskfile.BackupSuffix} {
 		if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return folderFault(err, "store.Open", dir)
 		}

@@ -23,7 +23,7 @@ func createCommittedStore(t *testing.T, dir string, device signer) *saveLog {
 }
 
 // A kill between creating a log file and first writing to it leaves an empty file.
-func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
+func TestEmptyLogFilesAreNotDamage(t *testing.T) {
 	for _, name := range []string{"00099.mem", "000099.vlog"} {
 		t.Run(name, func(t *testing.T) {
 			dir, device := t.TempDir(), newSigner("A")
@@ -43,7 +43,7 @@ func TestLogFilesWithoutAByteAreNoDamage(t *testing.T) {
 }
 
 // A kill during salvage must not leave the partly filled new database looking complete.
-func TestASalvageThatWasInterruptedBeginsAnew(t *testing.T) {
+func TestAnInterruptedSalvageStartsOver(t *testing.T) {
 	const aside = "1" + damagedMark + "20261121T160000"
 	for name, killed := range map[string]func(t *testing.T, dir string){
 		"before anything was moved": func(*testing.T, string) {},

@@ -6,7 +6,7 @@ import (
 )
 
 // In manual mode, an edit that lost its id waits for Settle, which returns only after reissuing it.
-func TestSettleOffersLostEditsAgain(t *testing.T) {
+func TestSettleReissuesLostEdits(t *testing.T) {
 	ctx := context.Background()
 	device, other := newSigner("A"), newSigner("N")
 	a, a2 := clonedStores(t, device)
@@ -21,7 +21,7 @@ func TestSettleOffersLostEditsAgain(t *testing.T) {
 	dir := a2.cfg.Dir
 	must(t, a2.Close())
 	cfg := configIn(dir, device)
-	cfg.ByHand = true
+	cfg.Manual = true
 	a2 = openStore(t, cfg)
 	copyCommits(t, node, a2)
 	if a2.PendingCount() != 0 {

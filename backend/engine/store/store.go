@@ -163,7 +163,7 @@ func (s *Store) start(ctx context.Context) error {
 	if err := s.replayJournal(ctx, clean); err != nil {
 		return err
 	}
-	if damaged != nil && !s.cfg.Afresh {
+	if damaged != nil && !s.cfg.Rebuild {
 		damaged.replayCommits(ctx)
 	}
 	if s.health.rebuilt != "" {
@@ -176,7 +176,7 @@ func (s *Store) start(ctx context.Context) error {
 		return err
 	}
 	s.health.rebuilt = lacking
-	s.recovering = lacking != "" || s.cfg.Afresh
+	s.recovering = lacking != "" || s.cfg.Rebuild
 	if err := endSalvage(s.cfg.Dir); err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func (s *Store) openCurrent() (damaged *salvage, err error) {
 		return nil, folderFault(err, "store.Open", s.cfg.Dir)
 	}
 	folder := filepath.Join(s.cfg.Dir, databasesName, name)
-	if !s.cfg.Afresh {
+	if !s.cfg.Rebuild {
 		err = s.openWithKey(folder)
 		if !fault.Is(err, fault.Corrupt) {
 			return nil, err

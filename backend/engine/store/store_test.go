@@ -89,7 +89,7 @@ func TestEditsTravelBetweenTwoStores(t *testing.T) {
 	}
 }
 
-func TestASpaceIsTakenOverWhole(t *testing.T) {
+func TestASpaceIsImportedCompletely(t *testing.T) {
 	ctx := context.Background()
 	from, to := newStoreOf(t, newSigner("A")), newStoreOf(t, newSigner("B"))
 	ids := commitRecords(t, from, 300)

@@ -81,7 +81,7 @@ func TestReadersSeeEveryRecordOnceWhileEditsAreCommitted(t *testing.T) {
 	writing.Wait()
 }
 
-func TestAWalkEndsWithItsReader(t *testing.T) {
+func TestEachViewStopsWhenItsCallerDoes(t *testing.T) {
 	s := newStoreOf(t, newSigner("A"))
 	commitRecords(t, s, 2000)
 	_, err := s.Append(context.Background(), draftOf(newID(), true, "tentative"))

@@ -67,7 +67,7 @@ func (b *Blobs) findUpload(id record.ID) *partialFile {
 }
 
 // UploadedBytes returns the number of bytes received so far for the upload id.
-func (b *Blobs) Upload(id record.ID) int64 {
+func (b *Blobs) UploadedBytes(id record.ID) int64 {
 	d := b.findUpload(id)
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -75,7 +75,7 @@ func (b *Blobs) Upload(id record.ID) int64 {
 }
 
 // CheckDiskSpace returns fault.DiskFull if the disk has no room for a file of size bytes.
-func (b *Blobs) Room(size int64) error {
+func (b *Blobs) CheckDiskSpace(size int64) error {
 	free, err := b.store.cfg.Files.FreeBytes(b.folder)
 	if err == nil && free < blobReserveBytes+uint64(max(size, 0)) {
 		return errDiskFull(b.folder)
@@ -85,7 +85,7 @@ func (b *Blobs) Room(size int64) error {
 
 // AppendUpload durably appends a chunk of up to limit.BlobChunkBytes to the upload id and returns the new size. offset must equal
 // UploadedBytes; otherwise nothing changes and the fault is a conflict.
-func (b *Blobs) Extend(ctx context.Context, id record.ID, offset int64, chunk []byte) (int64, error) {
+func (b *Blobs) AppendUpload(ctx context.Context, id record.ID, offset int64, chunk []byte) (int64, error) {
 	const op = "store.Blobs.Extend"
 	switch {
 	case offset < 0 || offset+int64(len(chunk)) > limit.BlobBytesMax:
@@ -132,7 +132,7 @@ func (b *Blobs) beginUpload(id record.ID) (*partialFile, error) {
 
 // FinishUpload turns the upload id into a blob. The file must have size bytes and, unless want is zero, that hash. An incomplete file
 // is a conflict; any other mismatch discards it with a corrupt fault. Content that is already stored is not stored again.
-func (b *Blobs) Adopt(ctx context.Context, id record.ID, size int64, want record.Hash) (record.Hash, error) {
+func (b *Blobs) FinishUpload(ctx context.Context, id record.ID, size int64, want record.Hash) (record.Hash, error) {
 	const op = "store.Blobs.Adopt"
 	d := b.findUpload(id)
 	d.mu.Lock()
@@ -186,7 +186,7 @@ func (b *Blobs) hashUpload(ctx context.Context, d *partialFile, path string, siz
 }
 
 // AbandonUpload discards an unfinished upload.
-func (b *Blobs) Abandon(id record.ID) error {
+func (b *Blobs) AbandonUpload(id record.ID) error {
 	d := b.findUpload(id)
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -19,10 +19,10 @@ func uploadInChunks(t *testing.T, b *Blobs, content []byte, piece int) record.Ha
 	t.Helper()
 	id := newID()
 	for at := 0; at < len(content); at += piece {
-		_, err := b.Extend(context.Background(), id, int64(at), content[at:min(at+piece, len(content))])
+		_, err := b.AppendUpload(context.Background(), id, int64(at), content[at:min(at+piece, len(content))])
 		must(t, err)
 	}
-	hash, err := b.Adopt(context.Background(), id, int64(len(content)), record.Hash{})
+	hash, err := b.FinishUpload(context.Background(), id, int64(len(content)), record.Hash{})
 	must(t, err)
 	return hash
 }
@@ -35,7 +35,7 @@ func storedBlobFiles(t *testing.T, b *Blobs) []string {
 	return all
 }
 
-func TestAFileHandedInThreeTimesIsStoredOnce(t *testing.T) { plainAndEncrypted(t, uploadedThreeTimes) }
+func TestAFileUploadedThreeTimesIsStoredOnce(t *testing.T) { plainAndEncrypted(t, uploadedThreeTimes) }
 
 func uploadedThreeTimes(t *testing.T, key []byte) {
 	b := openStore(t, configWithKey(key).withDir(t.TempDir())).Blobs()
@@ -57,7 +57,7 @@ func uploadedThreeTimes(t *testing.T, key []byte) {
 }
 
 // The process is killed during a write, so the unacknowledged chunk is torn.
-func TestAnUploadGoesOnAfterACrash(t *testing.T) { plainAndEncrypted(t, uploadResumesAfterACrash) }
+func TestAnUploadResumesAfterACrash(t *testing.T) { plainAndEncrypted(t, uploadResumesAfterACrash) }
 
 func uploadResumesAfterACrash(t *testing.T, key []byte) {
 	ctx := context.Background()
@@ -69,7 +69,7 @@ func uploadResumesAfterACrash(t *testing.T, key []byte) {
 	s, err := Open(ctx, cfg)
 	must(t, err)
 	for at := 0; at < 2*limit.BlobChunkBytes; at += limit.BlobChunkBytes {
-		_, err = s.Blobs().Extend(ctx, id, int64(at), content[at:at+limit.BlobChunkBytes])
+		_, err = s.Blobs().AppendUpload(ctx, id, int64(at), content[at:at+limit.BlobChunkBytes])
 		must(t, err)
 	}
 	path := s.Blobs().uploadPath(id)
@@ -80,21 +80,21 @@ func uploadResumesAfterACrash(t *testing.T, key []byte) {
 	must(t, err)
 	must(t, f.Close())
 	b := openStore(t, cfg).Blobs()
-	at := b.Upload(id)
+	at := b.UploadedBytes(id)
 	if at < limit.BlobChunkBytes || at > 2*limit.BlobChunkBytes {
 		t.Fatalf("%d bytes are here", at)
 	}
-	if got, err := b.Extend(ctx, id, at+1, content[at+1:at+2]); !fault.Is(err, fault.Conflict) || got != at {
+	if got, err := b.AppendUpload(ctx, id, at+1, content[at+1:at+2]); !fault.Is(err, fault.Conflict) || got != at {
 		t.Errorf("a piece in the wrong place: %d, %v", got, err)
 	}
-	if _, err := b.Adopt(ctx, id, int64(len(content)), record.Hash{}); !fault.Is(err, fault.Conflict) {
+	if _, err := b.FinishUpload(ctx, id, int64(len(content)), record.Hash{}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("half a file was taken for a whole one: %v", err)
 	}
 	for at < int64(len(content)) {
-		at, err = b.Extend(ctx, id, at, content[at:min(at+limit.BlobChunkBytes, int64(len(content)))])
+		at, err = b.AppendUpload(ctx, id, at, content[at:min(at+limit.BlobChunkBytes, int64(len(content)))])
 		must(t, err)
 	}
-	if hash, err := b.Adopt(ctx, id, at, record.Hash{}); err != nil || hash != sha256.Sum256(content) {
+	if hash, err := b.FinishUpload(ctx, id, at, record.Hash{}); err != nil || hash != sha256.Sum256(content) {
 		t.Errorf("%s, %v", hash, err)
 	}
 }
@@ -105,20 +105,20 @@ func uploadOfOtherContent(t *testing.T, key []byte) {
 	ctx := context.Background()
 	b := openStore(t, configWithKey(key).withDir(t.TempDir())).Blobs()
 	id := newID()
-	_, err := b.Extend(ctx, id, 0, []byte("wrong"))
+	_, err := b.AppendUpload(ctx, id, 0, []byte("wrong"))
 	must(t, err)
-	if _, err := b.Adopt(ctx, id, 5, sha256.Sum256([]byte("right"))); !fault.Is(err, fault.Corrupt) || !isSentence(fault.SentenceOf(err)) {
+	if _, err := b.FinishUpload(ctx, id, 5, sha256.Sum256([]byte("right"))); !fault.Is(err, fault.Corrupt) || !isSentence(fault.SentenceOf(err)) {
 		t.Errorf("other content: %v", err)
 	}
-	_, err = b.Extend(ctx, id, 0, []byte("longer than it said"))
+	_, err = b.AppendUpload(ctx, id, 0, []byte("longer than it said"))
 	must(t, err)
-	if _, err := b.Adopt(ctx, id, 5, record.Hash{}); !fault.Is(err, fault.Corrupt) {
+	if _, err := b.FinishUpload(ctx, id, 5, record.Hash{}); !fault.Is(err, fault.Corrupt) {
 		t.Errorf("more than was announced: %v", err)
 	}
-	if len(storedBlobFiles(t, b)) != 0 || b.Upload(id) != 0 {
+	if len(storedBlobFiles(t, b)) != 0 || b.UploadedBytes(id) != 0 {
 		t.Error("something of it is left")
 	}
-	if _, err := b.Extend(ctx, id, limit.BlobBytesMax, []byte("x")); !fault.Is(err, fault.Invalid) {
+	if _, err := b.AppendUpload(ctx, id, limit.BlobBytesMax, []byte("x")); !fault.Is(err, fault.Invalid) {
 		t.Errorf("more than a file may have: %v", err)
 	}
 }
@@ -135,14 +135,14 @@ func TestUploadsAreBoundedAndForgotten(t *testing.T) {
 		if i == 0 {
 			first = id
 		}
-		_, err := b.Extend(ctx, id, 0, []byte("x"))
+		_, err := b.AppendUpload(ctx, id, 0, []byte("x"))
 		must(t, err)
 	}
-	if _, err := b.Extend(ctx, newID(), 0, []byte("x")); !fault.Is(err, fault.Unavailable) {
+	if _, err := b.AppendUpload(ctx, newID(), 0, []byte("x")); !fault.Is(err, fault.Unavailable) {
 		t.Errorf("one too many: %v", err)
 	}
-	must(t, b.Abandon(first))
-	_, err = b.Extend(ctx, first, 0, []byte("x"))
+	must(t, b.AbandonUpload(first))
+	_, err = b.AppendUpload(ctx, first, 0, []byte("x"))
 	must(t, err)
 	long := time.Now().Add(-2 * uploadRetention)
 	left, err := b.uploadPaths()
@@ -167,19 +167,19 @@ func fullDiskTakesNoFile(t *testing.T, key []byte) {
 	config.Files = disk
 	b := openStore(t, config).Blobs()
 	id, content := newID(), bytes.Repeat([]byte("x"), limit.BlobChunkBytes)
-	_, err := b.Extend(ctx, id, 0, content)
+	_, err := b.AppendUpload(ctx, id, 0, content)
 	must(t, err)
 	disk.setFree(blobReserveBytes / 2)
-	for at := b.Upload(id); err == nil && at < 64<<20; {
-		at, err = b.Extend(ctx, id, at, content)
+	for at := b.UploadedBytes(id); err == nil && at < 64<<20; {
+		at, err = b.AppendUpload(ctx, id, at, content)
 	}
-	if !fault.Is(err, fault.DiskFull) || !isSentence(fault.SentenceOf(err)) || !fault.Is(b.Room(1), fault.DiskFull) {
-		t.Fatalf("a full disk: %v, %v", err, b.Room(1))
+	if !fault.Is(err, fault.DiskFull) || !isSentence(fault.SentenceOf(err)) || !fault.Is(b.CheckDiskSpace(1), fault.DiskFull) {
+		t.Fatalf("a full disk: %v, %v", err, b.CheckDiskSpace(1))
 	}
 	disk.setFree(0)
-	at := b.Upload(id)
-	_, err = b.Extend(ctx, id, at, content)
+	at := b.UploadedBytes(id)
+	_, err = b.AppendUpload(ctx, id, at, content)
 	must(t, err)
-	_, err = b.Adopt(ctx, id, at+int64(len(content)), record.Hash{})
+	_, err = b.FinishUpload(ctx, id, at+int64(len(content)), record.Hash{})
 	must(t, err)
 }

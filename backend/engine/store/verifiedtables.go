@@ -113,7 +113,7 @@ func (p *verifiedTables) save() error {
 
 // VerifyNewTables verifies the tables written since the last start, so that the next start can skip them. It is meant for idle moments.
 // A damaged table stays unverified, so the next start finds and repairs it. Tables deleted in the meantime are skipped.
-func (s *Store) Prove(ctx context.Context) error {
+func (s *Store) VerifyNewTables(ctx context.Context) error {
 	r, err := s.reader()
 	if err != nil {
 		return err

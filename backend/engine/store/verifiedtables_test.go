@@ -8,7 +8,7 @@ import (
 )
 
 // A verified table is not decompressed again while its bytes are unchanged.
-func TestATableIsReadAnewOnceItChanged(t *testing.T) {
+func TestAChangedTableIsVerifiedAgain(t *testing.T) {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "1.sst")
 	for _, step := range []struct {
@@ -30,7 +30,7 @@ func TestATableIsReadAnewOnceItChanged(t *testing.T) {
 	}
 }
 
-func TestADamagedTableIsNeverNoted(t *testing.T) {
+func TestADamagedTableIsNeverListedAsVerified(t *testing.T) {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "1.sst")
 	if err := os.WriteFile(path, []byte("rows"), fileMode); err != nil {
@@ -48,7 +48,7 @@ func TestADamagedTableIsNeverNoted(t *testing.T) {
 }
 
 // New tables are verified while the store is open, so that the next start can skip them.
-func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
+func TestTablesAreVerifiedWhileTheStoreIsOpen(t *testing.T) {
 	s := newStoreOf(t, newSigner("ana"))
 	large := make([]byte, memTableBytes/16)
 	for n := range byte(20) { // more than a memtable holds
@@ -57,7 +57,7 @@ func TestTablesAreProvenWhileTheStoreIsOpen(t *testing.T) {
 	for len(s.db.Tables()) == 0 {
 		time.Sleep(time.Millisecond)
 	}
-	must(t, s.Prove(t.Context()))
+	must(t, s.VerifyNewTables(t.Context()))
 	noted := readVerifiedTables(s.db.folder).previous
 	for _, table := range s.db.Tables() {
 		if _, known := noted[table.ID]; !known {

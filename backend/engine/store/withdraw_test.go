@@ -81,7 +81,7 @@ func twoHistories(t *testing.T) (ahead, survivor *Store, ids []record.ID, keys [
 	return ahead, survivor, ids, keys
 }
 
-func TestWhatOnlyOthersSawComesBackUnderItsIDs(t *testing.T) {
+func TestWithdrawnEditsBecomeTentativeUnderTheirIDs(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
 	before := ahead.Frontier(lyon)
 	var committed []record.EditID
@@ -177,7 +177,7 @@ func TestASpaceThatNobodyKeptIsWithdrawnWhole(t *testing.T) {
 }
 
 // The new cluster may already have the record under another number. Users who saw the old number must still find it.
-func TestANumberIsRememberedThoughItsRecordWasMadeAnew(t *testing.T) {
+func TestAWithdrawnNumberIsKeptForARecreatedRecord(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
 	sendAll(t, ahead, survivor, keys...)
 	old := survivor.Frontier(lyon).Commit
@@ -204,7 +204,7 @@ func TestANumberIsRememberedThoughItsRecordWasMadeAnew(t *testing.T) {
 
 // Two clusters committed different forks of a cloned device. Edits that descend from the withdrawn fork are quarantined with it,
 // committed or not, instead of waiting forever.
-func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
+func TestDescendantsOfAWithdrawnForkAreQuarantined(t *testing.T) {
 	keys := []signer{newSigner("A"), newSigner("N"), newSigner("M")}
 	a, a2 := clonedStores(t, keys[0])
 	ahead, survivor := newStoreOf(t, keys[1]), newStoreOf(t, keys[2])
@@ -238,7 +238,7 @@ func TestWhatHangsOnAWithdrawnForkIsSetAside(t *testing.T) {
 }
 
 // A node restored from an old copy commits other edits under old commit numbers, and its recovery then wrongly reports those as common.
-func TestWhatARecoveryWronglyCallsCommonComesBackToo(t *testing.T) {
+func TestCommitsWronglyReportedAsCommonAreWithdrawnToo(t *testing.T) {
 	ahead, survivor, ids, keys := twoHistories(t)
 	importLaterGeneration(t, survivor, ahead, 22)
 	numbers, err := ahead.WithdrawnNumbers()

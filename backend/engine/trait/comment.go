@@ -8,7 +8,7 @@ import (
 
 // SplitComment returns the text of a reply or note, and the quoted part that an e-mail had below it. Both are stored as one text, so
 // that they are erased together.
-func Said(entry record.Value) (text, quoted string) {
+func SplitComment(entry record.Value) (text, quoted string) {
 	named := entry.AsNamed()
 	text, below := named[ItemText].AsText(), int(named[ItemQuoted].AsInteger())
 	if below <= 0 || below > len(text) || text == record.Removed {

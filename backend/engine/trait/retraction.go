@@ -7,13 +7,13 @@ import "holdfast/backend/engine/record"
 const ItemRetracts = "takes_back"
 
 // Retraction returns the entry that retracts an earlier one. Releases that do not know retractions show its text.
-func TakingBack(item record.ID) record.Value {
+func Retraction(item record.ID) record.Value {
 	return record.Named(map[string]record.Value{ItemText: record.Text("Taken back: what was said last here does not count."), ItemRetracts: record.Ref(item)})
 }
 
 // Retracted returns the entries of a list that do not count: true for those that their authors retracted, and false for the retractions
 // themselves.
-func TakenBack(items []record.Item) map[record.ID]bool {
+func Retracted(items []record.Item) map[record.ID]bool {
 	var found map[record.ID]bool
 	authors := map[record.ID]record.ID{}
 	for i := range items {

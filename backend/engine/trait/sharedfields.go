@@ -25,7 +25,7 @@ const (
 var SLALogFields = []string{FieldBreaches, FieldReminders, FieldTerms}
 
 // SubstituteField returns the field that satisfies a required field when that one is empty, or "".
-func StandIn(field string) string {
+func SubstituteField(field string) string {
 	if field == FieldCaller {
 		return FieldCallerName
 	}

@@ -12,25 +12,25 @@ import (
 
 // The traits. Their values are stored and must not change.
 const (
-	Numbered    record.Trait = "numbered"    // has a human-readable number
-	Titled      record.Trait = "titled"      // has a title and a description
-	Staged      record.Trait = "staged"      // follows a workflow and logs when it entered each phase
-	Prioritised record.Trait = "prioritised" // has a priority derived from impact and urgency
-	Staffed     record.Trait = "staffed"     // has an assignee, a team and watchers
-	Owned       record.Trait = "owned"       // has an accountable owner
-	Discussed   record.Trait = "discussed"   // has replies, notes, a work log, attachments and watchers
-	Dated       record.Trait = "dated"       // has a start, an end and a due date
-	Tagged      record.Trait = "tagged"      // has tags
-	Linked      record.Trait = "linked"      // can be linked to other records
-	Related     record.Trait = "related"     // takes part in dependencies: runs on, depends on or is connected to others
-	Promised    record.Trait = "promised"    // has SLA targets, whose breaches are logged
-	Movable     record.Trait = "movable"     // can be moved to another site
-	Brought     record.Trait = "brought"     // may have been imported from another tool, and is still found by its number there
+	Numbered        record.Trait = "numbered"    // has a human-readable number
+	Titled          record.Trait = "titled"      // has a title and a description
+	HasWorkflow     record.Trait = "staged"      // follows a workflow and logs when it entered each phase
+	Prioritised     record.Trait = "prioritised" // has a priority derived from impact and urgency
+	Assignable      record.Trait = "staffed"     // has an assignee, a team and watchers
+	Owned           record.Trait = "owned"       // has an accountable owner
+	HasComments     record.Trait = "discussed"   // has replies, notes, a work log, attachments and watchers
+	Dated           record.Trait = "dated"       // has a start, an end and a due date
+	Tagged          record.Trait = "tagged"      // has tags
+	Linked          record.Trait = "linked"      // can be linked to other records
+	HasDependencies record.Trait = "related"     // takes part in dependencies: runs on, depends on or is connected to others
+	HasSLA          record.Trait = "promised"    // has SLA targets, whose breaches are logged
+	Movable         record.Trait = "movable"     // can be moved to another site
+	Imported        record.Trait = "brought"     // may have been imported from another tool, and is still found by its number there
 	// controls what sync nodes do or whom they trust, so editing it needs the permission to publish configuration
-	Operating record.Trait = "operating"
-	Reviewed  record.Trait = "reviewed" // has a date on which its owner must review it
-	Clerical  record.Trait = "clerical" // is the program's own bookkeeping, which people neither create nor search for
-	Approved  record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
+	Privileged    record.Trait = "operating"
+	HasReviewDate record.Trait = "reviewed" // has a date on which its owner must review it
+	Internal      record.Trait = "clerical" // is the program's own bookkeeping, which people neither create nor search for
+	HasApprovals  record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
 )
 
 // Names of the fields that traits add.
@@ -74,12 +74,12 @@ const (
 
 // Keys in the value of a list entry.
 const (
-	ItemText    = "text"
-	ItemQuoted  = "quoted"  // how many bytes at the end of the text are an e-mail's signature and quoted history
-	ItemOutside = "outside" // flag: the author is not an agent, so the comment does not count as a response
-	ItemMailed  = "mailed"  // flag: it came by e-mail, so it has already reached its external recipients
-	ItemCalled  = "called"  // the on-call person whom it pages
-	ItemMinutes = "minutes"
+	ItemText     = "text"
+	ItemQuoted   = "quoted"  // how many bytes at the end of the text are an e-mail's signature and quoted history
+	ItemExternal = "outside" // flag: the author is not an agent, so the comment does not count as a response
+	ItemMailed   = "mailed"  // flag: it came by e-mail, so it has already reached its external recipients
+	ItemPaged    = "called"  // the on-call person whom it pages
+	ItemMinutes  = "minutes"
 )
 
 func fieldsOf(trait record.Trait) []record.Definition {
@@ -95,7 +95,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 			{Name: FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldDescription, Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		}
-	case Staged:
+	case HasWorkflow:
 		return []record.Definition{
 			{Name: FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
 			{Name: FieldHoldReason, Label: "Reason for the hold", Rule: register, Type: record.TypeText},
@@ -114,7 +114,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 			{Name: FieldPriority, Label: "Priority", Rule: register, Type: record.TypeChoice, Facet: true},
 			{Name: FieldPriorityReason, Label: "Reason for the priority", Rule: register, Type: record.TypeText},
 		}
-	case Staffed:
+	case Assignable:
 		return []record.Definition{
 			{Name: FieldAssignee, Label: "Assignee", Rule: register, Type: record.TypeRef, Target: "person", Claimable: true, Facet: true},
 			{Name: FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
@@ -122,11 +122,11 @@ func fieldsOf(trait record.Trait) []record.Definition {
 		}
 	case Owned:
 		return []record.Definition{{Name: FieldOwner, Label: "Owner", Rule: register, Type: record.TypeRef, Target: "person", Facet: true}}
-	case Reviewed:
+	case HasReviewDate:
 		return []record.Definition{
 			{Name: FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		}
-	case Discussed:
+	case HasComments:
 		return []record.Definition{
 			{Name: FieldReplies, Label: "Replies", Rule: list, Type: record.TypeEntry, Searchable: true},
 			{Name: FieldNotes, Label: "Notes", Rule: list, Type: record.TypeEntry, Searchable: true},
@@ -145,12 +145,12 @@ func fieldsOf(trait record.Trait) []record.Definition {
 		return []record.Definition{{Name: FieldTags, Label: "Tags", Rule: set, Type: record.TypeText, Facet: true, Searchable: true}}
 	case Linked:
 		return []record.Definition{Links()}
-	case Brought:
+	case Imported:
 		return []record.Definition{
 			{Name: FieldSource, Label: "Source's own facts", Rule: register, Type: record.TypeEntry},
 			{Name: FieldSourceNumber, Label: "Number in the former tool", Rule: register, Type: record.TypeText, Searchable: true},
 		}
-	case Approved:
+	case HasApprovals:
 		return []record.Definition{
 			{Name: FieldForm, Label: "Form", Rule: register, Type: record.TypeText, Judged: true},
 			{Name: FieldAnswers, Label: "Answers", Rule: register, Type: record.TypeEntry, Judged: true},
@@ -209,7 +209,7 @@ func Extend(kind record.Kind, traits ...record.Trait) record.Kind {
 }
 
 // WithApprovedFields returns the kind with the named fields marked as part of what approvers approve or reject.
-func Judging(kind record.Kind, names ...string) record.Kind {
+func WithApprovedFields(kind record.Kind, names ...string) record.Kind {
 	kind.Fields = slices.Clone(kind.Fields)
 	for i := range kind.Fields {
 		kind.Fields[i].Judged = kind.Fields[i].Judged || slices.Contains(names, kind.Fields[i].Name)

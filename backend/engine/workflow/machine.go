@@ -129,7 +129,7 @@ func (m *Machine) Allowed(from, to string) error {
 
 // ShortestPath returns the shortest sequence of transitions between two states that a person with the roles may take, or nil if there
 // is none. It never passes through a closed state.
-func (m *Machine) Way(from, to string, roles []string) []Transition {
+func (m *Machine) ShortestPath(from, to string, roles []string) []Transition {
 	reachedBy := map[string]Transition{from: {}}
 	for queue := []string{from}; len(queue) > 0; queue = queue[1:] {
 		at := queue[0]
@@ -174,7 +174,7 @@ func (m *Machine) Required(from, to string) []string {
 
 // AutoClose returns the closed state that a record moves to automatically from a state, and the delay. ok is false if the state does
 // not close automatically.
-func (m *Machine) Closing(key string) (to string, after time.Duration, ok bool) {
+func (m *Machine) AutoClose(key string) (to string, after time.Duration, ok bool) {
 	days := m.byKey[key].ClosesAfterDays
 	if days <= 0 {
 		return "", 0, false
@@ -207,7 +207,7 @@ func (m *Machine) MayTake(from, to string, roles []string) error {
 }
 
 // IsDecision reports whether a transition approves or rejects the record's content, that is, whether it is restricted to certain roles.
-func (m *Machine) Judges(from, to string) bool {
+func (m *Machine) IsDecision(from, to string) bool {
 	t, found := m.findTransition(from, to)
 	return found && len(t.Roles) > 0
 }
@@ -229,7 +229,7 @@ func (m *Machine) Decision(key string) (yes, no Transition, asks bool) {
 }
 
 // ApprovalStateBefore returns the state from which an approval leads to the given open state. ok is false if there is none.
-func (m *Machine) JudgedFrom(key string) (from string, ok bool) {
+func (m *Machine) ApprovalStateBefore(key string) (from string, ok bool) {
 	if m.Phase(key) != Open || key == m.initial {
 		return "", false
 	}
@@ -244,7 +244,7 @@ func (m *Machine) JudgedFrom(key string) (from string, ok bool) {
 }
 
 // IsPastApproval reports whether a record in the state has been approved. In a workflow without approvals it is true for every state.
-func (m *Machine) Granted(key string) bool {
+func (m *Machine) IsPastApproval(key string) bool {
 	asked := false
 	for _, s := range m.states {
 		yes, _, asks := m.Decision(s.Key)
@@ -254,7 +254,7 @@ func (m *Machine) Granted(key string) bool {
 		if asked = true; key == s.Key || key == m.initial {
 			return false
 		}
-		if key == yes.To || m.Way(yes.To, key, nil) != nil {
+		if key == yes.To || m.ShortestPath(yes.To, key, nil) != nil {
 			return true
 		}
 	}

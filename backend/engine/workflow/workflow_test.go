@@ -57,20 +57,20 @@ func TestAllowed(t *testing.T) {
 	}
 }
 
-func TestTheWayHasTheFewestSteps(t *testing.T) {
+func TestShortestPath(t *testing.T) {
 	m := machine(t, definition())
 	for _, c := range []struct{ from, to, want string }{
 		{"new", "done", "done"}, {"hold", "done", "new done"}, {"hold", "closed", ""}, {"new", "new", ""}, {"closed", "new", ""}, {"new", "nonsense", ""},
 	} {
 		var states []string
-		for _, step := range m.Way(c.from, c.to, nil) {
+		for _, step := range m.ShortestPath(c.from, c.to, nil) {
 			states = append(states, step.To)
 		}
 		if got := strings.Join(states, " "); got != c.want {
 			t.Errorf("%s to %s goes by %q, want %q", c.from, c.to, got, c.want)
 		}
 	}
-	if way := m.Way("hold", "closed", []string{"owner"}); len(way) != 3 {
+	if way := m.ShortestPath("hold", "closed", []string{"owner"}); len(way) != 3 {
 		t.Errorf("who may close it gets there by %v", way)
 	}
 }
@@ -116,7 +116,7 @@ func TestCheckAsksStepRolesAndFields(t *testing.T) {
 	}
 }
 
-func TestAStateOfAnOlderLifeCycleIsNoDeadEnd(t *testing.T) {
+func TestStateOfAnOlderWorkflowIsNoDeadEnd(t *testing.T) {
 	m := machine(t, definition())
 	if m.Phase("waiting") != workflow.Open || m.Label("waiting") != "waiting" || len(m.Next("waiting")) != 4 {
 		t.Errorf("phase %s, label %s, next %v", m.Phase("waiting"), m.Label("waiting"), m.Next("waiting"))
@@ -213,14 +213,14 @@ func walk(m *workflow.Machine, from string) []string {
 	return reached
 }
 
-func TestAStateClosesByItselfOnlyWhereItCan(t *testing.T) {
+func TestAutoCloseIsValidated(t *testing.T) {
 	d := definition()
 	d.States[2].ClosesAfterDays = 3
-	to, after, ok := machine(t, d).Closing("done")
+	to, after, ok := machine(t, d).AutoClose("done")
 	if to != "closed" || after != 72*time.Hour || !ok {
 		t.Errorf("done goes to %q after %v, %v; want closed after three days", to, after, ok)
 	}
-	if _, _, ok := machine(t, definition()).Closing("done"); ok {
+	if _, _, ok := machine(t, definition()).AutoClose("done"); ok {
 		t.Error("it closes by itself though nobody said so")
 	}
 	for at, days := range map[int]int{1: 3, 2: -1, 0: 1} {

@@ -22,20 +22,20 @@ const (
 // Evidence collects what the cells of a column reveal about its date order.
 type Evidence struct {
 	dayFirst, monthFirst int
-	Open                 string // a sample date that is valid in both orders
+	Ambiguous            string // a sample date that is valid in both orders
 	Invalid              string // a sample text that is not a date
-	Timed                bool   // some date has a time but no zone
+	NeedsZone            bool   // some date has a time but no zone
 }
 
 // Add examines one cell.
-func (e *Evidence) Take(text string) {
+func (e *Evidence) Add(text string) {
 	p, ok := parseParts(text)
 	switch {
 	case !ok:
 		e.Invalid = text
 		return
 	case p.zone == nil && p.timed:
-		e.Timed = true
+		e.NeedsZone = true
 	}
 	switch {
 	case p.unambiguous:
@@ -43,8 +43,8 @@ func (e *Evidence) Take(text string) {
 		e.dayFirst++
 	case p.second > monthsInYear:
 		e.monthFirst++
-	case p.first != p.second && e.Open == "":
-		e.Open = text
+	case p.first != p.second && e.Ambiguous == "":
+		e.Ambiguous = text
 	}
 }
 

@@ -29,7 +29,7 @@ func TestEverySpellingOfOneInstant(t *testing.T) {
 	}
 }
 
-func TestTheColumnTellsWhatComesFirst(t *testing.T) {
+func TestOrderIsDetectedFromTheColumn(t *testing.T) {
 	for _, column := range []struct {
 		cells []string
 		want  dates.Order
@@ -41,16 +41,16 @@ func TestTheColumnTellsWhatComesFirst(t *testing.T) {
 	} {
 		var evidence dates.Evidence
 		for _, cell := range column.cells {
-			evidence.Take(cell)
+			evidence.Add(cell)
 		}
 		if got := evidence.Order(); got != column.want {
 			t.Errorf("%q gives %q, want %q", column.cells, got, column.want)
 		}
 	}
 	var sure dates.Evidence
-	sure.Take("3.4.2026")
-	sure.Take("4/4/2026")
-	if sure.Open != "" {
-		t.Errorf("%q is said to be open", sure.Open)
+	sure.Add("3.4.2026")
+	sure.Add("4/4/2026")
+	if sure.Ambiguous != "" {
+		t.Errorf("%q is said to be open", sure.Ambiguous)
 	}
 }

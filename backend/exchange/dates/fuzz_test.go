@@ -14,7 +14,7 @@ func FuzzRead(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		var evidence dates.Evidence
-		evidence.Take(text)
+		evidence.Add(text)
 		for _, order := range []dates.Order{dates.Unknown, dates.DayFirst, dates.MonthFirst} {
 			at, ok := dates.Read(text, order, time.UTC)
 			if ok && (at.Year() < 0 || at.Year() > 9999) {

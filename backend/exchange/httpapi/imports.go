@@ -17,7 +17,7 @@ type ImportPath struct {
 	ID string `path:"id"`
 }
 
-type beginImportInput struct{ Body api.ImportWish }
+type beginImportInput struct{ Body api.ImportRequest }
 
 type chunkInput struct {
 	ImportPath

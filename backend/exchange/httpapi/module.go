@@ -12,7 +12,7 @@ import (
 func Module() api.Module {
 	return api.Module{
 		Routes:     register,
-		Importable: exchange.IsImported,
+		Importable: exchange.IsImportable,
 	}
 }
 

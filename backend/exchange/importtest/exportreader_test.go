@@ -28,7 +28,7 @@ func export(t *testing.T, count int) (lines string, ids []record.ID) {
 	return file.String(), ids
 }
 
-func TestLinesComeInTheirOrderEachRecordOnce(t *testing.T) {
+func TestExportIsReadInOrderWithoutDuplicates(t *testing.T) {
 	text, ids := export(t, 700)
 	lines := strings.SplitAfter(text, "\n")
 	lines[300] = "no record\n\n"

@@ -42,7 +42,7 @@ func TestRecordsThatGetAnotherNumberKeepTheirOld(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := exchange.ReadLines(bytes.NewReader(file.Bytes()), ticket.Kinds(), here)
-		source := exchange.KeepingNumbers(lines, ticket.Kinds(), record.SiteSpace(c.into), directory)
+		source := exchange.WithFormerNumbers(lines, ticket.Kinds(), record.SiteSpace(c.into), directory)
 		var former []string
 		for {
 			item, err := source.Next()

@@ -153,7 +153,7 @@ func TestALogIsKnownHoweverItsHeadingsAreWritten(t *testing.T) {
 	}
 }
 
-func TestHeldStatesSayWhatTheyWaitFor(t *testing.T) {
+func TestOnHoldStatesGetAHoldReason(t *testing.T) {
 	row := func(count, state string) string {
 		return "INC1," + state + "," + count + ",Caller 1,Ann,29-02-2016 01:16,Bob,29-02-2016 01:23,Phone,Lyon,Mail,Box,Slow,2 - Medium,2 - Medium,3 - Moderate,Desk,?,?"
 	}

@@ -57,14 +57,14 @@ func (p existingRecords) importTable(t *testing.T, kindName, table string) (exch
 	choice := func(_, field, word string) string {
 		return map[string]string{"channel/Phone": "phone", "impact/High": "1"}[field+"/"+word]
 	}
-	around := exchange.Surroundings{Space: space, Views: p, Here: here, Choice: choice}
+	around := exchange.TableOptions{Space: space, Views: p, Directory: here, Choice: choice}
 	source, err := exchange.ReadTable(strings.NewReader(table), exchange.TableMapping{Kind: kindName}, kinds, around)
 	if err != nil {
 		t.Fatal(err)
 	}
 	asked := func(string) []string { return []string{"title", "caller", "channel"} }
 	to := &recordingAppender{}
-	summary, err := exchange.Run(t.Context(), exchange.Lacking(source, kinds, asked), to, space, record.ID{}, func(int) {})
+	summary, err := exchange.Run(t.Context(), exchange.WithMissingFields(source, kinds, asked), to, space, record.ID{}, func(int) {})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func valueIn(draft record.Draft, field string) record.Value {
 	return nil
 }
 
-func TestNamesInATableStandForWhatIsHere(t *testing.T) {
+func TestNamesResolveToExistingRecords(t *testing.T) {
 	var here existingRecords
 	ana := here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "Ana@Example.org")
 	ben := here.add(identity.Person, "Ben Low")
@@ -114,12 +114,12 @@ func TestNamesInATableStandForWhatIsHere(t *testing.T) {
 	if !slices.Equal(told, want) {
 		t.Errorf("told of %q, want %q", told, want)
 	}
-	if summary.Lacks["channel"] != 1 || len(summary.Lacks) != 1 {
-		t.Errorf("the new tickets are said to lack %v", summary.Lacks)
+	if summary.MissingFields["channel"] != 1 || len(summary.MissingFields) != 1 {
+		t.Errorf("the new tickets are said to lack %v", summary.MissingFields)
 	}
 }
 
-func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
+func TestAmbiguousNameIsReportedWithItsLine(t *testing.T) {
 	var here existingRecords
 	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan1")
 	second := here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan2")
@@ -133,7 +133,7 @@ func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
 	}
 }
 
-func TestPeopleWhoAreHereAreNotMadeAgain(t *testing.T) {
+func TestExistingPeopleAreNotDuplicated(t *testing.T) {
 	var here existingRecords
 	here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "ana@example.org")
 	here.add(identity.Site, "Lyon office", identity.FieldCode, "LYO")

@@ -53,7 +53,7 @@ func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {
 }
 
 // A change has neither requester nor priority, so those values go into another field or are reported.
-func TestWhatARowSaysFindsItsPlaceInItsOwnKind(t *testing.T) {
+func TestValuesMapToEquivalentFieldsOfTheRowKind(t *testing.T) {
 	const table = "Title,Type,Requester,Assigned to,Category,Site,Priority,Service\n" +
 		"Toner runs dry,Problem,Ana Lima,Ben Low,Hardware,Pune,High,Printing\nNew toner,Change,Ana Lima,Ben Low,Hardware,Pune,High,Printing\n"
 	items, layout := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
@@ -87,14 +87,14 @@ change New toner
 	}
 }
 
-func TestAProblemOfFreshdeskIsWhatACustomerHas(t *testing.T) {
+func TestFreshdeskProblemIsAnIncident(t *testing.T) {
 	items, _ := newTableFixture(t, nil).read(t, "Ticket ID,Subject,Type,Agent interactions\n1,No mail,Problem,2\n", exchange.TableMapping{})
 	if items[0].Kind != ticket.Incident {
 		t.Errorf("it became a %s", items[0].Kind)
 	}
 }
 
-func TestWhoStandsOnARefusedLineAloneIsNotMade(t *testing.T) {
+func TestPersonNamedOnlyInRejectedRowIsNotCreated(t *testing.T) {
 	const table = "Number,Title,Status,Agent\n1,A,parked,Nobody Known\n1,A,done,Ben Low\n2,B,new,Ben Low\n"
 	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 	const want = `line 2: The column Status says "parked", which is no state here. Say which one it stands for.
@@ -115,7 +115,7 @@ func editOf(sequence uint64, at time.Time, mutations ...record.Mutation) *record
 }
 
 // If a tool exports only the creation time, the last reply shows how long people worked on the ticket.
-func TestATicketEndsNoSoonerThanPeopleSpokeOfIt(t *testing.T) {
+func TestTicketEndsNoEarlierThanItsLastComment(t *testing.T) {
 	const row = `{"title": "Printer", "created_at": "2026-02-03T13:05:00Z", "status": "closed", "comments": [` +
 		`{"at": "2026-02-06T08:30:00Z", "body": "Replaced"}, {"at": "2026-02-04T08:30:00Z", "body": "Looking"}]%s}`
 	for more, want := range map[string]string{

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/exchange"
 )
 
-func TestWhatSpreadsheetsAddIsNoTicket(t *testing.T) {
+func TestAnnotationRowsAreSkipped(t *testing.T) {
 	const head = "Number,Title,Priority,Votes\n1,Printer,High,2\n2,Screen,Low,3\n"
 	items, _ := newTableFixture(t, nil).read(t, head, exchange.TableMapping{})
 	want := formatItems(items)
@@ -30,14 +30,14 @@ func TestWhatSpreadsheetsAddIsNoTicket(t *testing.T) {
 	}
 }
 
-func TestWhatASpreadsheetCouldNotReckonSaysNothing(t *testing.T) {
+func TestFormulaErrorsAreTreatedAsEmpty(t *testing.T) {
 	items, _ := newTableFixture(t, nil).read(t, "Title,Category,Location\nA,#N/A,#REF!\n", exchange.TableMapping{})
 	if got := formatItems(items); got != "incident A\n  status: \"new\"\n" {
 		t.Errorf("it became\n%s", got)
 	}
 }
 
-func TestNumbersThatASpreadsheetReckonedWith(t *testing.T) {
+func TestSpreadsheetNumberFormats(t *testing.T) {
 	for written, want := range map[string]string{
 		"3421": "3421", "3 421": "3421", "3421.0": "3421", `"3421,00"`: "3421", "3.421E+03": "3421", "３４２１": "3421", "4.10": "4.10", "1E5": "1E5", "HELP-1": "HELP-1",
 	} {

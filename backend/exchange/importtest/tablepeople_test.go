@@ -25,7 +25,7 @@ func importedFields(drafts []record.Draft, id record.ID) map[string]string {
 	return told
 }
 
-func TestWhoIsHereGetsTheAddressThatTicketsTell(t *testing.T) {
+func TestExistingPersonGetsAddressFromTickets(t *testing.T) {
 	var here existingRecords
 	ana := here.add(identity.Person, "Ana Ribeiro")
 	ben := here.add(identity.Person, "Ben Low", identity.FieldEmail, "ben@example.org")
@@ -41,7 +41,7 @@ func TestWhoIsHereGetsTheAddressThatTicketsTell(t *testing.T) {
 }
 
 // A list of devices names people by login, and the next list by full name.
-func TestWhoIsCalledByTheLoginGetsTheName(t *testing.T) {
+func TestPersonKnownByLoginGetsFullName(t *testing.T) {
 	var here existingRecords
 	maren := here.add(identity.Person, "mokafor", identity.FieldLogin, "mokafor", identity.FieldEmail, "maren@example.org")
 	lin := here.add(identity.Person, "Lin", identity.FieldLogin, "mlin", identity.FieldEmail, "lin@example.org")
@@ -54,7 +54,7 @@ func TestWhoIsCalledByTheLoginGetsTheName(t *testing.T) {
 	}
 }
 
-func TestAListOfPeopleCompletesWhoIsHere(t *testing.T) {
+func TestPeopleListFillsMissingFields(t *testing.T) {
 	var here existingRecords
 	ana := here.add(identity.Person, "Ana Ribeiro", "phone", "12")
 	ben := here.add(identity.Person, "Ben Low", identity.FieldLogin, "ben")
@@ -96,7 +96,7 @@ func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
 	}
 }
 
-func TestAPoorerCopyOfAListTakesNothingAway(t *testing.T) {
+func TestLossyCopyOfAListRemovesNothing(t *testing.T) {
 	const list = "Number,Subject,Description,Comments\nINC7,Wi‑Fi weak in café,It’s the “new” one,Très lent\n"
 	worn := strings.NewReplacer("‑", "?", "“", `?`, "”", `?`, "’", "'", "è", "e").Replace(list)
 	l := newFakeSite(t)
@@ -118,7 +118,7 @@ func TestAPoorerCopyOfAListTakesNothingAway(t *testing.T) {
 	}
 }
 
-func TestAnAccountWithoutANameIsTold(t *testing.T) {
+func TestAccountWithoutNameIsReported(t *testing.T) {
 	table := newTableFixture(t, nil)
 	items, _ := table.read(
 		t,

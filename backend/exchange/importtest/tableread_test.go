@@ -26,7 +26,7 @@ var rewrite = flag.Bool("rewrite", false, "write what tables become beside them,
 // tableFixture holds what reading a table needs: the kinds, the starter configuration and the existing records.
 type tableFixture struct {
 	kinds  record.Catalogue
-	around exchange.Surroundings
+	around exchange.TableOptions
 }
 
 func newTableFixture(t testing.TB, here existingRecords) *tableFixture {
@@ -68,14 +68,14 @@ func newTableFixture(t testing.TB, here existingRecords) *tableFixture {
 	}
 	return &tableFixture{
 		kinds: made.Kinds(),
-		around: exchange.Surroundings{
-			Space:   space,
-			Views:   here,
-			Here:    directory,
-			Choice:  choice,
-			Phase:   phase,
-			Initial: func(string) string { return "new" },
-			Zone:    time.UTC,
+		around: exchange.TableOptions{
+			Space:     space,
+			Views:     here,
+			Directory: directory,
+			Choice:    choice,
+			Phase:     phase,
+			Initial:   func(string) string { return "new" },
+			Zone:      time.UTC,
 		},
 	}
 }
@@ -88,7 +88,7 @@ func (s *tableFixture) read(t testing.TB, table string, mapping exchange.TableMa
 		t.Fatal(err)
 	}
 	var items []exchange.Item
-	if source.Open() {
+	if source.HasOpenQuestions() {
 		return nil, &source.Layout
 	}
 	for {
@@ -157,7 +157,7 @@ func TestTablesOfOtherToolsNeedNoMapping(t *testing.T) {
 				t.Fatal(err)
 			}
 			items, layout := newTableFixture(t, nil).read(t, string(raw), exchange.TableMapping{})
-			if layout.Open() {
+			if layout.HasOpenQuestions() {
 				t.Fatalf("it asks %+v", layout.Questions)
 			}
 			wanted := strings.TrimSuffix(file, ".csv") + ".txt"

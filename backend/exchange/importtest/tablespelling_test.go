@@ -25,7 +25,7 @@ func createdTitles(drafts []record.Draft, kind string) []string {
 // macOS writes file names with decomposed accents, and text copied from them keeps that form.
 const decomposedO, decomposedE = "o\u0308", "e\u0301"
 
-func TestANameSpelledInAnotherWayIsTheOneThatIsHere(t *testing.T) {
+func TestOtherSpellingMatchesExistingRecord(t *testing.T) {
 	var here existingRecords
 	desk := here.add(identity.Team, "Büro West")
 	here.add(identity.Team, "Field")

@@ -33,7 +33,7 @@ func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
 		row := strings.Repeat("a,", strings.Count(headings, ",")) + "a"
 		_, layout := s.read(t, headings+"\n"+row+"\n", exchange.TableMapping{})
 		got := layout.Mapping.Kind
-		if layout.Open() {
+		if layout.HasOpenQuestions() {
 			got = "?" + layout.Questions[0].Choices[0].Key
 		}
 		if got != want {
@@ -50,7 +50,7 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 		s := newTableFixture(t, nil)
 		s.around.Initial = nil
 		items, _ := s.read(t, sharedTable(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
-		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Along })
+		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Referenced })
 		if len(items) == 0 || items[0].Title != want[1] {
 			t.Fatalf("%s gives\n%s", name, formatItems(items))
 		}
@@ -76,7 +76,7 @@ func TestTheColumnsOfASnipeITReportMayBeReordered(t *testing.T) {
 
 func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Kept, s.around.Outdated = true, true
+	s.around.SavedMapping, s.around.Outdated = true, true
 	asPeople := exchange.TableMapping{Kind: "person", Fields: map[string]string{"Name": "title"}}
 	if _, layout := s.read(t, sharedTable(t, "faults/consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
 		t.Errorf("consumables are of kind %q", layout.Mapping.Kind)

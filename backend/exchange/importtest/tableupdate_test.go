@@ -46,7 +46,7 @@ func (l *fakeSite) edit(mutations ...record.Mutation) {
 func (l *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
 	t.Helper()
 	items, layout := l.read(t, table, exchange.TableMapping{})
-	if layout.Open() {
+	if layout.HasOpenQuestions() {
 		t.Fatalf("it asks %+v", layout.Questions)
 	}
 	for _, item := range items {
@@ -74,7 +74,7 @@ const (
 	listBefore   = listHeadings + `7,VPN drops,Open,Ben Low,Network,vpn,2026-05-01 09:00,2026-05-01 09:00,,Lyon,` + "\n" + `8,Mouse,Open,Ben Low,Network,,2026-05-01 10:00,2026-05-01 10:00,,Lyon,` + "\n"
 )
 
-func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
+func TestReimportAppliesChangedValues(t *testing.T) {
 	l := newFakeSite(t)
 	first := l.importTable(t, listBefore)
 	vpn := first[2]
@@ -124,7 +124,7 @@ func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
 	}
 }
 
-func TestWhatPeopleChangedStaysWhenAListComesAgain(t *testing.T) {
+func TestReimportKeepsLocalEdits(t *testing.T) {
 	l := newFakeSite(t)
 	vpn := l.importTable(t, listBefore)[2].Record
 	state, _ := l.View(vpn)

@@ -141,7 +141,7 @@ func TestTwoListsThatCountFromOneAreTwoLists(t *testing.T) {
 	}
 }
 
-func TestAMappingOfTheLastReleaseGoesOnWorking(t *testing.T) {
+func TestMappingOfPreviousReleaseStillWorks(t *testing.T) {
 	items, _ := newTableFixture(t, nil).read(t, "Ref,What,Where,Who\nX-1,Broken,new,ana\n", exchange.TableMapping{
 		Kind: ticket.Request, Key: "Ref", Fields: map[string]string{"What": "title", "Where": "status", "Who": "tags"}, State: "new",
 	})
@@ -151,7 +151,7 @@ func TestAMappingOfTheLastReleaseGoesOnWorking(t *testing.T) {
 	}
 }
 
-func TestTheHeadingsTellWhatIsListed(t *testing.T) {
+func TestKindIsDetectedFromHeadings(t *testing.T) {
 	for headings, want := range map[string]string{
 		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident, "Subject": ticket.Incident,
 	} {

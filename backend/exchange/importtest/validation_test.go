@@ -29,7 +29,7 @@ func TestARowThatComesTwiceIsOneRecord(t *testing.T) {
 	}
 }
 
-func TestWhatTheGroupWouldRefuseIsALineWithItsReason(t *testing.T) {
+func TestRejectedItemBecomesAProblemWithItsReason(t *testing.T) {
 	source, err := exchange.ReadTable(
 		strings.NewReader("Title,Agent\nMouse,Ben Low\nScreen,\n"),
 		exchange.TableMapping{},
@@ -39,7 +39,7 @@ func TestWhatTheGroupWouldRefuseIsALineWithItsReason(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	refusing := exchange.Refusing(source, func(item *exchange.Item) (string, error) {
+	refusing := exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
 		if draft := item.Draft(space, record.ID{}); draft.Space == space && item.Kind == identity.Person {
 			return "Your roles do not allow it.", nil
 		}

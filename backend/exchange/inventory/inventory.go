@@ -127,26 +127,26 @@ func Read(raw []byte) (*Inventory, error) {
 	if version := collapseSpaces(c.System.Version); system != "" && !strings.Contains(system, version) {
 		system += " " + version
 	}
-	device.set(record.OwnPrefix+"operating_system", system)
+	device.set(record.CustomFieldPrefix+"operating_system", system)
 	if len(c.Processors) > 0 {
-		device.set(record.OwnPrefix+"processor", c.Processors[0].Name)
+		device.set(record.CustomFieldPrefix+"processor", c.Processors[0].Name)
 		if cores := c.Processors[0].Cores; cores > 0 && device[asset.FieldClass] == "server" { // licences are counted by them
-			device.set(record.OwnPrefix+"processors", strconv.Itoa(len(c.Processors)))
-			device.set(record.OwnPrefix+"cores", strconv.Itoa(cores))
+			device.set(record.CustomFieldPrefix+"processors", strconv.Itoa(len(c.Processors)))
+			device.set(record.CustomFieldPrefix+"cores", strconv.Itoa(cores))
 		}
 	}
-	device.set(record.OwnPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
+	device.set(record.CustomFieldPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
 	largest := 0.0
 	for _, disk := range c.Disks {
 		if !strings.Contains(strings.ToLower(disk.Type), "removable") {
 			largest = max(largest, disk.Megabytes)
 		}
 	}
-	device.set(record.OwnPrefix+"disk", gigabytes(largest, 1000))
+	device.set(record.CustomFieldPrefix+"disk", gigabytes(largest, 1000))
 	for _, card := range c.Networks {
 		if !card.Virtual && isReachable(card.Address) && !strings.EqualFold(card.Status, "down") {
-			device.set(record.OwnPrefix+"ip_address", card.Address)
-			device.setUnlessPlaceholder(record.OwnPrefix+"mac_address", card.MAC)
+			device.set(record.CustomFieldPrefix+"ip_address", card.Address)
+			device.setUnlessPlaceholder(record.CustomFieldPrefix+"mac_address", card.MAC)
 			break
 		}
 	}
@@ -181,13 +181,13 @@ func Read(raw []byte) (*Inventory, error) {
 func (f *agentReport) addSecurityFields(device Row) {
 	for _, drive := range f.Content.Drives {
 		if (drive.System || drive.Mount == "/") && drive.Encrypted != "" {
-			device.set(record.OwnPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
+			device.set(record.CustomFieldPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
 		}
 	}
 	current := false
 	for _, guard := range f.Content.Guards {
 		current = current || guard.Enabled && guard.Current
-		device.set(record.OwnPrefix+"virus_guard_current", strconv.FormatBool(current))
+		device.set(record.CustomFieldPrefix+"virus_guard_current", strconv.FormatBool(current))
 	}
 }
 

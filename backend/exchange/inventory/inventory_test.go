@@ -25,7 +25,7 @@ func sample(t testing.TB) []byte {
 
 func noAssets(_, _ string) (string, error) { return "", nil }
 
-func TestAnInventoryTellsOfADeviceAndItsScreens(t *testing.T) {
+func TestInventoryHasDeviceAndMonitors(t *testing.T) {
 	told, err := inventory.Read(sample(t))
 	if err != nil || len(told.Rows) != 2 {
 		t.Fatalf("%v, %v", told, err)
@@ -56,7 +56,7 @@ func TestAnInventoryTellsOfADeviceAndItsScreens(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoInventoryIsSaidToBeNone(t *testing.T) {
+func TestOtherInputIsRejected(t *testing.T) {
 	for _, raw := range []string{"", "{", "[]", `{"deviceid": "x"}`, `{"content": {}}`, `{"deviceid": 3, "content": {}}`} {
 		if rows, err := inventory.Read([]byte(raw)); !errors.Is(err, inventory.ErrNotInventory) {
 			t.Errorf("%q: %v, %v", raw, rows, err)

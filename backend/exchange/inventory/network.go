@@ -62,13 +62,13 @@ func (n *networkSections) inventory(itemType string) *Inventory {
 	device.setUnlessPlaceholder(asset.FieldModel, scanned.Model)
 	device.setUnlessPlaceholder(asset.FieldManufacturer, scanned.Manufacturer)
 	device.setUnlessPlaceholder(asset.FieldLocation, scanned.Location)
-	device.setUnlessPlaceholder(record.OwnPrefix+"mac_address", scanned.MAC)
+	device.setUnlessPlaceholder(record.CustomFieldPrefix+"mac_address", scanned.MAC)
 	device.set(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(scanned.Type)], networkClasses[strings.ToLower(itemType)]))
 	if at := slices.IndexFunc(scanned.Addresses, isReachable); at >= 0 {
-		device.set(record.OwnPrefix+"ip_address", scanned.Addresses[at])
+		device.set(record.CustomFieldPrefix+"ip_address", scanned.Addresses[at])
 	}
 	if class := device[asset.FieldClass]; class == "network_device" || class == "storage" {
-		device.setUnlessPlaceholder(record.OwnPrefix+"firmware", scanned.Firmware)
+		device.setUnlessPlaceholder(record.CustomFieldPrefix+"firmware", scanned.Firmware)
 	}
 	ports := 0
 	for _, port := range n.Ports {
@@ -77,7 +77,7 @@ func (n *networkSections) inventory(itemType string) *Inventory {
 		}
 	}
 	if ports > 0 && device[asset.FieldClass] == "network_device" {
-		device.set(record.OwnPrefix+"ports", strconv.Itoa(ports))
+		device.set(record.CustomFieldPrefix+"ports", strconv.Itoa(ports))
 	}
 	read := &Inventory{Rows: []Row{device}, defaultClass: "other"}
 	if label := cmp.Or(device[asset.FieldSerial], device[asset.FieldTag]); label != "" {

@@ -39,10 +39,10 @@ var assetHeadings = indexSynonyms(map[string]string{
 var preferredHeadings = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
 
 // IsPreferred reports whether a column outranks others that map to the same field.
-func Leads(heading string) bool { return slices.Contains(preferredHeadings, Plain(heading)) }
+func IsPreferred(heading string) bool { return slices.Contains(preferredHeadings, Normalise(heading)) }
 
 // IsFallback reports whether a column is used only when the others for the same field are empty.
-func IsFallback(heading string) bool { return Plain(heading) == "default location" }
+func IsFallback(heading string) bool { return Normalise(heading) == "default location" }
 
 // assetStates maps words to asset states.
 var assetStates = indexSynonyms(map[string]string{
@@ -89,7 +89,7 @@ const (
 
 // PartOf returns the part of a person's details that a column holds. GLPI names people by login.
 func PartOf(tool, heading string) Part {
-	plain := Plain(heading)
+	plain := Normalise(heading)
 	for _, part := range []struct {
 		Part
 		words []string

@@ -60,7 +60,7 @@ var personHeadings = indexSynonyms(map[string]string{
 // Headings returns the fields that a heading may name in tables of the kind, the likeliest first. The caller checks which of them the
 // kind has.
 func Headings(kind, heading string) []string {
-	plain := Plain(heading)
+	plain := Normalise(heading)
 	german := germanFields[plain]
 	switch kind {
 	case "incident", "request":
@@ -96,7 +96,7 @@ var dueHeadings = indexSynonyms(
 )
 
 // IsDue reports whether a column holds the due date of tickets.
-func IsDue(heading string) bool { return dueHeadings[Plain(heading)] != "" }
+func IsDue(heading string) bool { return dueHeadings[Normalise(heading)] != "" }
 
 // tools lists the recognised tools, each with a combination of headings that only it exports.
 var tools = []struct {
@@ -145,7 +145,7 @@ var toolHeadings = map[string]map[string]string{
 }
 
 // ToolHeading returns the field that a heading names in one tool's tables only, or "".
-func OwnHeading(tool, heading string) string { return toolHeadings[tool][Plain(heading)] }
+func ToolHeading(tool, heading string) string { return toolHeadings[tool][Normalise(heading)] }
 
 // commonListHeadings are the columns other than fields that Holdfast's export of any list can have.
 var commonListHeadings = indexSynonyms(map[string]string{
@@ -153,4 +153,4 @@ var commonListHeadings = indexSynonyms(map[string]string{
 })
 
 // IsCommonListHeading reports whether a column can appear in Holdfast's export of any list.
-func IsOfAnyList(heading string) bool { return commonListHeadings[Plain(heading)] != "" }
+func IsCommonListHeading(heading string) bool { return commonListHeadings[Normalise(heading)] != "" }

@@ -23,7 +23,7 @@ const usualLink = "usual"
 
 // LinkOf reports whether a column holds links, and returns their type, or "" for the default type.
 func LinkOf(heading string) (as string, is bool) {
-	as = linkHeadings[Plain(heading)]
+	as = linkHeadings[Normalise(heading)]
 	if as == usualLink {
 		return "", true
 	}
@@ -37,4 +37,4 @@ var countHeadings = indexSynonyms(
 )
 
 // MayCount reports whether a bare number in a link column may be a count of links.
-func MayCount(heading string) bool { return countHeadings[Plain(heading)] != "" }
+func MayCount(heading string) bool { return countHeadings[Normalise(heading)] != "" }

@@ -49,7 +49,7 @@ func IsPlaceholder(field, value string) bool {
 }
 
 // compact is Plain without spaces, so that "Not Specified", "NotSpecified" and "not_specified" are equal.
-func compact(text string) string { return strings.ReplaceAll(Plain(text), " ", "") }
+func compact(text string) string { return strings.ReplaceAll(Normalise(text), " ", "") }
 
 func compactSet(list string) map[string]bool {
 	set := map[string]bool{}

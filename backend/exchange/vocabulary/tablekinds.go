@@ -59,7 +59,7 @@ func IsNamePart(heading string) bool { return nameParts[compact(heading)] }
 
 // IsRegion reports whether a column called "State" is part of a postal address, and so is not a status.
 func IsRegion(headings []string, column int) bool {
-	if column == 0 || Plain(headings[column]) != "state" || Plain(headings[column-1]) != "city" {
+	if column == 0 || Normalise(headings[column]) != "state" || Normalise(headings[column-1]) != "city" {
 		return false
 	}
 	return hasAny(plainAll(headings), "country", "zip", "postal code", "status")
@@ -68,7 +68,7 @@ func IsRegion(headings []string, column int) bool {
 func plainAll(headings []string) []string {
 	plain := make([]string, len(headings))
 	for i, heading := range headings {
-		plain[i] = Plain(heading)
+		plain[i] = Normalise(heading)
 	}
 	return plain
 }

@@ -13,7 +13,7 @@ import (
 
 // Normalise removes letter case, accents, punctuation, extra spaces and full-width forms from a text: "Date d'ouverture" becomes "date
 // d ouverture".
-func Plain(text string) string {
+func Normalise(text string) string {
 	var plain strings.Builder
 	for _, r := range norm.NFKD.String(strings.ToLower(text)) {
 		switch {
@@ -35,7 +35,7 @@ func indexSynonyms(languages ...map[string]string) map[string]string {
 	for _, lists := range languages {
 		for meaning, words := range lists {
 			for word := range strings.SplitSeq(words, ",") {
-				of[Plain(word)] = meaning
+				of[Normalise(word)] = meaning
 			}
 		}
 	}
@@ -47,7 +47,7 @@ func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
 	of := map[string][]string{}
 	for _, meaning := range slices.Sorted(maps.Keys(lists)) {
 		for word := range strings.SplitSeq(lists[meaning], ",") {
-			of[Plain(word)] = append(of[Plain(word)], meaning)
+			of[Normalise(word)] = append(of[Normalise(word)], meaning)
 		}
 	}
 	return of
@@ -57,8 +57,8 @@ func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
 var booleans = indexSynonyms(map[string]string{"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`})
 
 // ParseBool parses a word for yes or no; known is false for any other word.
-func IsTrue(word string) (yes, known bool) {
-	said := booleans[Plain(word)]
+func ParseBool(word string) (yes, known bool) {
+	said := booleans[Normalise(word)]
 	return said == "yes", said != ""
 }
 
@@ -71,7 +71,7 @@ var nobody = indexSynonyms(
 
 // IsNobody reports whether a cell that should name a person or a team says that there is none.
 func IsNobody(cell string) bool {
-	plain := Plain(cell)
+	plain := Normalise(cell)
 	return plain == "" || nobody[plain] != ""
 }
 
@@ -79,4 +79,4 @@ func IsNobody(cell string) bool {
 var totals = indexSynonyms(map[string]string{"total": `total, totals, grand total, sum, summe, gesamt, insgesamt, gesamtsumme, total général, somme`})
 
 // IsTotal reports whether a cell begins a row of sums.
-func IsTotal(cell string) bool { return totals[Plain(cell)] != "" }
+func IsTotal(cell string) bool { return totals[Normalise(cell)] != "" }

@@ -73,7 +73,7 @@ var kindsOfTicket = indexSynonyms(map[string]string{
 // KindOfTicket returns the kind that a ticket type stands for in a tool's tables, or "". Freshdesk calls a customer's incident a
 // problem.
 func KindOfTicket(tool, word string) string {
-	kind := kindsOfTicket[Plain(word)]
+	kind := kindsOfTicket[Normalise(word)]
 	if tool == freshdesk && kind == "problem" {
 		return "incident"
 	}
@@ -81,12 +81,12 @@ func KindOfTicket(tool, word string) string {
 }
 
 // SimilarStates returns the equivalents of a state in other workflows, the likeliest first.
-func Alike(state string) []string { return similarStates[state] }
+func SimilarStates(state string) []string { return similarStates[state] }
 
 // CandidateKeys returns the choice keys that a word in a field may stand for, the likeliest first. The caller checks which of them the
 // configuration has.
-func Means(field, word string) []string {
-	plain := Plain(word)
+func CandidateKeys(field, word string) []string {
+	plain := Normalise(word)
 	var key string
 	switch field {
 	case "status":

@@ -18,14 +18,14 @@ var style string
 
 // Page is an HTML document that is written from top to bottom. Its methods mirror those of pdf.Document.
 type Page struct {
-	letter                 pdf.Letter
+	letter                 pdf.Options
 	body                   strings.Builder
 	chapters               int
 	softBreaks, hardBreaks *markdown.Renderer
 }
 
 // New starts a page with the organisation's name as its header.
-func New(letter pdf.Letter) *Page {
+func New(letter pdf.Options) *Page {
 	p := &Page{letter: letter, softBreaks: markdown.New(), hardBreaks: markdown.NewForRecords()}
 	p.element("header", letter.Organisation)
 	return p
@@ -102,7 +102,7 @@ func (p *Page) Write(to io.Writer) error {
 func (p *Page) Body() string { return p.body.String() }
 
 // writeDocument writes a complete file whose Content Security Policy forbids all fetches and allows only the given script sources.
-func writeDocument(to io.Writer, letter *pdf.Letter, scripts, body string) error {
+func writeDocument(to io.Writer, letter *pdf.Options, scripts, body string) error {
 	language := "en"
 	if letter.German {
 		language = "de"

@@ -26,7 +26,7 @@ func sharedFile(t *testing.T, name string) string {
 	return string(text)
 }
 
-func TestTheCorpusGivesTheOccurrencesThatItsSourceComputes(t *testing.T) {
+func TestCorpusOccurrencesMatchTheReference(t *testing.T) {
 	expected, err := os.ReadFile("testdata/corpus-occurrences.txt")
 	files, _ := filepath.Glob(testinput.Shared("corpora/icalendar/*.ics"))
 	if err != nil || len(files) == 0 {

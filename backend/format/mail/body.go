@@ -39,9 +39,9 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 				continue // the invitation was also attached as a file
 			}
 			m.readInvitation(string(part.Content))
-		case part.ContentID != "" && attachment.Picture(part.ContentType):
-			file.Place = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(part.ContentID)))
-			placeholders[part.ContentID] = file.Place
+		case part.ContentID != "" && attachment.IsSafeImage(part.ContentType):
+			file.Placeholder = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(part.ContentID)))
+			placeholders[part.ContentID] = file.Placeholder
 		}
 		endings := map[string]string{"message/rfc822": "eml", "text/calendar": "ics", "text/plain": "txt"}
 		file.Name = cmp.Or(file.Name, "attachment."+cmp.Or(endings[file.Media], path.Base(file.Media)))

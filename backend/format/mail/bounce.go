@@ -12,7 +12,7 @@ type Bounce struct{ Email, Status, Diagnosis string }
 
 // IsBadAddress reports whether the address itself is bad: no such mailbox or domain, bad syntax, moved, or a domain without mail
 // service. Any other status, such as a full mailbox, a policy or the sender's quota, says nothing about the address.
-func (b Bounce) Lasting() bool {
+func (b Bounce) IsBadAddress() bool {
 	status := StatusIn(b.Status)
 	if status == "" || status == "5.0.0" { // some relays give the exact status only in the diagnosis
 		status = StatusIn(b.Diagnosis)

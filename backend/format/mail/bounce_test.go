@@ -11,7 +11,7 @@ import (
 )
 
 // The expected files are model-labelled, from their Status and Diagnostic-Code fields.
-func TestOnlyBadAddressBouncesCondemnAnAddress(t *testing.T) {
+func TestOnlyBadAddressBouncesMarkAnAddressAsBad(t *testing.T) {
 	files, err := filepath.Glob(testinput.Shared("corpora/bounces/*.eml"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("the corpus is missing: %v", err)
@@ -22,7 +22,7 @@ func TestOnlyBadAddressBouncesCondemnAnAddress(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if slices.ContainsFunc(Read(raw).Bounces, Bounce.Lasting) {
+		if slices.ContainsFunc(Read(raw).Bounces, Bounce.IsBadAddress) {
 			condemning = append(condemning, strings.TrimSuffix(filepath.Base(file), ".eml"))
 		}
 	}
@@ -41,7 +41,7 @@ func TestBounceStatuses(t *testing.T) {
 		{Status: "5.4.5"}: false, {Status: "5.2.0"}: false, {Status: "5.1.8"}: false, {Status: "5.2.121"}: false, {Status: "5.1.11"}: false,
 		{Status: "4.1.1"}: false, {Status: "5.0.0", Diagnosis: "550 Host 5.1.1.7 is blocked"}: false, {}: false,
 	} {
-		if bounce.Lasting() != want {
+		if bounce.IsBadAddress() != want {
 			t.Errorf("%+v: want %v", bounce, want)
 		}
 	}

@@ -56,7 +56,7 @@ func TestPlainBodiesAreDisplayedWhole(t *testing.T) {
 	for _, pattern := range []string{"reply-bodies/*.txt", "forwards/*.txt"} {
 		for name, body := range corpus(t, pattern) {
 			for _, reply := range []bool{false, true} {
-				said, below := mailWith("Re: x", "text/plain", body).Said(reply)
+				said, below := mailWith("Re: x", "text/plain", body).SplitReply(reply)
 				if got := displayed(said) + displayed(below); compact(got) != compact(body) || !reply && below != "" {
 					t.Errorf("%s (reply: %v) is displayed as %q", name, reply, got)
 				}
@@ -89,7 +89,7 @@ func TestNoLineOfAMailIsLost(t *testing.T) {
 		if err != nil {
 			t.Fatal(name, err)
 		}
-		said, below := m.Said(true)
+		said, below := m.SplitReply(true)
 		got := strings.ReplaceAll(compact(displayed(said)+displayed(below)), ">", "") // flowed text has quote marks only once a paragraph
 		missing := func(lines []string) string {
 			for _, line := range lines {
@@ -145,7 +145,7 @@ func TestForwardsOfEveryClientSplitIntoRemarkAndOriginal(t *testing.T) {
 
 func TestRepliesOfRealClientsAreCollapsedBelowTheAnswer(t *testing.T) {
 	check := func(name string, m *Mail, ending string) {
-		if said, _ := m.Said(true); !strings.HasSuffix(displayed(said), ending) {
+		if said, _ := m.SplitReply(true); !strings.HasSuffix(displayed(said), ending) {
 			t.Errorf("%s does not end with %q: %q", name, ending, said)
 		}
 	}

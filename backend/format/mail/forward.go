@@ -54,7 +54,7 @@ func (f *Forward) Inner() *Forward {
 	}
 	if f.attached != nil {
 		for _, file := range f.Files { // the pictures of this remark stay inside the attached mail
-			inner.Remark = strings.ReplaceAll(inner.Remark, imageMarkdown(file.Place), "")
+			inner.Remark = strings.ReplaceAll(inner.Remark, imageMarkdown(file.Placeholder), "")
 		}
 	}
 	inner.Remark = strings.TrimSpace(f.Remark + "\n\n" + f.Header + "\n\n" + inner.Remark)
@@ -86,7 +86,7 @@ func forwardIn(subject, text string, files []File) *Forward {
 			Header: joinLines(lines[at:found.end]), Original: joinLines(original),
 		}
 		forward.Files = slices.DeleteFunc(slices.Clone(files), func(file File) bool {
-			return file.Place == "" || !strings.Contains(forward.Original, file.Place)
+			return file.Placeholder == "" || !strings.Contains(forward.Original, file.Placeholder)
 		})
 		return forward
 	}

@@ -15,11 +15,11 @@ var (
 
 // withEmbeddedPictures returns the mail's text and HTML as they are sent, and the Content-IDs of the embedded files by their index. A
 // picture that is not among the files is reduced to its description.
-func (l *Letter) withEmbeddedPictures() (text, html string, contentIDs map[int]string) {
+func (l *Outgoing) withEmbeddedPictures() (text, html string, contentIDs map[int]string) {
 	contentIDs = map[int]string{}
 	html = htmlPicture.ReplaceAllStringFunc(l.HTML, func(tag string) string {
 		found := htmlPicture.FindStringSubmatch(tag)
-		at := slices.IndexFunc(l.Files, func(f File) bool { return f.Place != "" && strings.HasSuffix(found[1], f.Place) })
+		at := slices.IndexFunc(l.Files, func(f File) bool { return f.Placeholder != "" && strings.HasSuffix(found[1], f.Placeholder) })
 		if at < 0 {
 			return "[" + found[2] + "]"
 		}

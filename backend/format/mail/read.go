@@ -38,7 +38,7 @@ type Address struct{ Name, Email string }
 type File struct {
 	Name, Media string
 	Content     []byte
-	Place       string // the address under which the text embeds this image; "" for other files
+	Placeholder string // the address under which the text embeds this image; "" for other files
 }
 
 // Mail is a parsed incoming mail.

@@ -23,7 +23,7 @@ func sample(t testing.TB, number string) []byte {
 
 // describe renders everything that was parsed as text that tests can search.
 func describe(m *Mail) string {
-	said, _ := m.Said(len(m.References) > 0)
+	said, _ := m.SplitReply(len(m.References) > 0)
 	var files []string
 	for _, f := range m.Files {
 		files = append(files, fmt.Sprint(f.Name, ":", len(f.Content)))
@@ -85,9 +85,9 @@ func TestMailAsProgramsSendIt(t *testing.T) {
 	}
 }
 
-func TestWhatPeopleTypeStaysOutOfTheHead(t *testing.T) {
+func TestUserInputCannotInjectHeaders(t *testing.T) {
 	evil := "Grüße\r\nBcc: all@b.example"
-	letter := Letter{ID: "1@a.example", From: Address{evil, "a@a.example"}, To: Address{evil, "b@b.example"}, Subject: evil, Date: time.Unix(1e9, 0), Text: "x"}
+	letter := Outgoing{ID: "1@a.example", From: Address{evil, "a@a.example"}, To: Address{evil, "b@b.example"}, Subject: evil, Date: time.Unix(1e9, 0), Text: "x"}
 	raw, err := letter.Bytes()
 	if back := Read(raw); err != nil || bytes.Contains(raw, []byte("\nBcc")) || back.Subject != "Grüße Bcc: all@b.example" || back.ID != letter.ID {
 		t.Errorf("%v: %s", err, raw)

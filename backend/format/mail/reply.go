@@ -13,7 +13,7 @@ var deviceSignature = regexp.MustCompile(`^(Sent from my [\pL\d ]{1,30}|Von mein
 // SplitReply splits a reply into what its sender wrote, and the signature and earlier mails below it. Together they are the whole text.
 // Answers between or below quoted lines count as written. A first mail and a forward are not split, because what they quote is new to
 // the ticket.
-func (m *Mail) Said(reply bool) (written, below string) {
+func (m *Mail) SplitReply(reply bool) (written, below string) {
 	if !reply || forwardPrefix.MatchString(m.Subject) {
 		return m.Text, ""
 	}

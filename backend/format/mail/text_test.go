@@ -22,7 +22,7 @@ func TestAnswersAreNotCollapsed(t *testing.T) {
 		{"text/plain", "I am away\nFrom: Monday\nTo: Friday\nReason: training\nPhone: 12", "Phone: 12", ""},
 		{"text/plain", "Log\n________________________________\nError 5", "Error 5", ""},
 	} {
-		said, below := mailWith("Re: x", c.media, c.body).Said(true)
+		said, below := mailWith("Re: x", c.media, c.body).SplitReply(true)
 		if !strings.HasSuffix(compact(displayed(said)), compact(c.visible)) || compact(displayed(below)) != compact(c.collapsed) {
 			t.Errorf("%q is split into %q and %q", c.body, said, below)
 		}
@@ -71,7 +71,7 @@ func TestAllTextPartsAreRead(t *testing.T) {
 		{"text/plain; format=flowed; delsp=yes", "Donau \ndampfer  \nist da\n From here\n> a  \n> b\nc", "Donaudampfer ist da\nFrom here\n\\> a b\nc"},
 	} {
 		m := mailWith("x", c.media, c.body)
-		if said, _ := m.Said(true); said != c.want || len(m.Files) > 0 {
+		if said, _ := m.SplitReply(true); said != c.want || len(m.Files) > 0 {
 			t.Errorf("%q is read as %s", c.body, describe(m))
 		}
 	}

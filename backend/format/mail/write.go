@@ -18,7 +18,7 @@ const (
 )
 
 // Outgoing is a mail to be sent.
-type Letter struct {
+type Outgoing struct {
 	ID         string
 	From, To   Address
 	Subject    string
@@ -30,7 +30,7 @@ type Letter struct {
 }
 
 // Bytes encodes the mail as a MIME message.
-func (l *Letter) Bytes() ([]byte, error) {
+func (l *Outgoing) Bytes() ([]byte, error) {
 	text, html, contentIDs := l.withEmbeddedPictures()
 	b := enmime.Builder().From(singleLine(l.From.Name), l.From.Email).To(singleLine(l.To.Name), l.To.Email).Subject(singleLine(l.Subject)).Date(l.Date)
 	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
@@ -60,7 +60,7 @@ func (l *Letter) Bytes() ([]byte, error) {
 }
 
 // MessageID returns the Message-ID for a delivery about a record. It is the same for every attempt and on every node.
-func IDOf(number string, delivery uuid.UUID, from string) string {
+func MessageID(number string, delivery uuid.UUID, from string) string {
 	return cmp.Or(number, "notice") + "." + delivery.String() + "@" + Domain(from)
 }
 

@@ -16,7 +16,7 @@ func TestRendersWhatPeopleWrite(t *testing.T) {
 	}
 }
 
-func TestALineThatSomebodyBeganStaysOne(t *testing.T) {
+func TestTypedLineBreaksAreKept(t *testing.T) {
 	const address = "Hello Ana,\nthe printer works.\n\n- tray 1\n- tray 2\n"
 	if got := markdown.NewForRecords().HTML(address); !strings.Contains(got, "<p>Hello Ana,<br>\nthe printer works.</p>") || strings.Count(got, "<br") != 1 {
 		t.Errorf("the lines of a reply became %s", got)

@@ -6,7 +6,7 @@ import "strconv"
 func pageAlias(chapter int) string { return "{chapter " + strconv.Itoa(chapter) + "}" }
 
 // Contents lists the chapters that follow, each with its page number.
-func (p *Paper) Contents(titles []string) {
+func (p *Document) Contents(titles []string) {
 	const numberWidth = 12
 	height := p.textSize * pointMM * lineFactor
 	for i, title := range titles {
@@ -18,7 +18,7 @@ func (p *Paper) Contents(titles []string) {
 }
 
 // Chapter starts a chapter on a new page, so that its pages can be handed out separately.
-func (p *Paper) Chapter(what, title string) {
+func (p *Document) Chapter(what, title string) {
 	p.pdf.AddPage()
 	p.pdf.SetY(margin)
 	p.pdf.RegisterAlias(pageAlias(p.chapters), strconv.Itoa(p.pdf.PageNo()))

@@ -9,7 +9,7 @@ import (
 type Tile struct{ Label, Value, Below string }
 
 // Tiles writes tiles three to a row.
-func (p *Paper) Tiles(tiles []Tile) {
+func (p *Document) Tiles(tiles []Tile) {
 	const across, height, inset = 3, 21.0, 3.0
 	width := (p.availableWidth() - (across-1)*blockGap) / across
 	for row := range slices.Chunk(tiles, across) {
@@ -36,7 +36,7 @@ type ChartRow struct {
 }
 
 // Chart writes a horizontal bar chart that starts at zero, with each value beside its bar. The scale reaches at least scaleMax.
-func (p *Paper) Chart(rows []ChartRow, scaleMax float64) {
+func (p *Document) Chart(rows []ChartRow, scaleMax float64) {
 	const height, labelWidth, textWidth = 5.6, 58.0, 34.0
 	for _, row := range rows {
 		scaleMax = max(scaleMax, row.Value)
@@ -54,7 +54,7 @@ func (p *Paper) Chart(rows []ChartRow, scaleMax float64) {
 	p.advance(blockGap)
 }
 
-func (p *Paper) fillRect(with colour, x, y, width, height float64) {
+func (p *Document) fillRect(with colour, x, y, width, height float64) {
 	p.pdf.SetFillColor(with.r, with.g, with.b)
 	p.pdf.Rect(x, y, width, height, "F")
 }

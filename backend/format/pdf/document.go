@@ -13,7 +13,7 @@ import (
 )
 
 // Options holds a document's letterhead, title, language and page setup.
-type Letter struct {
+type Options struct {
 	Organisation string
 	Address      []string // the lines below the organisation's name
 	Title        string   // for the footer and the viewer's title bar
@@ -26,7 +26,7 @@ type Letter struct {
 	Fonts []string
 }
 
-func (l *Letter) fontFiles() []string {
+func (l *Options) fontFiles() []string {
 	if l.Fonts != nil {
 		return l.Fonts
 	}
@@ -55,9 +55,9 @@ var (
 )
 
 // Document is a PDF that is written from top to bottom.
-type Paper struct {
+type Document struct {
 	pdf               *fpdf.Fpdf
-	options           Letter
+	options           Options
 	left              float64            // the current left edge of text, which lists and quotes indent
 	widths            map[string]float64 // cached text widths by face, at a size of one point
 	pictures          int
@@ -71,13 +71,13 @@ type Paper struct {
 }
 
 // New starts a document with its letterhead.
-func New(letter Letter) *Paper {
+func New(letter Options) *Document {
 	orientation := "P"
 	if letter.Landscape {
 		orientation = "L"
 	}
 	pdf := fpdf.New(orientation, "mm", "A4", "")
-	p := &Paper{pdf: pdf, options: letter, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{}, glyphs: map[[2]rune]glyphChoice{}}
+	p := &Document{pdf: pdf, options: letter, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{}, glyphs: map[[2]rune]glyphChoice{}}
 	p.textSize, p.smallSize = defaultTextSize, defaultSmallSize
 	if letter.Large {
 		p.textSize, p.smallSize = 12, 11
@@ -101,7 +101,7 @@ func New(letter Letter) *Paper {
 // pageCountAlias is the placeholder for the number of pages. It is as wide as two digits, which keeps the footer aligned.
 const pageCountAlias = "{n}"
 
-func (p *Paper) drawLetterhead() {
+func (p *Document) drawLetterhead() {
 	if p.options.Organisation == "" {
 		return
 	}
@@ -114,7 +114,7 @@ func (p *Paper) drawLetterhead() {
 	p.pdf.SetY(p.pdf.GetY() + 5)
 }
 
-func (p *Paper) drawFooter() {
+func (p *Document) drawFooter() {
 	width, height := p.pdf.GetPageSize()
 	pageLabel := "Page %s of " + pageCountAlias
 	if p.options.German {
@@ -126,14 +126,14 @@ func (p *Paper) drawFooter() {
 	x := width - margin - p.width(number)
 	number.text = pageLabel
 	p.draw(x, top, line, []run{number})
-	printed := Moment(p.options.Printed, p.options.German) + " " + p.options.Printed.Location().String() // the zone of all times on the page
+	printed := FormatTime(p.options.Printed, p.options.German) + " " + p.options.Printed.Location().String() // the zone of all times on the page
 	title := run{text: printed + "  ·  " + p.options.Title, size: p.smallSize, colour: muted}
 	title.text = p.truncate(title, x-margin-10)
 	p.draw(margin, top, line, []run{title})
 }
 
 // FormatTime formats a date and time for a document, in the time's own zone.
-func Moment(at time.Time, german bool) string {
+func FormatTime(at time.Time, german bool) string {
 	if german {
 		return at.Format("02.01.2006 15:04")
 	}
@@ -141,14 +141,14 @@ func Moment(at time.Time, german bool) string {
 }
 
 // FormatDate formats a date for a document.
-func Day(at time.Time, german bool) string {
+func FormatDate(at time.Time, german bool) string {
 	if german {
 		return at.Format("02.01.2006")
 	}
 	return at.Format("2 Jan 2006")
 }
 
-func (p *Paper) drawRule() {
+func (p *Document) drawRule() {
 	width, _ := p.pdf.GetPageSize()
 	p.pdf.SetDrawColor(rule.r, rule.g, rule.b)
 	p.pdf.SetLineWidth(0.25)
@@ -156,29 +156,29 @@ func (p *Paper) drawRule() {
 }
 
 // availableWidth returns the width between the current left edge and the right margin.
-func (p *Paper) availableWidth() float64 {
+func (p *Document) availableWidth() float64 {
 	width, _ := p.pdf.GetPageSize()
 	return width - margin - p.left
 }
 
 // bottom returns the lowest position for text on a page.
-func (p *Paper) bottom() float64 {
+func (p *Document) bottom() float64 {
 	_, height := p.pdf.GetPageSize()
 	return height - footerHeight - 2
 }
 
 // ensureSpace starts a new page if less than height is left on this one.
-func (p *Paper) ensureSpace(height float64) {
+func (p *Document) ensureSpace(height float64) {
 	if p.pdf.GetY()+height > p.bottom() {
 		p.pdf.AddPage()
 		p.pdf.SetY(margin)
 	}
 }
 
-func (p *Paper) advance(height float64) { p.pdf.SetY(p.pdf.GetY() + height) }
+func (p *Document) advance(height float64) { p.pdf.SetY(p.pdf.GetY() + height) }
 
 // headingSize scales a heading's size for large print.
-func (p *Paper) headingSize(size float64) float64 {
+func (p *Document) headingSize(size float64) float64 {
 	if p.options.Large {
 		return size * 1.25
 	}
@@ -186,7 +186,7 @@ func (p *Paper) headingSize(size float64) float64 {
 }
 
 // Title writes the document's title, with its type (what) above it.
-func (p *Paper) Title(what, title string) {
+func (p *Document) Title(what, title string) {
 	if what != "" {
 		p.writeLine(run{text: what, size: p.textSize, colour: muted})
 	}
@@ -195,9 +195,9 @@ func (p *Paper) Title(what, title string) {
 }
 
 // Heading starts a section. It is never left alone at the end of a page.
-func (p *Paper) Heading(text string) { p.writeHeading(text, 12) }
+func (p *Document) Heading(text string) { p.writeHeading(text, 12) }
 
-func (p *Paper) writeHeading(text string, size float64) {
+func (p *Document) writeHeading(text string, size float64) {
 	size = p.headingSize(size)
 	p.ensureSpace(size*pointMM*lineFactor + 4*p.textSize*pointMM*lineFactor)
 	p.advance(blockGap)
@@ -206,19 +206,19 @@ func (p *Paper) writeHeading(text string, size float64) {
 }
 
 // Text writes a paragraph of plain text.
-func (p *Paper) Text(text string) {
+func (p *Document) Text(text string) {
 	p.writeParagraph([]run{{text: text}})
 	p.advance(blockGap)
 }
 
 // Note writes an explanatory line in small type.
-func (p *Paper) Note(text string) {
+func (p *Document) Note(text string) {
 	p.writeParagraph([]run{{text: text, size: p.smallSize, colour: muted}})
 	p.advance(blockGap / 2)
 }
 
 // Byline writes the author and time above a comment.
-func (p *Paper) Said(who, when string) {
+func (p *Document) Byline(who, when string) {
 	p.ensureSpace(4 * p.textSize * pointMM * lineFactor)
 	p.advance(blockGap / 2)
 	p.writeParagraph([]run{{text: who, style: bold}, {text: "   " + when, size: p.smallSize, colour: muted}})
@@ -228,7 +228,7 @@ func (p *Paper) Said(who, when string) {
 type Field struct{ Name, Value string }
 
 // Fields writes labelled values in two columns. A pair that does not fit on the page is written as paragraphs.
-func (p *Paper) Fields(fields []Field) {
+func (p *Document) Fields(fields []Field) {
 	half := (p.availableWidth() - 6) / 2
 	nameWidth := 0.0
 	for _, field := range fields {
@@ -265,13 +265,13 @@ func (p *Paper) Fields(fields []Field) {
 }
 
 // Write finishes the document and writes it.
-func (p *Paper) Write(to io.Writer) error {
+func (p *Document) Write(to io.Writer) error {
 	p.noteMissingScripts()
 	return p.pdf.Output(to)
 }
 
 // writeLine writes one line, truncated if it is too long.
-func (p *Paper) writeLine(r run) {
+func (p *Document) writeLine(r run) {
 	height := cmp.Or(r.size, p.textSize) * pointMM * lineFactor
 	p.ensureSpace(height)
 	r.text = p.truncate(r, p.availableWidth())

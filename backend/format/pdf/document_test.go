@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/format/pdf/pdftest"
 )
 
-func testOptions() pdf.Letter {
-	return pdf.Letter{
+func testOptions() pdf.Options {
+	return pdf.Options{
 		Organisation: "Harbour Logistics GmbH", Address: []string{"Kai 3", "20457 Hamburg", "+49 40 5550 0100"}, Title: "INC-HAM-00042 VPN",
 		Printed: time.Date(2026, 12, 14, 16, 30, 0, 0, time.UTC),
 	}
@@ -47,7 +47,7 @@ func saveForReview(t *testing.T, name string, content []byte) {
 	}
 }
 
-func render(t *testing.T, p *pdf.Paper) []byte {
+func render(t *testing.T, p *pdf.Document) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	if err := p.Write(&out); err != nil {
@@ -133,7 +133,7 @@ func TestALongTextIsQuick(t *testing.T) {
 }
 
 // Printing continues on a partly used sheet, and a new sheet follows the last row.
-func TestLabelsGoOnWhereASheetWasBegun(t *testing.T) {
+func TestLabelsContinueOnAPartlyUsedSheet(t *testing.T) {
 	for _, sheet := range pdf.Sheets() {
 		places := sheet.Across * sheet.Down
 		if right := sheet.Left + float64(sheet.Across-1)*sheet.Step + sheet.Width; right > 210.1 || sheet.Top+float64(sheet.Down)*sheet.Height > 297 {

@@ -43,9 +43,9 @@ const (
 
 // Labels lays labels out on sheets. first is the position of the first label, counted from 0, so that a partly used sheet can be
 // finished.
-func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, error) {
+func Labels(letter Options, sheet Sheet, first int, labels []Label) (*Document, error) {
 	pdf := fpdf.New("P", "mm", "A4", "")
-	p := &Paper{pdf: pdf, options: letter, widths: map[string]float64{}, textSize: defaultTextSize}
+	p := &Document{pdf: pdf, options: letter, widths: map[string]float64{}, textSize: defaultTextSize}
 	pdf.SetMargins(0, 0, 0)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
@@ -69,7 +69,7 @@ func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, erro
 	return p, nil
 }
 
-func (p *Paper) drawLabel(x, y float64, sheet *Sheet, label Label) error {
+func (p *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 	x, y = x+labelEdge, y+labelEdge
 	width, height := sheet.Width-2*labelEdge, sheet.Height-2*labelEdge
 	square := height
@@ -108,7 +108,7 @@ func (p *Paper) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 }
 
 // drawQRCode draws a QR code, for phones.
-func (p *Paper) drawQRCode(x, y, side float64, text string) error {
+func (p *Document) drawQRCode(x, y, side float64, text string) error {
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func encodeBarcode(text string, width float64) barcode.Barcode {
 	return bars
 }
 
-func (p *Paper) drawBarcode(x, y, width float64, bars barcode.Barcode) {
+func (p *Document) drawBarcode(x, y, width float64, bars barcode.Barcode) {
 	count := bars.Bounds().Dx()
 	module := min(width/float64(count), 0.4)
 	p.pdf.SetFillColor(0, 0, 0)

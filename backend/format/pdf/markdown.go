@@ -18,14 +18,14 @@ import (
 var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM))
 
 // Markdown renders Markdown. If breaks is true, every line break in the source is kept, as for text typed into records.
-func (p *Paper) Markdown(source string, breaks bool) {
+func (p *Document) Markdown(source string, breaks bool) {
 	m := markdownWriter{p, []byte(source), breaks}
 	m.writeBlocks(markdown.Parser().Parse(text.NewReader(m.source)))
 }
 
 // markdownWriter draws the syntax tree of one Markdown text.
 type markdownWriter struct {
-	*Paper
+	*Document
 	source []byte
 	breaks bool
 }

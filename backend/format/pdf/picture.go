@@ -31,7 +31,7 @@ const (
 )
 
 // Pictures writes photos two to a row. For an unreadable one it writes only the caption.
-func (p *Paper) Pictures(pictures []Picture) {
+func (p *Document) Pictures(pictures []Picture) {
 	width := (p.availableWidth() - 6) / 2
 	caption := p.smallSize * pointMM * lineFactor
 	for i := 0; i < len(pictures); i += 2 {
@@ -57,7 +57,7 @@ func (p *Paper) Pictures(pictures []Picture) {
 }
 
 // Signature writes a signature above a line, with its caption below.
-func (p *Paper) Signature(picture Picture) {
+func (p *Document) Signature(picture Picture) {
 	name, size := p.registerImage(picture.Content, 80, signatureHeight)
 	caption := p.smallSize * pointMM * lineFactor
 	p.ensureSpace(size[1] + caption + 4)
@@ -72,13 +72,13 @@ func (p *Paper) Signature(picture Picture) {
 }
 
 // SignHere leaves space for a handwritten signature above a line, with the caption below.
-func (p *Paper) SignHere(caption string) {
+func (p *Document) SignHere(caption string) {
 	p.ensureSpace(signatureHeight + 8)
 	p.advance(signatureHeight)
 	p.Signature(Picture{Caption: caption})
 }
 
-func (p *Paper) drawImage(name string, x, y float64, size [2]float64) {
+func (p *Document) drawImage(name string, x, y float64, size [2]float64) {
 	if name != "" {
 		p.pdf.ImageOptions(name, x, y, size[0], size[1], false, fpdf.ImageOptions{ImageType: "jpg"}, 0, "")
 	}
@@ -86,7 +86,7 @@ func (p *Paper) drawImage(name string, x, y float64, size [2]float64) {
 
 // registerImage adds a downscaled, upright copy of a picture to the PDF. It returns the image's name and its printed size, or "" if the
 // picture cannot be read.
-func (p *Paper) registerImage(content []byte, wide, high float64) (name string, size [2]float64) {
+func (p *Document) registerImage(content []byte, wide, high float64) (name string, size [2]float64) {
 	small, err := prepareImage(content)
 	if err != nil {
 		return "", size

@@ -55,7 +55,7 @@ type segment struct {
 
 // splitByFont splits a text into segments by the font that each needs. A character that no font has becomes a box and is reported at
 // the end of the document.
-func (p *Paper) splitByFont(text string, style face) []segment {
+func (p *Document) splitByFont(text string, style face) []segment {
 	text = printable(text)
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxLatin1 }) {
 		return []segment{{text, ""}}
@@ -91,7 +91,7 @@ type glyphChoice struct {
 }
 
 // fontFor returns the character to print, which may be the box, and its font. Results are cached.
-func (p *Paper) fontFor(r rune, style face) (rune, string) {
+func (p *Document) fontFor(r rune, style face) (rune, string) {
 	key := [2]rune{r, 0}
 	if style == mono {
 		key[1] = 1
@@ -104,7 +104,7 @@ func (p *Paper) fontFor(r rune, style face) (rune, string) {
 	return known.rune, known.family
 }
 
-func (p *Paper) findFont(r rune, style face) (rune, string) {
+func (p *Document) findFont(r rune, style face) (rune, string) {
 	own := plain
 	if style == mono {
 		own = mono
@@ -129,7 +129,7 @@ func (p *Paper) findFont(r rune, style face) (rune, string) {
 }
 
 // loadSystemFonts adds the system fonts to the document on first use, and returns them.
-func (p *Paper) loadSystemFonts() []systemFont {
+func (p *Document) loadSystemFonts() []systemFont {
 	if p.systemFontsLoaded {
 		return p.systemFonts
 	}
@@ -189,7 +189,7 @@ func scriptOf(r rune) int {
 }
 
 // noteMissingScripts adds a note that lists the scripts printed as boxes.
-func (p *Paper) noteMissingScripts() {
+func (p *Document) noteMissingScripts() {
 	if len(p.missingScripts) == 0 {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/format/pdf/pdftest"
 )
 
-func TestWhatCannotBePrintedIsSaidOnThePaper(t *testing.T) {
+func TestUnprintableScriptsAreNotedInTheDocument(t *testing.T) {
 	for _, c := range []struct {
 		text, shown string
 		german      bool

@@ -14,7 +14,7 @@ const (
 )
 
 // Table writes a table and repeats its headings on every page.
-func (p *Paper) Table(table Table) {
+func (p *Document) Table(table Table) {
 	widths := p.columnWidths(table)
 	height := p.smallSize*pointMM*lineFactor + 0.2
 	p.ensureSpace(4 * height)
@@ -39,7 +39,7 @@ func (p *Paper) Table(table Table) {
 	p.advance(blockGap)
 }
 
-func (p *Paper) drawRow(cells []string, widths []float64, style run, height float64) {
+func (p *Document) drawRow(cells []string, widths []float64, style run, height float64) {
 	top, lines, x := p.pdf.GetY()+0.8, 1, p.left
 	for i, width := range widths {
 		if i >= len(cells) {
@@ -61,7 +61,7 @@ func (p *Paper) drawRow(cells []string, widths []float64, style run, height floa
 }
 
 // columnWidths divides the page width among the columns. Each gets what its cells need; if that is too much, the widest shrink first.
-func (p *Paper) columnWidths(table Table) []float64 {
+func (p *Document) columnWidths(table Table) []float64 {
 	widths := make([]float64, len(table.Headings))
 	measure := func(cells []string, style face) {
 		for i, cell := range cells {

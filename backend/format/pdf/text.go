@@ -23,7 +23,7 @@ const (
 
 const family = "text"
 
-func (p *Paper) addFonts() {
+func (p *Document) addFonts() {
 	// From bytes: the library does not find fonts by absolute paths.
 	p.pdf.AddUTF8FontFromBytes(family, string(plain), dejavusanscondensed.TTF)
 	p.pdf.AddUTF8FontFromBytes(family, string(bold), dejavusanscondensedbold.TTF)
@@ -41,7 +41,7 @@ type run struct {
 	struck bool
 }
 
-func (p *Paper) setStyle(r run) {
+func (p *Document) setStyle(r run) {
 	size := cmp.Or(r.size, p.textSize)
 	if r.style == mono {
 		p.pdf.SetFont(string(mono), "", size*0.92)
@@ -56,7 +56,7 @@ func (p *Paper) setStyle(r run) {
 }
 
 // setSegmentFont selects the font for a segment of a run.
-func (p *Paper) setSegmentFont(part segment, r run) {
+func (p *Document) setSegmentFont(part segment, r run) {
 	p.setStyle(r)
 	if part.family != "" {
 		p.pdf.SetFont(part.family, "", cmp.Or(r.size, p.textSize))
@@ -81,7 +81,7 @@ func printable(text string) string {
 }
 
 // width returns the width of a run in millimetres. Results are cached, because documents repeat their words.
-func (p *Paper) width(r run) float64 {
+func (p *Document) width(r run) float64 {
 	size := cmp.Or(r.size, p.textSize)
 	key := string(r.style) + "\x00" + r.text
 	if known, ok := p.widths[key]; ok {
@@ -97,7 +97,7 @@ func (p *Paper) width(r run) float64 {
 }
 
 // truncate shortens a run's text with an ellipsis so that it is no wider than room.
-func (p *Paper) truncate(r run, room float64) string {
+func (p *Document) truncate(r run, room float64) string {
 	if p.width(r) <= room {
 		return r.text
 	}
@@ -115,7 +115,7 @@ func (p *Paper) truncate(r run, room float64) string {
 }
 
 // draw draws runs side by side on one baseline, centred vertically in height.
-func (p *Paper) draw(x, top, height float64, runs []run) {
+func (p *Document) draw(x, top, height float64, runs []run) {
 	for _, r := range runs {
 		size := cmp.Or(r.size, p.textSize)
 		base := top + height/2 + size*pointMM*0.36
@@ -139,7 +139,7 @@ func (p *Paper) draw(x, top, height float64, runs []run) {
 }
 
 // writeParagraph writes text over as many lines and pages as it needs.
-func (p *Paper) writeParagraph(runs []run) {
+func (p *Document) writeParagraph(runs []run) {
 	size := 0.0
 	for _, r := range runs {
 		size = max(size, cmp.Or(r.size, p.textSize))
@@ -153,7 +153,7 @@ func (p *Paper) writeParagraph(runs []run) {
 }
 
 // wrap breaks runs into lines no wider than room. It breaks within a word only if the word is wider than a line.
-func (p *Paper) wrap(runs []run, room float64) [][]run {
+func (p *Document) wrap(runs []run, room float64) [][]run {
 	var lines [][]run
 	var line []run
 	used := 0.0
@@ -209,7 +209,7 @@ func (r run) sameStyle(other run) bool {
 }
 
 // fittingPrefix returns the longest prefix of a run that fits into room, at least one character.
-func (p *Paper) fittingPrefix(r run, room float64) string {
+func (p *Document) fittingPrefix(r run, room float64) string {
 	runes := []rune(r.text)
 	low, high := 1, len(runes)
 	for low < high {

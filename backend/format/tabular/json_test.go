@@ -33,7 +33,7 @@ func TestJSONIsATableHoweverItIsWrapped(t *testing.T) {
 	}
 }
 
-func TestWhatWasSaidHasAColumnEach(t *testing.T) {
+func TestEachCommentGetsItsOwnColumn(t *testing.T) {
 	const one = `{"title":"VPN","comments":[{"author":"Ana","at":"2026-04-03T14:05:00Z","internal":false,"body":"Vendor case opened"},` +
 		`{"author":"Ben","at":"2026-04-03T15:05:00Z","internal":true,"body":"He is away"},{"author":"Ana","at":"2026-04-04T08:00:00Z","body":"Done"}]}`
 	want := [][]string{
@@ -45,7 +45,7 @@ func TestWhatWasSaidHasAColumnEach(t *testing.T) {
 	}
 }
 
-func TestDamagedJSONSaysWhere(t *testing.T) {
+func TestInvalidJSONReportsItsLine(t *testing.T) {
 	for content, place := range map[string]string{
 		"{\"title\":\"A\"}\n{\"title\":\"B\"}\n{\"title\":\"C\n": "line 3",
 		"[{\"title\":\"A\"},\n7]":                                "line 2",

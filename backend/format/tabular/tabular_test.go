@@ -87,7 +87,7 @@ func TestOneTableHoweverItIsSaved(t *testing.T) {
 	}
 }
 
-func TestAQuoteWithinACellIsASign(t *testing.T) {
+func TestQuoteWithinACellIsLiteral(t *testing.T) {
 	if got := read(t, "Name,Model\nLT,Book 13\"\n"); got[1][1] != `Book 13"` {
 		t.Errorf("read %q", got)
 	}
@@ -164,7 +164,7 @@ func TestTablesOfEastAsiaAreOfferedTheirEncodings(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeReadIsSaidWithItsLine(t *testing.T) {
+func TestUnreadableRowsAreReportedWithTheirLine(t *testing.T) {
 	table, err := tabular.Open(strings.NewReader("a,b,c\n1,2,3\n4,5\n6,7,8\n\"9,0,1\n"), tabular.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -281,7 +281,7 @@ func TestCommasInTheOnlyRowAreNoSeparators(t *testing.T) {
 	}
 }
 
-func TestACoverIsNoTable(t *testing.T) {
+func TestCoverSheetIsSkipped(t *testing.T) {
 	content := workbook(t, func(book *excelize.File) {
 		set(t, book, "Sheet1", "A1", "Nr", "Title")
 		set(t, book, "Sheet1", "A2", 1, "Printer")
@@ -295,7 +295,7 @@ func TestACoverIsNoTable(t *testing.T) {
 	}
 }
 
-func TestADamagedLetterIsAsked(t *testing.T) {
+func TestDamagedCharacterRaisesEncodingQuestion(t *testing.T) {
 	damaged := strings.Replace(plain, "Zoé", "Zo\xe9", 1)
 	table, err := tabular.Open(strings.NewReader(damaged), tabular.Options{})
 	if err != nil || table.Question == nil || table.Question.Choices[0].Key != "utf-8" {

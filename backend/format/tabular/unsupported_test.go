@@ -26,7 +26,7 @@ func zipWith(t *testing.T, names ...string) string {
 	return file.String()
 }
 
-func TestAFileThatIsNoTableIsCalledWhatItIs(t *testing.T) {
+func TestUnsupportedFormatIsNamed(t *testing.T) {
 	const old = "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 	locked := old + strings.Repeat("\x00", 600) + "E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k\x00a\x00g\x00e\x00"
 	for file, want := range map[string]string{

@@ -26,7 +26,7 @@ type Writer interface {
 }
 
 // EscapeFormula prefixes an apostrophe to text that a spreadsheet would otherwise evaluate as a formula.
-func GuardText(cell string) string {
+func EscapeFormula(cell string) string {
 	if _, err := strconv.ParseFloat(cell, 64); err != nil && strings.IndexAny(cell, formulaSigns) == 0 {
 		return "'" + cell
 	}
@@ -47,7 +47,7 @@ func unescapeFormula(cell string) string {
 type csvWriter struct{ to *csv.Writer }
 
 // NewCSVWriter starts a CSV table with a byte order mark, so that spreadsheets read it as UTF-8.
-func WriteSeparated(to io.Writer) (Writer, error) {
+func NewCSVWriter(to io.Writer) (Writer, error) {
 	_, err := io.WriteString(to, "\ufeff")
 	return csvWriter{csv.NewWriter(to)}, err
 }
@@ -59,7 +59,7 @@ func (w csvWriter) Write(cells []Cell) error {
 		if !cell.At.IsZero() {
 			row[i] = cell.At.Format(dateLayout(cell.At))
 		} else if !cell.Number {
-			row[i] = GuardText(cell.Text)
+			row[i] = EscapeFormula(cell.Text)
 		}
 	}
 	return w.to.Write(row)
@@ -112,7 +112,7 @@ var workbookParts = []struct{ name, content string }{
 }
 
 // NewWorkbookWriter starts a workbook whose one sheet has the given name.
-func WriteWorkbook(to io.Writer, name string) (Writer, error) {
+func NewWorkbookWriter(to io.Writer, name string) (Writer, error) {
 	w := &workbookWriter{archive: zip.NewWriter(to)}
 	parts := append(workbookParts[:len(workbookParts):len(workbookParts)], struct{ name, content string }{
 		"xl/workbook.xml", `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">` +

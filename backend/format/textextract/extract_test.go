@@ -129,7 +129,7 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 	}
 }
 
-func TestOldOfficeFilesGiveWhatCanBeMadeOut(t *testing.T) {
+func TestOldOfficeFilesYieldPartialText(t *testing.T) {
 	for _, content := range []string{"\x00Eva L\xfcnd\x00", "E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00", "\x01E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00"} {
 		words, whole := new(Reader).Words(t.Context(), []byte(string(compoundFileMagic)+content))
 		if whole || !strings.Contains(words, "Eva Lünd") {

@@ -37,7 +37,7 @@ type Module struct {
 	Occurrences map[string]configsync.Occurrences
 
 	// Metrics are offered in reports and dashboards beside the standard ones. Their data comes from Desk.Facts.
-	Metrics []*metrics.Figure
+	Metrics []*metrics.Metric
 
 	// Sample holds the area's part of the sample organisation: its last days in sample/*.yaml, and the events of its three-year
 	// history in sample/past/*.yaml. The files of all areas are read in the order of their names.

@@ -37,7 +37,7 @@ func Lineage(classes []Class, key string) []Class {
 }
 
 // WithSubclasses returns the keys of a class and all its descendants.
-func Sorts(classes []Class, key string) []string {
+func WithSubclasses(classes []Class, key string) []string {
 	var keys []string
 	for _, class := range classes {
 		if slices.ContainsFunc(Lineage(classes, class.Key), func(c Class) bool { return c.Key == key }) {

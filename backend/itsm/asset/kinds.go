@@ -16,33 +16,33 @@ const Asset = "asset"
 
 // Field names, in addition to those of the traits.
 const (
-	FieldName          = "name"
-	FieldClass         = "class" // the key of a configured class, which determines the asset's custom fields
-	FieldStatus        = trait.FieldStatus
-	FieldReason        = "status_reason" // why the asset is in repair, retired or disposed of
-	FieldTag           = "asset_tag"     // the text on the organisation's inventory label
-	FieldSerial        = "serial"
-	FieldModel         = "model"
-	FieldManufacturer  = "manufacturer"
-	FieldLocation      = "location"
-	FieldUser          = "user"
-	FieldSupplier      = "supplier"
-	FieldOrderNumber   = "order_number"
-	FieldPurchasedAt   = "purchased_at"
-	FieldPrice         = "price"
-	FieldWarrantyUntil = "warranty_until" // the last day of the warranty
-	FieldExpectedOn    = "expected_on"    // the expected delivery date
-	FieldLifeMonths    = "life_months"    // the useful life in months, if it differs from that of the class
-	FieldRestValue     = "rest_value"     // the value that remains after full depreciation
-	FieldLeftOn        = "left_on"        // when the asset was sold or scrapped
-	FieldSoldFor       = "sold_for"
-	FieldParent        = "parent"
-	FieldSoftware      = "software"    // the installed software: a set of Program.Text
-	FieldLentUntil     = "lent_until"  // when a loan ends; empty if the asset was issued permanently
-	FieldLentBy        = "lent_by"     // the lender, who is reminded when the loan ends
-	FieldSeenIn        = "seen_in"     // the stock-takes that found it
-	FieldReportedAt    = "reported_at" // when the asset sent an inventory although it was retired
-	FieldPatchedOn     = "patched_on"
+	FieldName             = "name"
+	FieldClass            = "class" // the key of a configured class, which determines the asset's custom fields
+	FieldStatus           = trait.FieldStatus
+	FieldReason           = "status_reason" // why the asset is in repair, retired or disposed of
+	FieldTag              = "asset_tag"     // the text on the organisation's inventory label
+	FieldSerial           = "serial"
+	FieldModel            = "model"
+	FieldManufacturer     = "manufacturer"
+	FieldLocation         = "location"
+	FieldUser             = "user"
+	FieldSupplier         = "supplier"
+	FieldOrderNumber      = "order_number"
+	FieldPurchasedAt      = "purchased_at"
+	FieldPrice            = "price"
+	FieldWarrantyUntil    = "warranty_until" // the last day of the warranty
+	FieldExpectedOn       = "expected_on"    // the expected delivery date
+	FieldUsefulLifeMonths = "life_months"    // the useful life in months, if it differs from that of the class
+	FieldResidualValue    = "rest_value"     // the value that remains after full depreciation
+	FieldDisposedOn       = "left_on"        // when the asset was sold or scrapped
+	FieldSoldFor          = "sold_for"
+	FieldParent           = "parent"
+	FieldSoftware         = "software"    // the installed software: a set of Program.Text
+	FieldLentUntil        = "lent_until"  // when a loan ends; empty if the asset was issued permanently
+	FieldLentBy           = "lent_by"     // the lender, who is reminded when the loan ends
+	FieldSeenIn           = "seen_in"     // the stock-takes that found it
+	FieldReportedAt       = "reported_at" // when the asset sent an inventory although it was retired
+	FieldPatchedOn        = "patched_on"
 )
 
 // States of an asset.
@@ -79,9 +79,9 @@ func Kinds() []record.Kind {
 			{Name: FieldPurchasedAt, Label: "Bought on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
 			{Name: FieldWarrantyUntil, Label: "Warranty until", Rule: register, Type: record.TypeInstant, Day: true},
-			{Name: FieldLifeMonths, Label: "Written off over (months)", Rule: register, Type: record.TypeInteger},
-			{Name: FieldRestValue, Label: "Worth in the end", Rule: register, Type: record.TypeMoney},
-			{Name: FieldLeftOn, Label: "Sold or disposed of on", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldUsefulLifeMonths, Label: "Written off over (months)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldResidualValue, Label: "Worth in the end", Rule: register, Type: record.TypeMoney},
+			{Name: FieldDisposedOn, Label: "Sold or disposed of on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldSoldFor, Label: "Sold for", Rule: register, Type: record.TypeMoney},
 			{Name: FieldSoftware, Label: "Installed software", Rule: record.RuleSet, Type: record.TypeText, Filter: true, Searchable: true},
 			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
@@ -91,11 +91,11 @@ func Kinds() []record.Kind {
 			{Name: FieldPatchedOn, Label: "Patched on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		},
 	}, trait.Numbered)
-	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Related)}
+	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasDependencies)}
 }
 
 // Workflows returns the workflow of an asset.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	why := []string{FieldReason}
 	return []workflow.Definition{{
 		Kind: Asset,
@@ -128,7 +128,7 @@ func Lifecycles() []workflow.Definition {
 
 // FieldsToClear returns the fields that a transition clears. An asset that returns to stock loses its user and loan; one that was
 // ordered for somebody keeps its user on delivery.
-func Emptied(from, to string) []string {
+func FieldsToClear(from, to string) []string {
 	if to != InStock || from == InStock || from == Ordered {
 		return nil
 	}

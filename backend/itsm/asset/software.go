@@ -28,17 +28,17 @@ func (p Program) Text() string {
 }
 
 // ParseProgram decodes the result of Text. It ignores parts that a newer version may add.
-func ProgramIn(text string) Program {
+func ParseProgram(text string) Program {
 	parts := append(strings.Split(text, programSeparator), "", "", "")
 	return Program{Name: parts[0], Version: parts[1], Edition: parts[2], Publisher: parts[3]}
 }
 
 // InstalledPrograms returns the software on a device, sorted by name and version.
-func Installed(device *record.State) []Program {
+func InstalledPrograms(device *record.State) []Program {
 	elements := device.Fields[FieldSoftware].Elements
 	programs := make([]Program, len(elements))
 	for i := range elements {
-		programs[i] = ProgramIn(elements[i].Value.AsText())
+		programs[i] = ParseProgram(elements[i].Value.AsText())
 	}
 	slices.SortFunc(programs, func(a, b Program) int { return strings.Compare(strings.ToLower(a.Text()), strings.ToLower(b.Text())) })
 	return programs

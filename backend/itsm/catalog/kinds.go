@@ -44,7 +44,7 @@ func Kinds() []record.Kind {
 	degrees := []record.Choice{{Key: "high", Label: "High"}, {Key: "medium", Label: "Medium"}, {Key: "low", Label: "Low"}}
 	return []record.Kind{{
 		Name: Service, Label: "Service", Prefix: "SVC", Shared: true, Title: FieldTitle,
-		Traits: []record.Trait{trait.Numbered, trait.Titled, trait.Owned, trait.Linked, trait.Related},
+		Traits: []record.Trait{trait.Numbered, trait.Titled, trait.Owned, trait.Linked, trait.HasDependencies},
 		Fields: []record.Definition{
 			{Name: "number", Label: "Number", Rule: record.RuleNumber, Type: record.TypeText, Searchable: true},
 			{Name: record.FieldFormerNumbers, Label: "Former numbers", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
@@ -84,7 +84,7 @@ func Kinds() []record.Kind {
 
 // MissingForGoLive returns, in display order, the fields that a service still needs before it may go live: owner, service level,
 // support team and continuity class. filled reports whether a field has a value.
-func Missing(filled func(field string) bool) []string {
+func MissingForGoLive(filled func(field string) bool) []string {
 	var missing []string
 	for _, field := range []string{FieldOwner, FieldSLA, FieldTeam, FieldContinuityClass} {
 		if !filled(field) {
@@ -95,7 +95,7 @@ func Missing(filled func(field string) bool) []string {
 }
 
 // Workflows returns the workflow of a service. Going live requires the fields that MissingForGoLive checks.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	gate := []string{FieldOwner, FieldSLA, FieldTeam, FieldContinuityClass}
 	return []workflow.Definition{{
 		Kind: Service,

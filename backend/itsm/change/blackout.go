@@ -8,7 +8,7 @@ import (
 )
 
 // ScheduleOf returns the schedule of a change. value returns its fields, which may differ from the saved ones.
-func PlannedAs(state *record.State, value func(field string) record.Value) *Planned {
+func ScheduleOf(state *record.State, value func(field string) record.Value) *Planned {
 	instant := func(field string) time.Time {
 		if at := value(field).AsInstant(); at != 0 {
 			return at.Time()
@@ -23,7 +23,7 @@ func PlannedAs(state *record.State, value func(field string) record.Value) *Plan
 
 // BlockingBlackout returns the label of a blackout that forbids a change, and how long the change overlaps all such blackouts. The
 // overlap is zero if none does. Blackouts do not block emergency changes.
-func Blocked(planned *Planned, windows []Window) (label string, overlap time.Duration) {
+func BlockingBlackout(planned *Planned, windows []Window) (label string, overlap time.Duration) {
 	if planned.Emergency || !planned.hasDates() {
 		return "", 0
 	}

@@ -34,51 +34,51 @@ const (
 )
 
 // Conflict is one schedule conflict of a change. Time is how long it lasts.
-type Clash struct {
-	Reason    Reason
-	Other     record.ID // the other change; zero for windows and blackouts
-	Asset     record.ID // the affected asset of this change; zero if no asset is involved
-	Touches   record.ID // the same or related asset of the other change
-	Label     string    // the name of the window or blackout
-	Time      time.Duration
-	Overrides bool // true if the change is an emergency, which may proceed if a reason is given
+type Conflict struct {
+	Reason      Reason
+	Other       record.ID // the other change; zero for windows and blackouts
+	Asset       record.ID // the affected asset of this change; zero if no asset is involved
+	OtherAsset  record.ID // the same or related asset of the other change
+	Label       string    // the name of the window or blackout
+	Time        time.Duration
+	Overridable bool // true if the change is an emergency, which may proceed if a reason is given
 }
 
 // Window is either a maintenance window, within which changes to its assets must take place, or a blackout, during which they must not.
 type Window struct {
-	Label    string
-	Blackout bool
-	Times    Times
-	Fits     func(record.ID) bool // selects the assets that the window applies to; nil means all
+	Label       string
+	Blackout    bool
+	Times       Times
+	AssetFilter func(record.ID) bool // selects the assets that the window applies to; nil means all
 }
 
-func (w *Window) appliesTo(asset record.ID) bool { return w.Fits == nil || w.Fits(asset) }
+func (w *Window) appliesTo(asset record.ID) bool { return w.AssetFilter == nil || w.AssetFilter(asset) }
 
 // Schedule is the change schedule against which a change is checked for conflicts.
-type Surroundings struct {
+type Schedule struct {
 	Others  []Planned
 	Windows []Window
 	// RelatedAssets returns the assets within two relations of an asset, excluding itself. If it is nil, no assets are related.
-	Near func(asset record.ID) []record.ID
+	RelatedAssets func(asset record.ID) []record.ID
 }
 
 // Conflicts returns all conflicts of a change, longest first. A change without dates has none.
-func (s *Surroundings) Clashes(planned *Planned) []Clash {
+func (s *Schedule) Conflicts(planned *Planned) []Conflict {
 	if !planned.hasDates() {
 		return nil
 	}
 	near := map[record.ID]record.ID{} // maps each related asset to the change's own asset
 	for _, asset := range planned.Assets {
-		if s.Near == nil {
+		if s.RelatedAssets == nil {
 			break
 		}
-		for _, other := range s.Near(asset) {
+		for _, other := range s.RelatedAssets(asset) {
 			if _, known := near[other]; !known {
 				near[other] = asset
 			}
 		}
 	}
-	var conflicts []Clash
+	var conflicts []Conflict
 	for i := range s.Others {
 		other := &s.Others[i]
 		if duration := overlap(planned, other); other.ID != planned.ID && other.hasDates() && duration > 0 {
@@ -89,14 +89,14 @@ func (s *Surroundings) Clashes(planned *Planned) []Clash {
 		conflicts = append(conflicts, s.Windows[i].blackoutConflicts(planned)...)
 	}
 	conflicts = append(conflicts, s.windowConflicts(planned)...)
-	slices.SortStableFunc(conflicts, func(a, b Clash) int { return cmp.Compare(b.Time, a.Time) })
+	slices.SortStableFunc(conflicts, func(a, b Conflict) int { return cmp.Compare(b.Time, a.Time) })
 	return conflicts
 }
 
 // AllConflicts yields, in order of start, the wanted changes that have conflicts. It sweeps the schedule, so each change is compared
 // only with those that overlap it.
-func (s *Surroundings) Clashing(wanted func(*Planned) bool) iter.Seq2[*Planned, []Clash] {
-	return func(yield func(*Planned, []Clash) bool) {
+func (s *Schedule) AllConflicts(wanted func(*Planned) bool) iter.Seq2[*Planned, []Conflict] {
+	return func(yield func(*Planned, []Conflict) bool) {
 		all := slices.SortedFunc(slices.Values(s.Others), func(a, b Planned) int { return a.Start.Compare(b.Start) })
 		var running []Planned
 		for i := range all {
@@ -107,8 +107,8 @@ func (s *Surroundings) Clashing(wanted func(*Planned) bool) iter.Seq2[*Planned, 
 			}
 			later := all[i+1:]
 			during, _ := slices.BinarySearchFunc(later, current.End, func(other Planned, end time.Time) int { return other.Start.Compare(end) })
-			then := Surroundings{Others: slices.Concat(running, later[:during]), Windows: s.Windows, Near: s.Near}
-			if conflicts := then.Clashes(current); len(conflicts) > 0 && !yield(current, conflicts) {
+			then := Schedule{Others: slices.Concat(running, later[:during]), Windows: s.Windows, RelatedAssets: s.RelatedAssets}
+			if conflicts := then.Conflicts(current); len(conflicts) > 0 && !yield(current, conflicts) {
 				return
 			}
 		}
@@ -128,47 +128,47 @@ func overlap(a, b *Planned) time.Duration {
 }
 
 // conflictsBetween returns the conflicts of two overlapping changes, at most one per reason.
-func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, duration time.Duration) []Clash {
-	var conflicts []Clash
+func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, duration time.Duration) []Conflict {
+	var conflicts []Conflict
 	same := slices.IndexFunc(planned.Assets, func(asset record.ID) bool { return slices.Contains(other.Assets, asset) })
 	if same >= 0 {
-		conflicts = append(conflicts, Clash{Reason: SameAsset, Other: other.ID, Asset: planned.Assets[same], Touches: planned.Assets[same], Time: duration})
+		conflicts = append(conflicts, Conflict{Reason: SameAsset, Other: other.ID, Asset: planned.Assets[same], OtherAsset: planned.Assets[same], Time: duration})
 	} else {
 		for _, asset := range other.Assets {
 			if own, related := near[asset]; related {
-				conflicts = append(conflicts, Clash{Reason: RelatedAsset, Other: other.ID, Asset: own, Touches: asset, Time: duration})
+				conflicts = append(conflicts, Conflict{Reason: RelatedAsset, Other: other.ID, Asset: own, OtherAsset: asset, Time: duration})
 				break
 			}
 		}
 	}
 	if planned.Implementer != (record.ID{}) && planned.Implementer == other.Implementer {
-		conflicts = append(conflicts, Clash{Reason: SamePerson, Other: other.ID, Time: duration})
+		conflicts = append(conflicts, Conflict{Reason: SamePerson, Other: other.ID, Time: duration})
 	}
 	return conflicts
 }
 
 // blackoutConflicts returns a conflict if the window is a blackout that applies to the change and overlaps it.
-func (w *Window) blackoutConflicts(planned *Planned) []Clash {
+func (w *Window) blackoutConflicts(planned *Planned) []Conflict {
 	if !w.Blackout {
 		return nil
 	}
 	asset := record.ID{}
 	if at := slices.IndexFunc(planned.Assets, w.appliesTo); at >= 0 {
 		asset = planned.Assets[at]
-	} else if w.Fits != nil {
+	} else if w.AssetFilter != nil {
 		return nil
 	}
 	within := Spans(w.Times.SpansBetween(planned.Start, planned.End)).Length()
 	if within == 0 {
 		return nil
 	}
-	return []Clash{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overrides: planned.Emergency}}
+	return []Conflict{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overridable: planned.Emergency}}
 }
 
 // windowConflicts returns how long a change runs outside the maintenance windows of its assets. If an asset has several windows, any of
 // them counts.
-func (s *Surroundings) windowConflicts(planned *Planned) []Clash {
-	var conflicts []Clash
+func (s *Schedule) windowConflicts(planned *Planned) []Conflict {
+	var conflicts []Conflict
 	for _, asset := range planned.Assets {
 		var labels []string
 		var within Spans
@@ -179,9 +179,9 @@ func (s *Surroundings) windowConflicts(planned *Planned) []Clash {
 			}
 		}
 		label := strings.Join(labels, ", ")
-		outside := planned.End.Sub(planned.Start) - Joined(within).Length()
-		if len(labels) > 0 && outside > 0 && !slices.ContainsFunc(conflicts, func(c Clash) bool { return c.Label == label }) {
-			conflicts = append(conflicts, Clash{Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overrides: planned.Emergency})
+		outside := planned.End.Sub(planned.Start) - MergeSpans(within).Length()
+		if len(labels) > 0 && outside > 0 && !slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.Label == label }) {
+			conflicts = append(conflicts, Conflict{Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overridable: planned.Emergency})
 		}
 	}
 	return conflicts
@@ -194,7 +194,7 @@ const (
 
 // NextFreeSlot returns the first quarter hour after from at which the change could start without conflicts. It returns false if there
 // is none within 60 days.
-func (s *Surroundings) NextFree(planned *Planned, from time.Time) (time.Time, bool) {
+func (s *Schedule) NextFreeSlot(planned *Planned, from time.Time) (time.Time, bool) {
 	if !planned.hasDates() {
 		return time.Time{}, false
 	}
@@ -203,7 +203,7 @@ func (s *Surroundings) NextFree(planned *Planned, from time.Time) (time.Time, bo
 	for at := from.Truncate(slotStep).Add(slotStep); at.Before(from.Add(slotHorizon)); {
 		moved := *planned
 		moved.Start, moved.End = at, at.Add(length)
-		conflicts := s.Clashes(&moved)
+		conflicts := s.Conflicts(&moved)
 		if len(conflicts) == 0 {
 			return at, true
 		}
@@ -214,14 +214,14 @@ func (s *Surroundings) NextFree(planned *Planned, from time.Time) (time.Time, bo
 
 // narrowTo returns a schedule with only what could conflict with the change between from and to, so that thousands of slots can be
 // tried quickly.
-func (s *Surroundings) narrowTo(planned *Planned, from, to time.Time) *Surroundings {
+func (s *Schedule) narrowTo(planned *Planned, from, to time.Time) *Schedule {
 	throughout := *planned
 	throughout.Start, throughout.End = from, to
 	conflicting := map[record.ID]bool{}
-	for _, conflict := range s.Clashes(&throughout) {
+	for _, conflict := range s.Conflicts(&throughout) {
 		conflicting[conflict.Other] = true
 	}
-	narrowed := &Surroundings{}
+	narrowed := &Schedule{}
 	for _, other := range s.Others {
 		if conflicting[other.ID] {
 			other.Assets = planned.Assets // only the fact that it conflicts matters now, not the reason
@@ -236,7 +236,7 @@ func (s *Surroundings) narrowTo(planned *Planned, from, to time.Time) *Surroundi
 }
 
 // nextCandidate returns the first slot after at that is not before the end of the conflicting changes.
-func (s *Surroundings) nextCandidate(at time.Time, conflicts []Clash) time.Time {
+func (s *Schedule) nextCandidate(at time.Time, conflicts []Conflict) time.Time {
 	next := at.Add(slotStep)
 	for _, conflict := range conflicts {
 		for i := range s.Others {

@@ -16,24 +16,24 @@ const Change = "change"
 
 // Field names, in addition to those of the traits.
 const (
-	FieldType         = "type"
-	FieldProcedure    = "procedure" // the pre-approved template of a standard change
-	FieldReason       = "reason"
-	FieldServices     = trait.FieldServices
-	FieldAssets       = trait.FieldAssets
-	FieldImplementer  = "implementer"
-	FieldPlan         = "plan"
-	FieldTestPlan     = "test_plan"
-	FieldBackoutPlan  = "backout_plan"
-	FieldOutage       = "outage" // whether the change causes an outage for users
-	FieldRisk         = "risk"
-	FieldRiskAnswers  = "risk_answers"  // the answers to the risk questionnaire, by question key
-	FieldClashReason  = "clash_reason"  // why the change is scheduled despite a conflict
-	FieldTimingReason = "timing_reason" // why the change started outside its approved time
-	FieldOnHold       = "on_hold"
-	FieldRecorded     = "recorded" // empty means Beforehand
-	FieldResult       = "result"
-	FieldCloseCode    = "close_code"
+	FieldType           = "type"
+	FieldProcedure      = "procedure" // the pre-approved template of a standard change
+	FieldReason         = "reason"
+	FieldServices       = trait.FieldServices
+	FieldAssets         = trait.FieldAssets
+	FieldImplementer    = "implementer"
+	FieldPlan           = "plan"
+	FieldTestPlan       = "test_plan"
+	FieldBackoutPlan    = "backout_plan"
+	FieldOutage         = "outage" // whether the change causes an outage for users
+	FieldRisk           = "risk"
+	FieldRiskAnswers    = "risk_answers"  // the answers to the risk questionnaire, by question key
+	FieldConflictReason = "clash_reason"  // why the change is scheduled despite a conflict
+	FieldTimingReason   = "timing_reason" // why the change started outside its approved time
+	FieldOnHold         = "on_hold"
+	FieldRecorded       = "recorded" // empty means Beforehand
+	FieldResult         = "result"
+	FieldClosureCode    = "close_code"
 )
 
 // Change types. Each has its own path through the workflow.
@@ -75,10 +75,10 @@ func Kinds() []record.Kind {
 	plan := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true}
 	}
-	return []record.Kind{trait.Judging(trait.Compose(record.Kind{
+	return []record.Kind{trait.WithApprovedFields(trait.Compose(record.Kind{
 		Name: Change, Label: "Change", Prefix: "CHG", Title: trait.FieldTitle, Like: "ticket",
 		LinkedAs: map[string]string{"incident": link.Causes, "request": link.FollowsUp, "problem": link.FollowsUp},
-		Counted:  []record.Counted{Incidents()},
+		Counted:  []record.Counted{IncidentCount()},
 		Fields: []record.Definition{
 			{Name: FieldType, Label: "Type", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true, Choices: []record.Choice{
 				{Key: Normal, Label: "Normal", Hint: "assessed, then approved"},
@@ -102,29 +102,29 @@ func Kinds() []record.Kind {
 			{Name: FieldOutage, Label: "Outage", Rule: register, Type: record.TypeFlag, Facet: true, Judged: true},
 			{Name: FieldImplementer, Label: "Implementer", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
-			{Name: FieldRisk, Label: "Risk", Rule: register, Type: record.TypeChoice, Facet: true, Choices: Risks()},
+			{Name: FieldRisk, Label: "Risk", Rule: register, Type: record.TypeChoice, Facet: true, Choices: RiskChoices()},
 			{Name: FieldRiskAnswers, Label: "Answers about the risk", Rule: register, Type: record.TypeEntry},
 			plan(FieldPlan, "Implementation plan"),
 			plan(FieldTestPlan, "Test plan"),
 			plan(FieldBackoutPlan, "Back-out plan"),
-			{Name: FieldClashReason, Label: "Reason for planning it in spite of clashes", Rule: register, Type: record.TypeText},
+			{Name: FieldConflictReason, Label: "Reason for planning it in spite of clashes", Rule: register, Type: record.TypeText},
 			{Name: FieldTimingReason, Label: "Reason for beginning outside of the planned time", Rule: register, Type: record.TypeText},
 			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			CloseCode(),
+			ClosureCodeField(),
 			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Approved),
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasApprovals),
 		trait.FieldTitle, trait.FieldDescription, FieldReason, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan)}
 }
 
 // IncidentCount defines the count of incidents that a change has caused.
-func Incidents() record.Counted {
+func IncidentCount() record.Counted {
 	return link.Counted("incidents", "Incidents", link.Causes, "incident")
 }
 
 // ClosureCodeField defines the closure code field, which changes and releases share.
-func CloseCode() record.Definition {
-	return record.Definition{Name: FieldCloseCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+func ClosureCodeField() record.Definition {
+	return record.Definition{Name: FieldClosureCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 		{Key: Successful, Label: "Successful"},
 		{Key: WithIssues, Label: "Successful with issues"},
 		{Key: Unsuccessful, Label: "Unsuccessful"},
@@ -133,19 +133,21 @@ func CloseCode() record.Definition {
 }
 
 // ManagerRole is the role responsible for change management.
-const Managers = "service-manager"
+const ManagerRole = "service-manager"
 
 // ApproverRoles returns the roles that may approve a change for which no approver is named.
-func Judges() []string { return []string{"service-owner", Managers, "administrator"} }
+func ApproverRoles() []string { return []string{"service-owner", ManagerRole, "administrator"} }
 
 // IsBeforeApproval reports whether a change in the given state has yet to be approved.
-func Unapproved(state string) bool { return state == New || state == Assess || state == Authorize }
+func IsBeforeApproval(state string) bool {
+	return state == New || state == Assess || state == Authorize
+}
 
 // NeedsConflictCheck reports whether entering the state fixes a change's time slot, so that it must fit into the schedule.
-func Planning(state string) bool { return state == Authorize || state == Scheduled }
+func NeedsConflictCheck(state string) bool { return state == Authorize || state == Scheduled }
 
 // RiskChoices returns the risk levels as field choices, lowest first.
-func Risks() []record.Choice {
+func RiskChoices() []record.Choice {
 	choices := make([]record.Choice, 0, len(bands))
 	for _, band := range bands {
 		choices = append(choices, record.Choice{Key: string(band.risk), Label: band.label})
@@ -154,8 +156,8 @@ func Risks() []record.Choice {
 }
 
 // Workflows returns the workflow of a change. The available transitions depend on its type.
-func Lifecycles() []workflow.Definition {
-	approvers := Judges()
+func Workflows() []workflow.Definition {
+	approvers := ApproverRoles()
 	only := func(kind string) map[string][]string { return map[string][]string{FieldType: {kind}} }
 	dates := []string{trait.FieldStart, trait.FieldEnd}
 	return []workflow.Definition{{
@@ -166,7 +168,7 @@ func Lifecycles() []workflow.Definition {
 			{Key: Authorize, Label: "Approval", Phase: workflow.Open, Required: append([]string{FieldServices}, dates...)},
 			{Key: Scheduled, Label: "Scheduled", Phase: workflow.Open, Required: append([]string{FieldImplementer}, dates...)},
 			{Key: Implement, Label: "Under way", Phase: workflow.Open},
-			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{FieldCloseCode}},
+			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{FieldClosureCode}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldResult}, TasksDone: workflow.AllTasks},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
 		},

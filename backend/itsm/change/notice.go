@@ -21,17 +21,17 @@ const itemNotice = "notice"
 
 // noticeFingerprint summarises what a notice announces: the phase, start and end of the change.
 func noticeFingerprint(state *record.State) record.Value {
-	when := NoticeDue(state.Shown(trait.FieldStatus).AsText())
+	when := NoticePhase(state.Shown(trait.FieldStatus).AsText())
 	return record.Text(fmt.Sprintf("%s %d %d", when, state.Shown(trait.FieldStart).AsInstant(), state.Shown(trait.FieldEnd).AsInstant()))
 }
 
 // NoticeReply returns the reply that notifies affected users of the change's current status.
-func Telling(state *record.State, text string) record.Value {
+func NoticeReply(state *record.State, text string) record.Value {
 	return record.Named(map[string]record.Value{trait.ItemText: record.Text(text), itemNotice: noticeFingerprint(state)})
 }
 
 // IsNoticeCurrent reports whether a notice was sent and the change's phase and dates are the same as in the latest one.
-func Told(state *record.State) bool {
+func IsNoticeCurrent(state *record.State) bool {
 	for _, reply := range slices.Backward(state.Fields[trait.FieldReplies].Items) {
 		if then := reply.Value.AsNamed()[itemNotice]; len(then) > 0 {
 			return then.Equal(noticeFingerprint(state))
@@ -41,7 +41,7 @@ func Told(state *record.State) bool {
 }
 
 // NoticePhase returns the notification phase for a state, or "" if there is nothing to announce yet.
-func NoticeDue(state string) string {
+func NoticePhase(state string) string {
 	return map[string]string{Scheduled: Before, Implement: During, Review: After, Closed: After, Cancelled: After}[state]
 }
 
@@ -50,7 +50,7 @@ type Notice struct {
 	State, CloseCode string
 	Title, Reason    string
 	Start, End       string
-	Touched          []string // the affected services, or the assets if there are none
+	Affected         []string // the affected services, or the assets if there are none
 	Outage           bool
 	Contact          string
 }
@@ -61,7 +61,7 @@ func (n *Notice) Text(translate func(string) string) string {
 	add := func(sentence string, values ...any) {
 		lines = append(lines, fmt.Sprintf(translate(sentence), values...))
 	}
-	over := NoticeDue(n.State) == After
+	over := NoticePhase(n.State) == After
 	switch {
 	case n.State == Cancelled:
 		add("“%s” does not take place.", n.Title)
@@ -76,7 +76,7 @@ func (n *Notice) Text(translate func(string) string) string {
 	default:
 		add("Work on “%s” has ended, but not everything went as planned.", n.Title)
 	}
-	switch affected := strings.Join(n.Touched, ", "); {
+	switch affected := strings.Join(n.Affected, ", "); {
 	case affected == "":
 	case over:
 		add("This concerns: %s.", affected)

@@ -45,7 +45,7 @@ func (r Risk) Below(other Risk) bool { return r != "" && r.rank() < other.rank()
 const maxAnswer = 3
 
 // AnswersPerQuestion is the number of answers that every question offers.
-const AnswersEach = maxAnswer + 1
+const AnswersPerQuestion = maxAnswer + 1
 
 // Question is one weighted question of the risk questionnaire.
 type Question struct {
@@ -90,11 +90,11 @@ type RiskModel struct {
 
 // Assessment is a risk level together with how it was reached.
 type Assessment struct {
-	Risk       Risk // empty if it cannot be determined yet
-	Score      int  // 0 to 100, from the answers; -1 while an answer is missing
-	Sum, Most  int  // the weighted sum of the answers, and its maximum
-	Condition  string
-	Unanswered []string // the keys of the unanswered questions
+	Risk        Risk // empty if it cannot be determined yet
+	Score       int  // 0 to 100, from the answers; -1 while an answer is missing
+	Sum, MaxSum int  // the weighted sum of the answers, and its maximum
+	Condition   string
+	Unanswered  []string // the keys of the unanswered questions
 }
 
 // Assess computes the risk of a change from the answers (by question key) and from the first matching condition. The higher of the two
@@ -102,7 +102,7 @@ type Assessment struct {
 func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 	a := Assessment{Score: -1}
 	for _, question := range s.Questions {
-		a.Most += question.Weight * maxAnswer
+		a.MaxSum += question.Weight * maxAnswer
 		answer, given := answers[question.Key]
 		if !given || answer < 0 || answer > maxAnswer {
 			a.Unanswered = append(a.Unanswered, question.Key)
@@ -110,8 +110,8 @@ func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 		}
 		a.Sum += question.Weight * answer
 	}
-	if len(a.Unanswered) == 0 && a.Most > 0 {
-		a.Score = (200*a.Sum + a.Most) / (2 * a.Most) // rounded half up
+	if len(a.Unanswered) == 0 && a.MaxSum > 0 {
+		a.Score = (200*a.Sum + a.MaxSum) / (2 * a.MaxSum) // rounded half up
 		for _, band := range bands {
 			if a.Score >= band.from {
 				a.Risk = band.risk
@@ -132,7 +132,7 @@ func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 }
 
 // ParseAnswers decodes the value of FieldRiskAnswers.
-func Answers(value record.Value) map[string]int {
+func ParseAnswers(value record.Value) map[string]int {
 	answers := map[string]int{}
 	for key, answer := range value.AsNamed() {
 		if place, err := strconv.Atoi(answer.AsText()); err == nil {
@@ -143,7 +143,7 @@ func Answers(value record.Value) map[string]int {
 }
 
 // DefaultRiskModel returns the risk model that applies if none is configured.
-func Usual() RiskModel {
+func DefaultRiskModel() RiskModel {
 	return RiskModel{
 		Questions: []Question{
 			{"criticality", "How much hangs on the services?", 4, []string{"Hardly anything", "Some people notice", "A department stands still", "The organisation stands still"}},

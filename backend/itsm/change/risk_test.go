@@ -10,14 +10,14 @@ import (
 // novelty.
 func answered(places ...int) map[string]int {
 	answers := map[string]int{}
-	for i, question := range change.Usual().Questions {
+	for i, question := range change.DefaultRiskModel().Questions {
 		answers[question.Key] = places[i]
 	}
 	return answers
 }
 
 func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
-	scale := change.RiskModel{Questions: change.Usual().Questions}
+	scale := change.RiskModel{Questions: change.DefaultRiskModel().Questions}
 	for _, c := range []struct {
 		name    string
 		answers map[string]int
@@ -30,7 +30,7 @@ func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
 		{"nothing at all", answered(0, 0, 0, 0, 0, 0, 0), 0, change.Low},
 	} {
 		got := scale.Assess(c.answers, change.Facts{})
-		if got.Score != c.score || got.Risk != c.want || got.Most != 54 {
+		if got.Score != c.score || got.Risk != c.want || got.MaxSum != 54 {
 			t.Errorf("%s: %d of 54 gives %d, %s, want %d, %s", c.name, got.Sum, got.Score, got.Risk, c.score, c.want)
 		}
 	}
@@ -41,8 +41,8 @@ func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
 	}
 }
 
-func TestTheGraverOfAnswersAndConditionsCounts(t *testing.T) {
-	scale := change.Usual()
+func TestHigherRiskOfAnswersAndConditionsApplies(t *testing.T) {
+	scale := change.DefaultRiskModel()
 	critical := change.Facts{LeadHours: 200, Values: map[string][]string{"service_class": {"deferrable", "critical"}, "outage": {"yes"}, "type": {"normal"}}}
 	if got := scale.Assess(answered(0, 0, 0, 0, 0, 0, 0), critical); got.Risk != change.High || got.Condition == "" {
 		t.Errorf("an outage of a critical service is %s because of %q", got.Risk, got.Condition)

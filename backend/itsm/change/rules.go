@@ -10,9 +10,9 @@ import (
 
 // Rules are an organisation's change management settings.
 type Rules struct {
-	Scale   RiskModel
-	Periods []Period
-	Office  *sla.Calendar // defines working days and holidays; if nil, every day is a working day
+	RiskModel RiskModel
+	Periods   []Period
+	Office    *sla.Calendar // defines working days and holidays; if nil, every day is a working day
 }
 
 // Period is a configured maintenance window or blackout, with its scope as written in the configuration.
@@ -28,11 +28,11 @@ type Period struct {
 }
 
 // AppliesToAll reports whether a period has no scope and so applies to every change.
-func (p *Period) ForAll() bool { return len(p.Classes)+len(p.Assets)+len(p.Services) == 0 }
+func (p *Period) AppliesToAll() bool { return len(p.Classes)+len(p.Assets)+len(p.Services) == 0 }
 
 // DeriveRisk returns the value of the risk field, or nil while the risk cannot be determined.
-func (r *Rules) Follows(value func(field string) record.Value, facts Facts) map[string]record.Value {
-	found := r.Scale.Assess(Answers(value(FieldRiskAnswers)), facts)
+func (r *Rules) DeriveRisk(value func(field string) record.Value, facts Facts) map[string]record.Value {
+	found := r.RiskModel.Assess(ParseAnswers(value(FieldRiskAnswers)), facts)
 	if found.Risk == "" {
 		return nil
 	}
@@ -41,23 +41,23 @@ func (r *Rules) Follows(value func(field string) record.Value, facts Facts) map[
 
 // DefaultApproval returns the approval policy that applies if none is configured. Emergency: any change manager. Low risk: one peer.
 // Moderate: one change manager. High: two. Very high: all, plus the service owners.
-func UsualApproval() *approval.Policy {
+func DefaultApproval() *approval.Policy {
 	const board = "Change advisory board"
 	planned := []string{Normal, Standard}
-	forRisk := func(risk Risk, group approval.Asked) approval.Asked {
+	forRisk := func(risk Risk, group approval.GroupRule) approval.GroupRule {
 		group.When = map[string][]string{FieldType: planned, FieldRisk: {string(risk)}}
 		if risk == Moderate { // also covers an unassessed risk: a change with no approver group would be approved automatically
 			group.When[FieldRisk] = append(group.When[FieldRisk], "")
 		}
 		return group
 	}
-	return &approval.Policy{Groups: []approval.Asked{
-		{Label: "Whoever can be reached", Role: Managers, Quorum: approval.Any, When: map[string][]string{FieldType: {Emergency}}},
-		forRisk(Low, approval.Asked{Label: "A colleague", Colleagues: true, Quorum: approval.Any}),
-		forRisk(Moderate, approval.Asked{Label: "Change management", Role: Managers, Quorum: approval.Any}),
-		forRisk(High, approval.Asked{Label: board, Role: Managers, Quorum: "2"}),
-		forRisk(VeryHigh, approval.Asked{Label: board, Role: Managers, Quorum: approval.All}),
-		forRisk(VeryHigh, approval.Asked{Label: "Owners of the services", Owner: true, Quorum: approval.All}),
+	return &approval.Policy{Groups: []approval.GroupRule{
+		{Label: "Whoever can be reached", Role: ManagerRole, Quorum: approval.Any, When: map[string][]string{FieldType: {Emergency}}},
+		forRisk(Low, approval.GroupRule{Label: "A colleague", Colleagues: true, Quorum: approval.Any}),
+		forRisk(Moderate, approval.GroupRule{Label: "Change management", Role: ManagerRole, Quorum: approval.Any}),
+		forRisk(High, approval.GroupRule{Label: board, Role: ManagerRole, Quorum: "2"}),
+		forRisk(VeryHigh, approval.GroupRule{Label: board, Role: ManagerRole, Quorum: approval.All}),
+		forRisk(VeryHigh, approval.GroupRule{Label: "Owners of the services", Owner: true, Quorum: approval.All}),
 	}}
 }
 
@@ -67,9 +67,9 @@ func IsEmergency(value func(field string) record.Value) bool {
 }
 
 // MissingFields requires a closure code before a retrospectively recorded change is submitted for approval.
-func Lacking(to string, value func(field string) record.Value) []string {
-	if to == Authorize && value(FieldRecorded).AsText() == Afterwards && len(value(FieldCloseCode)) == 0 {
-		return []string{FieldCloseCode}
+func MissingFields(to string, value func(field string) record.Value) []string {
+	if to == Authorize && value(FieldRecorded).AsText() == Afterwards && len(value(FieldClosureCode)) == 0 {
+		return []string{FieldClosureCode}
 	}
 	return nil
 }

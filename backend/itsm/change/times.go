@@ -43,7 +43,7 @@ func (s Spans) SpansBetween(from, to time.Time) []sla.Span {
 }
 
 // MergeSpans sorts spans in place and returns them with overlapping and adjacent ones merged.
-func Joined(spans Spans) Spans {
+func MergeSpans(spans Spans) Spans {
 	slices.SortFunc(spans, func(a, b sla.Span) int { return a.From.Compare(b.From) })
 	var all Spans
 	for _, span := range spans {
@@ -59,7 +59,7 @@ func Joined(spans Spans) Spans {
 }
 
 // Recurring is a set of intervals that recur on certain days, between two wall-clock times.
-type Repeated struct {
+type Recurring struct {
 	Starts func(from, to time.Time) []time.Time // returns the start times, in their own time zone
 	// Until is the end of each interval in seconds after the midnight before its start. It exceeds a day if the interval ends on the
 	// next day.
@@ -67,10 +67,10 @@ type Repeated struct {
 }
 
 // SpansBetween returns the occurrences clipped to [from, to).
-func (r Repeated) SpansBetween(from, to time.Time) []sla.Span {
+func (r Recurring) SpansBetween(from, to time.Time) []sla.Span {
 	var spans Spans
 	for _, start := range r.Starts(from.AddDate(0, 0, -2), to) {
 		spans = append(spans, sla.Span{From: start, To: time.Date(start.Year(), start.Month(), start.Day(), 0, 0, r.Until, 0, start.Location())})
 	}
-	return Joined(spans).SpansBetween(from, to)
+	return MergeSpans(spans).SpansBetween(from, to)
 }

@@ -8,7 +8,7 @@ type TrackRecord struct {
 }
 
 // Add counts a finished change. It succeeded if it was closed as successful, with or without issues, and caused no incident.
-func (t *TrackRecord) Count(closeCode string, incidents int) {
+func (t *TrackRecord) Add(closeCode string, incidents int) {
 	t.Done++
 	if (closeCode == Successful || closeCode == WithIssues) && incidents == 0 {
 		t.Successful++
@@ -20,12 +20,12 @@ const QuestionHistory = "history"
 
 // A track record uses at most the MaxHistory newest changes and needs at least minHistory.
 const (
-	PastMost   = 20
+	MaxHistory = 20
 	minHistory = 3
 )
 
 // SuggestedAnswer returns the safest answer to QuestionHistory that past results justify. It returns false if there are too few.
-func (t TrackRecord) Answer() (int, bool) {
+func (t TrackRecord) SuggestedAnswer() (int, bool) {
 	switch {
 	case t.Done < minHistory:
 		return 0, false
@@ -40,4 +40,4 @@ func (t TrackRecord) Answer() (int, bool) {
 }
 
 // IncidentAttributionWindow is how long after a change ends an incident on what it affected is suggested as caused by it.
-const Aftermath = 3 * 24 * time.Hour
+const IncidentAttributionWindow = 3 * 24 * time.Hour

@@ -11,10 +11,10 @@ import (
 )
 
 // Someone who customises a built-in workflow starts from its exact definition.
-func TestANewFileOfALifeCycleSaysWhatIsBuiltIn(t *testing.T) {
+func TestInitialTextOfWorkflowFileIsTheBuiltInWorkflow(t *testing.T) {
 	for _, builtIn := range itsm.Workflows() {
 		file := "workflows/" + builtIn.Kind + ".yaml"
-		if ticket.Is(builtIn.Kind) {
+		if ticket.IsTicket(builtIn.Kind) {
 			continue // ticket workflows are in the starter configuration
 		}
 		tree, err := config.Starter()

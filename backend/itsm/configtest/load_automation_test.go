@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/itsm"
 )
 
-func TestARuleAndARecurringTicketSayWhatIsWrongWithThem(t *testing.T) {
+func TestInvalidRulesAndRecurringTicketsAreReported(t *testing.T) {
 	const rule = "label: Printers\nwhen: [created]\nif: {title: [printer]}\nthen: {tags: [printer]}\n"
 	const macro = "label: Wait\ndigit: 7\nthen: {status: on_hold}\n"
 	const tapes = "label: Tapes\nevery: week\ndays: [monday]\nat: \"08:00\"\ncalendar: office\nfields: {title: Tapes}\n"
@@ -41,7 +41,7 @@ func TestARuleAndARecurringTicketSayWhatIsWrongWithThem(t *testing.T) {
 		tree := starter(t)
 		tree[c.file] = strings.Replace(c.content, c.written, c.become, 1)
 		_, problems := itsm.ConfigSchema().Load(tree)
-		told := slices.ContainsFunc(problems, func(m config.Mistake) bool { return strings.Contains(m.What, c.said) && m.File == c.file })
+		told := slices.ContainsFunc(problems, func(m config.Problem) bool { return strings.Contains(m.What, c.said) && m.File == c.file })
 		if c.said == "" && len(problems) > 0 || c.said != "" && !told {
 			t.Errorf("%q in place of %q: %v, want a word on %q", c.become, c.written, problems, c.said)
 		}

@@ -24,7 +24,7 @@ func shownAttributes(t *testing.T, made *config.Configuration, class string) []s
 			}
 			return nil
 		}
-		if key, own := strings.CutPrefix(field.Name, record.OwnPrefix); own && field.Shown(value) {
+		if key, own := strings.CutPrefix(field.Name, record.CustomFieldPrefix); own && field.Shown(value) {
 			names = append(names, key)
 		}
 	}
@@ -40,7 +40,7 @@ func labels(made *config.Configuration) []string {
 	return all
 }
 
-func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
+func TestClassInheritsAttributes(t *testing.T) {
 	tree := starter(t)
 	tree["classes/drone.yaml"] = "label: Drone\nparent: tablet\nattributes:\n  - {key: range, label: Range, type: number, unit: km}\n"
 	made := load(t, tree)
@@ -63,7 +63,7 @@ func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
 }
 
 // A site that predates classes has the built-in ones. A file can replace one or mark it as unused.
-func TestClassesAreThereWithoutAFile(t *testing.T) {
+func TestBuiltInClassesNeedNoFile(t *testing.T) {
 	tree := starter(t)
 	for file := range tree {
 		if strings.HasPrefix(file, "classes/") {
@@ -82,7 +82,7 @@ func TestClassesAreThereWithoutAFile(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongWithAClassIsTold(t *testing.T) {
+func TestInvalidClassesAreReported(t *testing.T) {
 	for file, want := range map[string]string{
 		"label: Drone\nparent: plane\n": `There is no class "plane".`,
 		"label: Drone\nparent: drone\n": `"drone" is itself a sort of "drone".`,

@@ -11,7 +11,7 @@ import (
 )
 
 // Every file can refer to a custom field by its key alone, whichever file defines it.
-func TestOwnFieldsAreCalledByTheirKeys(t *testing.T) {
+func TestCustomFieldsAreReferencedByKey(t *testing.T) {
 	kinds := itsm.ConfigSchema().KindNames()
 	tree := starter(t)
 	in := "kinds: [" + strings.Join(kinds, ", ") + "]\nfields:\n"
@@ -54,7 +54,7 @@ func TestOwnFieldsAreCalledByTheirKeys(t *testing.T) {
 	}
 }
 
-func TestAFieldThatNothingAsksForIsANotice(t *testing.T) {
+func TestFieldThatIsNeverShownIsANotice(t *testing.T) {
 	tree := starter(t)
 	tree["fields/a.yaml"] = "kinds: [incident, asset]\nfields:\n  - {key: shelf, label: Shelf, type: text, shown_when: {category: [hardware]}}\n"
 	made := load(t, tree)
@@ -85,7 +85,7 @@ fields:
 }
 
 // A misspelt action is reported in the rights file where it is written, not in the roles file that it extends.
-func TestAnUnknownActionIsToldInItsOwnFile(t *testing.T) {
+func TestUnknownActionIsReportedInItsOwnFile(t *testing.T) {
 	tree := starter(t)
 	tree["rights/problems.yaml"] = "rights:\n  - role: technician\n    may: [problem.edit, problm.edit]\n"
 	made := load(t, tree)

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/itsm"
 )
 
-func TestAFormSaysWhatIsWrongWithIt(t *testing.T) {
+func TestInvalidFormsAreReported(t *testing.T) {
 	tree, err := config.Starter()
 	if err != nil {
 		t.Fatal(err)
@@ -27,7 +27,7 @@ func TestAFormSaysWhatIsWrongWithIt(t *testing.T) {
 		content := strings.Replace(tree["forms/laptop.yaml"], written, become, 1)
 		wrong["forms/laptop.yaml"] = content
 		_, problems := itsm.ConfigSchema().Load(wrong)
-		if !slices.ContainsFunc(problems, func(m config.Mistake) bool { return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml" }) {
+		if !slices.ContainsFunc(problems, func(m config.Problem) bool { return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml" }) {
 			t.Errorf("%s: %v", written, problems)
 		}
 	}

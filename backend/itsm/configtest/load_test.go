@@ -67,7 +67,7 @@ func TestStarterWorkflows(t *testing.T) {
 }
 
 // Checks the transitions that the starter workflows allow and those that they forbid.
-func TestTheStepsOfRequestsAndIncidents(t *testing.T) {
+func TestRequestAndIncidentTransitions(t *testing.T) {
 	made := load(t, starter(t))
 	for _, c := range []struct {
 		kind, from, to string
@@ -271,7 +271,7 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			if made != nil || len(problems) == 0 {
 				t.Fatal("it was accepted")
 			}
-			p := problems[max(0, slices.IndexFunc(problems, func(p config.Mistake) bool { return strings.Contains(p.What, c.what) }))]
+			p := problems[max(0, slices.IndexFunc(problems, func(p config.Problem) bool { return strings.Contains(p.What, c.what) }))]
 			if p.File != c.file || !strings.Contains(p.What, c.what) || !strings.HasPrefix(strings.Join(p.Allowed, " "), c.allowed) {
 				t.Errorf("got %+v", p)
 			}
@@ -313,7 +313,7 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 }
 
 // The first release rejects unknown file names in the folders that it knows, and ignores other folders.
-func TestTheLifeCycleOfALaterKindLiesWhereOldDevicesPassOver(t *testing.T) {
+func TestLaterWorkflowsAreStoredWhereOldDevicesIgnoreThem(t *testing.T) {
 	place := itsm.ConfigSchema().StoredPath("workflows/problem.yaml")
 	if place != "workflows/kinds/problem.yaml" || itsm.ConfigSchema().StoredPath("workflows/incident.yaml") != "workflows/incident.yaml" ||
 		itsm.ConfigSchema().StoredPath("sla/x.yaml") != "sla/x.yaml" {
@@ -351,26 +351,26 @@ func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	}
 }
 
-func TestAServiceLevelSaysMoreInAFileOfItsOwn(t *testing.T) {
+func TestSLAOptionsFile(t *testing.T) {
 	tree := starter(t)
 	tree["levels/standard.yaml"] = "keep_informed: true\nwhen_reopened: begins anew\napproval: 4 hours\n" +
 		"agreements:\n  - {team: Network, within: 2 hours, priorities: [\"1\"]}\n"
 	_, promise, found := load(t, tree).SLA.Choose("incident", "", "1")
-	if !found || !promise.Manner.KeepInformed || !promise.Manner.AnewWhenReopened || promise.Approval.String() != "4 hours" {
+	if !found || !promise.Options.KeepInformed || !promise.Options.RestartOnReopen || promise.Approval.String() != "4 hours" {
 		t.Fatalf("promised %+v", promise)
 	}
-	if agreed, calendar := promise.For(sla.Agreement, "Network"); agreed.String() != "2 hours" || calendar != nil {
+	if agreed, calendar := promise.TargetFor(sla.Agreement, "Network"); agreed.String() != "2 hours" || calendar != nil {
 		t.Errorf("the network team has %s", agreed)
 	}
-	if !slices.Equal(promise.Manner.Steps, sla.UsualReminders()) {
-		t.Errorf("steps %v", promise.Manner.Steps)
+	if !slices.Equal(promise.Options.Steps, sla.DefaultReminders()) {
+		t.Errorf("steps %v", promise.Options.Steps)
 	}
 	if _, other, _ := load(t, tree).SLA.Choose("incident", "", "2"); len(other.Agreements) > 0 {
 		t.Errorf("of another priority: %+v", other.Agreements)
 	}
 	tree["levels/standard.yaml"] = "steps:\n  - clock: resolution\n    at: [50%, 75%, 30 minutes before, 2 hours after]\n"
-	if _, promise, _ := load(t, tree).SLA.Choose("incident", "", "1"); len(promise.Manner.Steps) != 4 {
-		t.Errorf("steps %v", promise.Manner.Steps)
+	if _, promise, _ := load(t, tree).SLA.Choose("incident", "", "1"); len(promise.Options.Steps) != 4 {
+		t.Errorf("steps %v", promise.Options.Steps)
 	}
 	tree["levels/standard.yaml"] = "steps:\n  - {clock: resolution, at: [soon]}\nagreements:\n  - {team: Network, within: 2 days}\n"
 	if _, problems := itsm.ConfigSchema().Load(tree); len(problems) != 2 || problems[0].Line != 2 || problems[1].Line != 4 {
@@ -378,7 +378,7 @@ func TestAServiceLevelSaysMoreInAFileOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestHoursMayStandWithinBraces(t *testing.T) {
+func TestTimeRangesInFlowMappings(t *testing.T) {
 	tree := starter(t)
 	tree["calendars/nested.yaml"] = "label: Nested\nzone: UTC\nweek: {monday: [08:00-12:00, 13:00-17:00]}\n" +
 		"exceptions:\n  - {date: 2026-12-24, name: Half a day, windows: [08:00-12:00]}\n"
@@ -406,17 +406,17 @@ func TestFilesThatAreMissing(t *testing.T) {
 	}
 }
 
-func TestWhatNewTicketsHaveWhereNobodySaysOtherwise(t *testing.T) {
+func TestTicketDefaults(t *testing.T) {
 	tree := starter(t)
-	if got := load(t, tree).Priorities.Usual(); got != (priority.Usual{Impact: "3", Urgency: "2"}) {
+	if got := load(t, tree).Priorities.Defaults(); got != (priority.Defaults{Impact: "3", Urgency: "2"}) {
 		t.Errorf("of the starter: %+v", got)
 	}
 	delete(tree, "defaults/tickets.yaml")
-	if got := load(t, tree).Priorities.Usual(); got != (priority.Usual{Impact: "3", Urgency: "2"}) {
+	if got := load(t, tree).Priorities.Defaults(); got != (priority.Defaults{Impact: "3", Urgency: "2"}) {
 		t.Errorf("of a configuration from before there was the file: %+v", got)
 	}
 	tree["defaults/tickets.yaml"] = "urgency: \"3\"\n"
-	if got := load(t, tree).Priorities.Usual(); got != (priority.Usual{Impact: "3", Urgency: "3"}) {
+	if got := load(t, tree).Priorities.Defaults(); got != (priority.Defaults{Impact: "3", Urgency: "3"}) {
 		t.Errorf("of a file that names one: %+v", got)
 	}
 	tree["defaults/tickets.yaml"] = "urgency: \"3\"\nimpact: high\n"
@@ -435,7 +435,7 @@ func TestOnlyOneServiceLevelIsTheDefault(t *testing.T) {
 	}
 }
 
-func TestAllProblemsAreToldAtOnce(t *testing.T) {
+func TestAllProblemsAreReportedAtOnce(t *testing.T) {
 	tree := starter(t)
 	tree["roles.yaml"] += "  - key: extra\n    label: Extra\n    may: [fly]\n  - key: more\n    lable: More\n    may: []\n"
 	tree["priorities.yaml"] = strings.Replace(tree["priorities.yaml"], `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, 1)

@@ -12,7 +12,7 @@ import (
 )
 
 // formatProblems returns the problems of a file as "line: message", with the suggested value.
-func formatProblems(mistakes []config.Mistake, file string) []string {
+func formatProblems(mistakes []config.Problem, file string) []string {
 	var all []string
 	for _, m := range mistakes {
 		if m.File != file {
@@ -28,7 +28,7 @@ func formatProblems(mistakes []config.Mistake, file string) []string {
 }
 
 // One run reports everything about a file: invalid values, broken rules and ignored entries.
-func TestAllMistakesOfAFileAreToldAtOnce(t *testing.T) {
+func TestAllProblemsOfAFileAreReportedAtOnce(t *testing.T) {
 	tree := starter(t)
 	const file = "fields/shop.yaml"
 	tree[file] = `kinds: [asset, problm]
@@ -63,7 +63,7 @@ fields:
 }
 
 // Follow-on errors are not reported, such as the transitions of a state with a misspelt key, or the files that name an unreadable role.
-func TestOneMistakeIsToldOnce(t *testing.T) {
+func TestFollowOnProblemsAreSuppressed(t *testing.T) {
 	for _, c := range []struct{ file, text, written, want string }{
 		{"workflows/incident.yaml", "key: assigned", "kee: assigned", `"key" is missing here.`},
 		{"workflows/incident.yaml", "initial: true", "initial: yess", "initial needs true or false."},
@@ -88,7 +88,7 @@ func TestOneMistakeIsToldOnce(t *testing.T) {
 // one having rejected the input.
 //
 //holdfast:slow
-func TestAnySpoiltLineIsSurvived(t *testing.T) {
+func TestCorruptedLinesDoNotCrashLoading(t *testing.T) {
 	whole := starter(t)
 	const every = 53 // only a sample, because all lines would take minutes
 	for at, file := range slices.Sorted(maps.Keys(whole)) {

@@ -11,13 +11,13 @@ import (
 )
 
 // A site that started with an older starter configuration gets the later additions in its language, and keeps its own changes.
-func TestAnOlderSiteGetsWhatTheStarterHasByNow(t *testing.T) {
+func TestOlderSiteGetsStarterAdditions(t *testing.T) {
 	for language, begin := range map[string]func() (config.Tree, error){"English": config.Starter, "German": config.GermanStarter} {
 		whole, err := begin()
 		if err != nil {
 			t.Fatal(err)
 		}
-		if news, err := itsm.ConfigSchema().StarterNews(whole); err != nil || len(news) > 0 {
+		if news, err := itsm.ConfigSchema().StarterAdditions(whole); err != nil || len(news) > 0 {
 			t.Errorf("%s: a new site lacks %v: %v", language, slices.Collect(maps.Keys(news)), err)
 		}
 		old := maps.Clone(whole)
@@ -27,7 +27,7 @@ func TestAnOlderSiteGetsWhatTheStarterHasByNow(t *testing.T) {
 		old["forms/laptop.yaml"] += "# ours\n"
 		at := strings.LastIndex(old["roles.yaml"], "\n  - key:")
 		old["roles.yaml"] = "# our roles\n" + old["roles.yaml"][:at+1]
-		news, err := itsm.ConfigSchema().StarterNews(old)
+		news, err := itsm.ConfigSchema().StarterAdditions(old)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,11 +43,11 @@ func TestAnOlderSiteGetsWhatTheStarterHasByNow(t *testing.T) {
 	}
 }
 
-func TestWhatDoesNotFitASiteIsNotOffered(t *testing.T) {
+func TestInvalidAdditionsAreNotOffered(t *testing.T) {
 	tree := starter(t)
 	delete(tree, "macros/waits-for-parts.yaml")
 	tree["workflows/incident.yaml"] = strings.ReplaceAll(tree["workflows/incident.yaml"], "on_hold", "parked")
-	news, err := itsm.ConfigSchema().StarterNews(tree)
+	news, err := itsm.ConfigSchema().StarterAdditions(tree)
 	if err != nil || len(news) > 0 {
 		t.Errorf("offered are %v: %v", slices.Collect(maps.Keys(news)), err)
 	}

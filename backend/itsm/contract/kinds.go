@@ -20,21 +20,21 @@ const Contract = "contract"
 
 // Field names, in addition to those of the traits.
 const (
-	FieldSupplier      = "supplier"
-	FieldReference     = "reference" // the supplier's contract number
-	FieldCategory      = "category"
-	FieldStart         = trait.FieldStart
-	FieldEnd           = trait.FieldEnd // the last day of the term
-	FieldNotice        = "notice"
-	FieldNoticeUnit    = "notice_unit"
-	FieldRenewal       = "renewal"
-	FieldRenewalMonths = "renewal_months"
-	FieldNoticeUntil   = "notice_until" // derived from the end and the notice period
-	FieldNoticeGiven   = "notice_given_on"
-	FieldPrice         = "price"
-	FieldPeriod        = "price_period"
-	FieldYearly        = "yearly_cost" // derived from the price and its period
-	FieldReminded      = "reminded"    // the reminder that the owner has acknowledged; see ReminderDays
+	FieldSupplier       = "supplier"
+	FieldReference      = "reference" // the supplier's contract number
+	FieldCategory       = "category"
+	FieldStart          = trait.FieldStart
+	FieldEnd            = trait.FieldEnd // the last day of the term
+	FieldNotice         = "notice"
+	FieldNoticeUnit     = "notice_unit"
+	FieldRenewal        = "renewal"
+	FieldRenewalMonths  = "renewal_months"
+	FieldNoticeDeadline = "notice_until" // derived from the end and the notice period
+	FieldNoticeGiven    = "notice_given_on"
+	FieldPrice          = "price"
+	FieldPeriod         = "price_period"
+	FieldAnnualCost     = "yearly_cost" // derived from the price and its period
+	FieldReminded       = "reminded"    // the reminder that the owner has acknowledged; see ReminderDays
 )
 
 // States of a contract.
@@ -76,7 +76,7 @@ func Kinds() []record.Kind {
 				Name: FieldRenewalMonths, Label: "Renewed by (months)", Rule: register, Type: record.TypeInteger, Judged: true,
 				ShownWhen: []record.Condition{{Field: FieldRenewal, Values: []string{string(ByMonths)}}},
 			},
-			{Name: FieldNoticeUntil, Label: "Notice until", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldNoticeDeadline, Label: "Notice until", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldNoticeGiven, Label: "Notice given on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney, Judged: true},
@@ -84,15 +84,15 @@ func Kinds() []record.Kind {
 				{Key: string(PerMonth), Label: "A month"}, {Key: string(PerQuarter), Label: "A quarter"}, {Key: string(PerHalfYear), Label: "Half a year"},
 				{Key: string(PerYear), Label: "A year"}, {Key: string(Once), Label: "The whole term"},
 			}},
-			{Name: FieldYearly, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
+			{Name: FieldAnnualCost, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
 			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
 			{Name: FieldReminded, Label: "Reminder noted", Rule: register, Type: record.TypeText},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Approved, trait.Brought, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.HasApprovals, trait.Imported, trait.Linked)}
 }
 
 // Workflows returns the workflow of a contract. It becomes active and expires automatically on its dates.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	approvers := []string{"service-manager", "administrator"}
 	return []workflow.Definition{{
 		Kind: Contract,
@@ -138,7 +138,7 @@ func dateFromValue(value record.Value, zone *time.Location) sla.Date {
 	if len(value) == 0 {
 		return sla.Date{}
 	}
-	return sla.DateMeant(value.AsInstant().Time(), zone)
+	return sla.DateFromStored(value.AsInstant().Time(), zone)
 }
 
 func dateValue(day sla.Date, zone *time.Location) record.Value {
@@ -150,7 +150,7 @@ func dateValue(day sla.Date, zone *time.Location) record.Value {
 
 // DerivedFields computes the notice deadline, the annual cost and, for a contract without an end that renews by calendar period, the
 // end of its first term.
-func Implied(value func(field string) record.Value, zone *time.Location) map[string]record.Value {
+func DerivedFields(value func(field string) record.Value, zone *time.Location) map[string]record.Value {
 	terms := TermsOf(value, zone)
 	start := dateFromValue(value(FieldStart), zone)
 	derived := map[string]record.Value{}
@@ -159,11 +159,11 @@ func Implied(value func(field string) record.Value, zone *time.Location) map[str
 			derived[FieldEnd] = dateValue(terms.End, zone)
 		}
 	}
-	derived[FieldNoticeUntil] = dateValue(terms.NoticeUntil(), zone)
-	derived[FieldYearly] = nil
+	derived[FieldNoticeDeadline] = dateValue(terms.NoticeDeadline(), zone)
+	derived[FieldAnnualCost] = nil
 	if price := value(FieldPrice); len(price) > 0 {
 		if yearly := AnnualCost(price.AsInteger(), Period(value(FieldPeriod).AsText()), start, terms.End); yearly != 0 {
-			derived[FieldYearly] = record.Integer(yearly)
+			derived[FieldAnnualCost] = record.Integer(yearly)
 		}
 	}
 	return derived
@@ -171,13 +171,13 @@ func Implied(value func(field string) record.Value, zone *time.Location) map[str
 
 // AutoRenewal returns when a contract renews automatically because no notice was given, and the field values to set then. The time is
 // zero if it does not renew. replaced is true if a successor contract exists.
-func Prolonged(
+func AutoRenewal(
 	value func(field string) record.Value, zone *time.Location, replaced bool, now time.Time,
 ) (at time.Time, updates map[string]record.Value) {
 	terms := TermsOf(value, zone)
-	if value(trait.FieldStatus).AsText() != Active || len(value(FieldNoticeGiven)) > 0 || replaced || !terms.GoesOn() {
+	if value(trait.FieldStatus).AsText() != Active || len(value(FieldNoticeGiven)) > 0 || replaced || !terms.RenewsAutomatically() {
 		return time.Time{}, nil
 	}
-	next := terms.On(sla.DateOf(now.In(zone)))
-	return terms.NoticeUntil().Add(1).Midnight(zone), map[string]record.Value{FieldEnd: dateValue(next.End, zone)}
+	next := terms.AsOf(sla.DateOf(now.In(zone)))
+	return terms.NoticeDeadline().Add(1).Midnight(zone), map[string]record.Value{FieldEnd: dateValue(next.End, zone)}
 }

@@ -49,16 +49,16 @@ func (n Notice) End(given record.Value, history []record.Change) (end record.Val
 func (n Notice) endAfter(agreed sla.Date, given record.Value) sla.Date {
 	terms := n.Terms
 	terms.End = agreed
-	return terms.On(dateFromValue(given, n.Zone)).End
+	return terms.AsOf(dateFromValue(given, n.Zone)).End
 }
 
 // IsReactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today
 // or later, or the notice that stopped its automatic renewal is withdrawn. replaced is true if a successor contract exists.
-func Reactivated(before, after func(field string) record.Value, zone *time.Location, replaced bool, today sla.Date) bool {
+func IsReactivated(before, after func(field string) record.Value, zone *time.Location, replaced bool, today sla.Date) bool {
 	was, terms := TermsOf(before, zone), TermsOf(after, zone)
 	if was.End.IsZero() || !was.End.Before(today) || terms.End.IsZero() {
 		return false
 	}
 	withdrawn := len(before(FieldNoticeGiven)) > 0 && len(after(FieldNoticeGiven)) == 0
-	return !terms.End.Before(today) || withdrawn && !replaced && terms.GoesOn()
+	return !terms.End.Before(today) || withdrawn && !replaced && terms.RenewsAutomatically()
 }

@@ -9,7 +9,7 @@ func NextTerm(terms Terms, start, today sla.Date) (from, until sla.Date) {
 		return today, sla.Date{}
 	}
 	from = terms.End.Add(1)
-	if terms.GoesOn() {
+	if terms.RenewsAutomatically() {
 		return from, terms.Renewed().End
 	}
 	if start.IsZero() || !start.Before(from) {

@@ -42,7 +42,7 @@ type Terms struct {
 }
 
 // NoticeDeadline returns the last day on which notice can be given for the end of the term, or zero if there is no end.
-func (t Terms) NoticeUntil() sla.Date {
+func (t Terms) NoticeDeadline() sla.Date {
 	if t.End.IsZero() {
 		return sla.Date{}
 	}
@@ -59,7 +59,7 @@ func (t Terms) NoticeUntil() sla.Date {
 }
 
 // RenewsAutomatically reports whether the contract renews if no notice is given.
-func (t Terms) GoesOn() bool { return !t.End.IsZero() && t.renewalMonths() > 0 }
+func (t Terms) RenewsAutomatically() bool { return !t.End.IsZero() && t.renewalMonths() > 0 }
 
 // renewalMonths returns the length of one renewal, or 0 if the contract does not renew.
 func (t Terms) renewalMonths() int {
@@ -85,8 +85,8 @@ func (t Terms) Renewed() Terms {
 }
 
 // AsOf returns the terms on a day if no notice was given before it: each missed notice deadline renews the contract.
-func (t Terms) On(day sla.Date) Terms {
-	for t.GoesOn() && t.NoticeUntil().Before(day) {
+func (t Terms) AsOf(day sla.Date) Terms {
+	for t.RenewsAutomatically() && t.NoticeDeadline().Before(day) {
 		t = t.Renewed()
 	}
 	return t
@@ -119,7 +119,7 @@ func ReminderDays() []int { return []int{90, 30, 7} }
 
 // DueReminder returns the latest of ReminderDays that has been reached on day. It returns false before the first reminder and after the
 // deadline.
-func StepOn(deadline, day sla.Date) (step int, due bool) {
+func DueReminder(deadline, day sla.Date) (step int, due bool) {
 	left := day.DaysUntil(deadline)
 	if deadline.IsZero() || left < 0 {
 		return 0, false

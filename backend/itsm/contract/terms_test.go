@@ -35,7 +35,7 @@ func office(t *testing.T) *sla.Calendar {
 }
 
 // Worked examples of notice deadlines.
-func TestTheLastDayForNotice(t *testing.T) {
+func TestNoticeDeadline(t *testing.T) {
 	today := day(t, "2026-12-17")
 	for name, tc := range map[string]struct {
 		terms       contract.Terms
@@ -71,9 +71,9 @@ func TestTheLastDayForNotice(t *testing.T) {
 	} {
 		terms := tc.terms
 		if !tc.on.IsZero() {
-			terms = terms.On(tc.on)
+			terms = terms.AsOf(tc.on)
 		}
-		notice := terms.NoticeUntil()
+		notice := terms.NoticeDeadline()
 		if terms.End != day(t, tc.end) || notice != day(t, tc.notice) || contract.SendBy(notice, office(t)) != day(t, tc.sendBy) {
 			t.Errorf("%s: ends %v, notice until %v, sent by %v; want %s, %s, %s",
 				name, terms.End, notice, contract.SendBy(notice, office(t)), tc.end, tc.notice, tc.sendBy)
@@ -82,7 +82,7 @@ func TestTheLastDayForNotice(t *testing.T) {
 	if left := today.DaysUntil(day(t, "2026-12-31")); left != 14 {
 		t.Errorf("%d days are left, want 14", left)
 	}
-	if !(contract.Terms{Notice: 3}).NoticeUntil().IsZero() {
+	if !(contract.Terms{Notice: 3}).NoticeDeadline().IsZero() {
 		t.Error("a contract without an end has a last day for notice")
 	}
 }
@@ -111,13 +111,13 @@ func TestTheOwnerIsRemindedThreeTimes(t *testing.T) {
 	for on, want := range map[string]int{
 		"2026-10-01": 0, "2026-10-02": 90, "2026-11-30": 90, "2026-12-01": 30, "2026-12-23": 30, "2026-12-24": 7, "2026-12-31": 7, "2027-01-01": 0,
 	} {
-		if step, due := contract.StepOn(notice, day(t, on)); step != want || due != (want > 0) {
+		if step, due := contract.DueReminder(notice, day(t, on)); step != want || due != (want > 0) {
 			t.Errorf("on %s it is step %d, want %d", on, step, want)
 		}
 	}
 }
 
-func TestWhatAPriceComesToInAYear(t *testing.T) {
+func TestAnnualCost(t *testing.T) {
 	start, end := day(t, "2026-01-01"), day(t, "2028-12-31")
 	for period, want := range map[contract.Period]int64{
 		contract.PerMonth: 120000, contract.PerQuarter: 40000, contract.PerHalfYear: 20000, contract.PerYear: 10000, contract.Once: 3333, "": 3333,

@@ -16,7 +16,7 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 	t.Helper()
 	h := New(t)
 	for device, person := range map[string]record.ID{"c": Cleo, "d": Dora} {
-		facts := desk.DeviceFacts{Key: h.DeviceKey(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
+		facts := desk.DeviceInfo{Key: h.DeviceKey(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
 		if _, err := h.Cluster().Admit(t.Context(), facts, device, false); err != nil {
 			t.Fatal(err)
 		}
@@ -24,7 +24,7 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 	role := h.States[Cleo].Fields[identity.FieldRoles]
 	h.MustEdit(Admin, Cleo, record.Mutation{Op: record.OpRemove, Field: identity.FieldRoles, Value: role.Elements[0].Value})
 	h.Expect(record.Applied, "")
-	laptop := &form.Form{Key: "laptop", Approval: &approval.Policy{Days: 3, Groups: []approval.Asked{
+	laptop := &form.Form{Key: "laptop", Approval: &approval.Policy{EscalationDays: 3, Groups: []approval.GroupRule{
 		{Label: "Board", People: []string{"Ana", "Ben", "c", "d"}, Quorum: quorum},
 	}}}
 	h.Rules.Form = func(key string) *form.Form {

@@ -210,7 +210,7 @@ func New(t *testing.T) *Harness {
 	h.Rules = &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy, Choices: choicesOf(loaded)}
 	h.Desk, err = desk.New(desk.Config{
 		Store: h, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return h.Rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
-		Pointing: h.backlinks, Having: h.having,
+		Backlinks: h.backlinks, Having: h.having,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -219,7 +219,7 @@ func New(t *testing.T) *Harness {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Cluster().Admit(t.Context(), desk.DeviceFacts{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben}, "Ben", false)
+	_, err = h.Cluster().Admit(t.Context(), desk.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben}, "Ben", false)
 	if err != nil {
 		t.Fatal(err)
 	}

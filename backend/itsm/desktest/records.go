@@ -18,12 +18,12 @@ import (
 func WithSLA(t *testing.T) *Harness {
 	t.Helper()
 	h := New(t)
-	h.Rules.Promise = func(_, _, priority string) (*sla.Promise, string, sla.ChangeRule) {
+	h.Rules.SLATargets = func(_, _, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
 		solution := 4
 		if priority == "1" {
 			solution = 2
 		}
-		return &sla.Promise{
+		return &sla.TargetSet{
 			Priority:      priority,
 			FirstResponse: sla.Target{Amount: 1, Unit: sla.Hours},
 			Resolution:    sla.Target{Amount: solution, Unit: sla.Hours},
@@ -106,7 +106,7 @@ func (h *Harness) ImportTicket(status string, reported time.Time) record.ID {
 
 // ActiveMutation returns the mutation that activates or deactivates a person.
 func (h *Harness) ActiveMutation(person record.ID, active bool) record.Mutation {
-	return h.States[person].Setting(identity.FieldActive, record.Flag(active))
+	return h.States[person].SetMutation(identity.FieldActive, record.Flag(active))
 }
 
 // Deactivate deactivates a person as Ana.
@@ -128,7 +128,7 @@ func (h *Harness) MustCreate(actor desk.Actor, kind string, fields map[string]re
 // MustEdit edits a record, and fails the test if the author's device refuses the edit.
 func (h *Harness) MustEdit(actor desk.Actor, id record.ID, mutations ...record.Mutation) {
 	h.T.Helper()
-	if _, err := h.Change(h.T.Context(), actor, desk.Intent{Record: id, Mutations: mutations}); err != nil {
+	if _, err := h.Edit(h.T.Context(), actor, desk.Intent{Record: id, Mutations: mutations}); err != nil {
 		h.T.Fatal(err)
 	}
 }
@@ -167,7 +167,7 @@ func (h *Harness) NewService() record.ID {
 
 // TryTransition takes a transition with its fields as Ben, and returns the error of the author's device.
 func (h *Harness) TryTransition(id record.ID, to string, with ...record.Pair) error {
-	_, err := h.Change(h.T.Context(), Technician, desk.Intent{Record: id, Mutations: []record.Mutation{
+	_, err := h.Edit(h.T.Context(), Technician, desk.Intent{Record: id, Mutations: []record.Mutation{
 		{Op: record.OpTransition, Field: "status", Value: record.Text(to), With: with},
 	}})
 	return err

@@ -12,19 +12,19 @@ import (
 
 // Budget is the amount that a service may cost over a number of months, with its cost model.
 type Budget struct {
-	ID, Service   record.ID
-	Cents, Hourly int64
-	From          sla.Date // the first day of a month
-	Months        int
-	Split         string
-	Models        Timeline // the hourly rate and allocation method over time
+	ID, Service       record.ID
+	Cents, HourlyRate int64
+	From              sla.Date // the first day of a month
+	Months            int
+	Allocation        string
+	Models            Timeline // the hourly rate and allocation method over time
 }
 
 // BudgetOf reads a budget record. The default length is twelve months.
 func BudgetOf(state *record.State, zone *time.Location) Budget {
 	return Budget{
 		ID: state.ID, Service: state.Ref(trait.FieldService), Cents: state.Integer(FieldAmount),
-		From: FirstOfMonth(sla.DateMeant(state.Time(FieldFrom), zone)), Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MonthsMax)),
+		From: FirstOfMonth(sla.DateFromStored(state.Time(FieldFrom), zone)), Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MaxMonths)),
 	}
 }
 
@@ -32,11 +32,11 @@ func BudgetOf(state *record.State, zone *time.Location) Budget {
 func (b Budget) End() sla.Date { return b.From.AddMonths(b.Months) }
 
 // CostModelOn returns the latest budget of a service that had begun on day, with the hourly rate and allocation method of that day.
-func ModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budget) {
+func CostModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budget) {
 	for _, b := range budgets {
 		if v, applies := b.Models.On(day); applies && b.Service == service && !day.Before(b.From) && !b.From.Before(model.From) {
 			model = b
-			model.Hourly, model.Split = v.Integer(FieldHourly), v.Text(FieldSplit)
+			model.HourlyRate, model.Allocation = v.Integer(FieldHourlyRate), v.Text(FieldAllocation)
 		}
 	}
 	return model
@@ -52,9 +52,9 @@ type Spending struct {
 }
 
 // SpendingOn compares the budget with the ledger as of the end of day.
-func (b Budget) On(day sla.Date, ledger []Entry) Spending {
+func (b Budget) SpendingOn(day sla.Date, ledger []Entry) Spending {
 	begun := int64(min(MonthsBetween(b.From, day), b.Months))
-	s := Spending{Amount: b.Cents, Due: Times(b.Cents, big.NewRat(begun, int64(b.Months)))}
+	s := Spending{Amount: b.Cents, Due: MultiplyCents(b.Cents, big.NewRat(begun, int64(b.Months)))}
 	var variableCost int64
 	for _, e := range ledger {
 		variable := e.Source == Work || e.Source == Parts
@@ -72,6 +72,6 @@ func (b Budget) On(day sla.Date, ledger []Entry) Spending {
 			variableCost += e.Cost
 		}
 	}
-	s.Forecast += Times(variableCost, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
+	s.Forecast += MultiplyCents(variableCost, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
 	return s
 }

@@ -38,7 +38,7 @@ var (
 	}
 	LinkedServices = Input{Date: trait.FieldServicesFrom, Fields: []string{FieldLinkedServices}}
 	SupplyPrice    = Input{Date: trait.FieldPriceFrom, Fields: []string{contract.FieldPrice, record.FieldArchived}}
-	CostModel      = Input{Date: trait.FieldPriceFrom, Fields: []string{FieldHourly, FieldSplit, record.FieldArchived}}
+	CostModel      = Input{Date: trait.FieldPriceFrom, Fields: []string{FieldHourlyRate, FieldAllocation, record.FieldArchived}}
 	CustomerShare  = Input{Date: trait.FieldChargedFrom, StartsEmpty: true, Fields: []string{
 		customer.FieldServices, identity.FieldMembers, customer.FieldContacts, customer.FieldGroups, record.FieldArchived,
 	}}
@@ -71,8 +71,8 @@ func SignedStates() []string {
 
 // Revision is what an edit means for an input.
 type Revision struct {
-	From sla.Date // the effective date of the new values
-	Keep bool     // the previous values still apply before it, and go into the billing history
+	From         sla.Date // the effective date of the new values
+	KeepPrevious bool     // the previous values still apply before it, and go into the billing history
 }
 
 // Revise determines the effective date of an edit, made today, that turns before into after. It returns false if the input's dates are
@@ -93,17 +93,17 @@ func (in Input) Revise(before, after Version, dated bool, today sla.Date) (Revis
 	case today.Before(before.From):
 		from = before.From // values that do not apply yet are corrected
 	}
-	return Revision{From: from, Keep: before.From.Before(from)}, true
+	return Revision{From: from, KeepPrevious: before.From.Before(from)}, true
 }
 
 // changedFields returns the fields that differ. If completing is true, filling in an empty field does not count.
 func (in Input) changedFields(before, after Version, completing bool) (changed []string) {
 	fields := in.Fields
-	if in.End != "" && before.OneOff() {
+	if in.End != "" && before.IsOneOff() {
 		fields = append(slices.Clip(fields), in.Start, in.End)
 	}
 	for _, field := range fields {
-		missing := len(before.Values[field]) == 0 && field != FieldSplit && field != record.FieldArchived // empty is a value of these two
+		missing := len(before.Values[field]) == 0 && field != FieldAllocation && field != record.FieldArchived // empty is a value of these two
 		if !before.Values[field].Equal(after.Values[field]) && !(completing && missing) {
 			changed = append(changed, field)
 		}

@@ -36,7 +36,7 @@ func TestAnEditOfAPriceGetsItsEffectiveDate(t *testing.T) {
 		},
 	} {
 		got, revised := LicencePrice.Revise(tc.before, tc.after, tc.dated, today)
-		if revised != (tc.from != "") || revised && got.From.String() != tc.from || got.Keep != tc.keep {
+		if revised != (tc.from != "") || revised && got.From.String() != tc.from || got.KeepPrevious != tc.keep {
 			t.Errorf("%s: %+v, want from %q and keep %v", name, got, tc.from, tc.keep)
 		}
 	}

@@ -18,7 +18,7 @@ func periodMonths(period contract.Period) int {
 // Instalments repeats a contract's price for each billing period until the contract ends, but not beyond until. A final partial period
 // is prorated by month.
 func Instalments(whole Payment, period contract.Period, until sla.Date, zone *time.Location) (payments []Payment) {
-	state, months := whole.Of, whole.Months
+	state, months := whole.Record, whole.Months
 	each := periodMonths(period)
 	if each == 0 {
 		return []Payment{whole}
@@ -27,14 +27,14 @@ func Instalments(whole Payment, period contract.Period, until sla.Date, zone *ti
 	switch status := state.Text(trait.FieldStatus); {
 	case status == contract.Terminated, status == contract.Expired && months == 0:
 		months = min(cmp.Or(months, ended), ended)
-	case months == 0, status != contract.Expired && contract.TermsOf(state.Shown, zone).GoesOn() && len(state.Shown(contract.FieldNoticeGiven)) == 0:
-		months = MonthsMax
+	case months == 0, status != contract.Expired && contract.TermsOf(state.Shown, zone).RenewsAutomatically() && len(state.Shown(contract.FieldNoticeGiven)) == 0:
+		months = MaxMonths
 	}
 	for passed := 0; passed < months && FirstOfMonth(whole.On).AddMonths(passed).Before(until); passed += each {
 		p := whole
 		p.On, p.Months = whole.On.AddMonths(passed), min(each, months-passed)
 		if p.Months < each {
-			p.Cents = Times(p.Cents, big.NewRat(int64(p.Months), int64(each)))
+			p.Cents = MultiplyCents(p.Cents, big.NewRat(int64(p.Months), int64(each)))
 		}
 		payments = append(payments, p)
 	}

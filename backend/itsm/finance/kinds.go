@@ -18,14 +18,14 @@ const (
 
 // Field names.
 const (
-	FieldAmount   = "amount"
-	FieldFrom     = "valid_from"
-	FieldMonths   = "for_months"
-	FieldHourly   = "hourly_rate"
-	FieldSplit    = "charged_by"
-	FieldCurrency = "currency" // empty means the organisation's currency
-	FieldPaidOn   = "paid_on"
-	FieldRate     = "unit_worth"
+	FieldAmount     = "amount"
+	FieldFrom       = "valid_from"
+	FieldMonths     = "for_months"
+	FieldHourlyRate = "hourly_rate"
+	FieldAllocation = "charged_by"
+	FieldCurrency   = "currency" // empty means the organisation's currency
+	FieldPaidOn     = "paid_on"
+	FieldRate       = "unit_worth"
 )
 
 // Methods of allocating a service's cost to its customers.
@@ -46,8 +46,8 @@ func Kinds() []record.Kind {
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldHourly, Label: "An hour of work costs", Rule: record.RuleRegister, Type: record.TypeMoney},
-			{Name: FieldSplit, Label: "Charged to customers", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: FieldHourlyRate, Label: "An hour of work costs", Rule: record.RuleRegister, Type: record.TypeMoney},
+			{Name: FieldAllocation, Label: "Charged to customers", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Equally, Label: "In equal parts"},
 				{Key: ByTickets, Label: "By their tickets"},
 				{Key: ByPeople, Label: "By their people"},

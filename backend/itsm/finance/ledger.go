@@ -22,11 +22,11 @@ const (
 )
 
 // MaxMonths limits the number of months that a payment or budget covers.
-const MonthsMax = 1200
+const MaxMonths = 1200
 
 // Payment is an amount paid on a particular day.
 type Payment struct {
-	Of       *record.State
+	Record   *record.State
 	Source   string
 	Services []record.ID // the services that share it equally; may be empty
 	Cents    int64
@@ -48,7 +48,7 @@ type Entry struct {
 
 // Allocate divides an amount in proportion to the weights with the largest remainder method; ties go to the first. It returns nil if
 // all weights are zero.
-func Split(cents int64, weights []int64) []int64 {
+func Allocate(cents int64, weights []int64) []int64 {
 	var total int64
 	for _, weight := range weights {
 		total += weight
@@ -71,11 +71,11 @@ func Split(cents int64, weights []int64) []int64 {
 }
 
 func allocateEvenly(cents int64, parts int) []int64 {
-	return Split(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MonthsMax)))
+	return Allocate(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MaxMonths)))
 }
 
 // MultiplyCents multiplies an amount by a factor and rounds to the cent, halves away from zero.
-func Times(cents int64, factor *big.Rat) int64 {
+func MultiplyCents(cents int64, factor *big.Rat) int64 {
 	product, _ := strconv.ParseInt(new(big.Rat).Mul(big.NewRat(cents, 1), factor).FloatString(0), 10, 64) // saturates on overflow
 	return product
 }
@@ -142,7 +142,7 @@ func Ledger(payments []Payment, currency string, rates []Rate, from, to sla.Date
 				unrated = append(unrated, p)
 				continue
 			}
-			cents = Times(cents, rate)
+			cents = MultiplyCents(cents, rate)
 		}
 		for k, paid := range allocateEvenly(cents, len(p.Services)) {
 			for month, cost := range allocateEvenly(paid, p.Months) {

@@ -12,7 +12,7 @@ import (
 
 // Priced is a contract or a licence with its prices and services over time.
 type Priced struct {
-	Of               *record.State
+	Record           *record.State
 	Source           string
 	Price            Input
 	Prices, Services Timeline
@@ -38,12 +38,12 @@ func (p Priced) Payments(until sla.Date, zone *time.Location) (payments []Paymen
 		}
 		services, _ := p.Services.InMonth(start)
 		term := price
-		if !price.OneOff() { // a recurring price is paid for as long as the contract runs
+		if !price.IsOneOff() { // a recurring price is paid for as long as the contract runs
 			term = p.Prices[len(p.Prices)-1]
 		}
 		whole := Payment{
-			Of: p.Of, Source: p.Source, Services: services.Refs(FieldLinkedServices), Cents: price.Integer(contract.FieldPrice),
-			Currency: price.Text(FieldCurrency), On: cmp.Or(term.Day(p.Price.Start), sla.DateOf(p.Of.Created.When().Time().In(zone))),
+			Record: p.Record, Source: p.Source, Services: services.Refs(FieldLinkedServices), Cents: price.Integer(contract.FieldPrice),
+			Currency: price.Text(FieldCurrency), On: cmp.Or(term.Day(p.Price.Start), sla.DateOf(p.Record.Created.When().Time().In(zone))),
 			From: start, Until: starts[i+1],
 		}
 		whole.Months = MonthsBetween(whole.On, term.Day(p.Price.End))

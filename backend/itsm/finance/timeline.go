@@ -37,7 +37,7 @@ func (in Input) Current(state *record.State, services []record.ID, zone *time.Lo
 		if len(state.Shown(field)) == 0 {
 			return sla.Date{}
 		}
-		return sla.DateMeant(state.Time(field), zone)
+		return sla.DateFromStored(state.Time(field), zone)
 	}
 	entered := max(state.Origin(in.Date).When(), state.Created.When()).Time()
 	v := Version{From: day(in.Date), Entered: entered, Values: map[string]record.Value{}}
@@ -66,7 +66,7 @@ func (in Input) Current(state *record.State, services []record.ID, zone *time.Lo
 }
 
 // HistoryEntry encodes a version as the next entry of a record's billing history.
-func (in Input) Entry(state *record.State, v Version) record.Value {
+func (in Input) HistoryEntry(state *record.State, v Version) record.Value {
 	named := maps.Clone(v.Values)
 	named[itemInput], named[itemEntered] = record.Text(in.Date), record.Integer(v.Entered.UnixMilli())
 	// Lists are sorted by their authors' clocks, but a later decision must override an earlier one.
@@ -78,7 +78,7 @@ func (in Input) Entry(state *record.State, v Version) record.Value {
 }
 
 // PastVersions returns the versions in a record's billing history, in the order in which they were replaced.
-func (in Input) Earlier(state *record.State) (versions []Version) {
+func (in Input) PastVersions(state *record.State) (versions []Version) {
 	for _, item := range state.Fields[trait.FieldBillingHistory].Items {
 		if v := (Version{Values: item.Value.AsNamed()}); v.Text(itemInput) == in.Date {
 			v.From, v.Entered = v.Day(itemFrom), time.UnixMilli(v.Integer(itemEntered))
@@ -119,8 +119,8 @@ func (v Version) Refs(field string) (ids []record.ID) {
 // Archived reports whether the record was archived.
 func (v Version) Archived() bool { return v.Values[record.FieldArchived].AsFlag() }
 
-// OneOff reports whether the price is for the whole term.
-func (v Version) OneOff() bool {
+// IsOneOff reports whether the price is for the whole term.
+func (v Version) IsOneOff() bool {
 	return periodMonths(contract.Period(v.Text(contract.FieldPeriod))) == 0
 }
 

@@ -24,7 +24,7 @@ const (
 	FieldRight       = "of_right"
 	FieldGrantProof  = "grant_proof"
 	FieldRevokeProof = "revoke_proof"
-	FieldEnding      = "access_ending"
+	FieldEndReason   = "access_ending"
 	FieldCampaigns   = "access_reviews"
 	FieldAnswers     = "review_answers"
 )
@@ -66,7 +66,7 @@ func accessKinds() []record.Kind {
 			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldGrantProof, Label: "Proof that it was granted", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldRevokeProof, Label: "Proof that it was taken away", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldEnding, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: FieldEndReason, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Expired, Label: "Expired"},
 				{Key: HolderLeft, Label: "The person has left"},
 				{Key: Revoke, Label: "Decided in a review"},
@@ -74,17 +74,17 @@ func accessKinds() []record.Kind {
 			}},
 			{Name: FieldCampaigns, Label: "Access reviews", Rule: record.RuleSet, Type: record.TypeRef, Target: KindCampaign, Filter: true},
 			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
-		}}, trait.Numbered, trait.Staged, trait.Discussed, trait.Approved, trait.Linked),
+		}}, trait.Numbered, trait.HasWorkflow, trait.HasComments, trait.HasApprovals, trait.Linked),
 		ownedKind(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-		}}, trait.Staged),
+		}}, trait.HasWorkflow),
 	}
 }
 
 // DefaultApproval returns the approval policy for access requests that applies if none is configured: the owner of the right decides.
-func UsualApproval() *approval.Policy {
-	return &approval.Policy{Groups: []approval.Asked{{Label: "Owner of the right", Owner: true, Quorum: approval.Any}}}
+func DefaultApproval() *approval.Policy {
+	return &approval.Policy{Groups: []approval.GroupRule{{Label: "Owner of the right", Owner: true, Quorum: approval.Any}}}
 }
 
 func accessWorkflows() []workflow.Definition {

@@ -20,8 +20,8 @@ const (
 	FieldAuditor     = "auditor"
 	FieldFrom        = "audited_from"
 	FieldUntil       = "audited_until"
-	FieldSampled     = "sample_lists"
-	FieldSize        = "sample_size"
+	FieldSampleLists = "sample_lists"
+	FieldSampleSize  = "sample_size"
 	FieldSeed        = "sample_seed"
 	FieldAudit       = "of_audit"
 	FieldGrade       = "finding_grade"
@@ -35,10 +35,10 @@ func auditKinds() []record.Kind {
 			{Name: FieldFrom, Label: "First day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldUntil, Label: "Last day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
-			{Name: FieldSampled, Label: "Samples from", Rule: record.RuleSet, Type: record.TypeText},
-			{Name: FieldSize, Label: "Size of each sample", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldSampleLists, Label: "Samples from", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldSampleSize, Label: "Size of each sample", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldSeed, Label: "Seed of the samples", Rule: record.RuleRegister, Type: record.TypeText},
-		}}, trait.Staged, trait.Reviewed),
+		}}, trait.HasWorkflow, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldAudit, Label: "Audit", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAudit, Required: true, Facet: true},
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Facet: true},
@@ -49,7 +49,7 @@ func auditKinds() []record.Kind {
 			}},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 			{Name: FieldRemediation, Label: "How it was mended", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		}}, trait.Staged),
+		}}, trait.HasWorkflow),
 	}
 }
 
@@ -81,13 +81,13 @@ func auditWorkflows() []workflow.Definition {
 
 // The default and maximum size of an audit sample.
 const (
-	UsualSample = 10
-	SampleMax   = 500
+	DefaultSampleSize = 10
+	MaxSampleSize     = 500
 )
 
 // DrawSample returns the size record numbers with the lowest SHA-256 of "seed:number", so that anybody can reproduce the sample without
 // Holdfast.
-func Draw(seed string, numbers []string, size int) (drawn []string) {
+func DrawSample(seed string, numbers []string, size int) (drawn []string) {
 	hashed := make([]string, len(numbers))
 	for i, number := range numbers {
 		sum := sha256.Sum256([]byte(seed + ":" + number))

@@ -20,13 +20,13 @@ const (
 	FieldRequirements       = "serves" // the numbers of the framework requirements that it addresses
 	FieldMethod             = "test_method"
 	FieldTestIntervalMonths = "test_months"
-	FieldLevel              = "maturity"
-	FieldAim                = "maturity_aim"
+	FieldMaturity           = "maturity"
+	FieldTargetMaturity     = "maturity_aim"
 	FieldReduces            = "lowers"
 	FieldReductionSteps     = "lowers_steps"
 	FieldIndicator          = "indicator"
 	FieldEmptyList          = "empty_list"
-	FieldNoted              = "noted_result" // written by the leader whenever the control starts to pass or fail
+	FieldRecordedResult     = "noted_result" // written by the leader whenever the control starts to pass or fail
 	FieldControl            = "of_control"
 	FieldResult             = "test_result"
 	FieldTestedOn           = "tested_on"
@@ -53,8 +53,8 @@ func controlKinds() []record.Kind {
 			{Name: FieldRequirements, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldMethod, Label: "How it is tested", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldTestIntervalMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldLevel, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
-			{Name: FieldAim, Label: "Level aimed at", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
+			{Name: FieldMaturity, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
+			{Name: FieldTargetMaturity, Label: "Level aimed at", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
 			{Name: FieldReduces, Label: "Lowers a risk’s", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: FieldLikelihood, Label: "Likelihood"},
 				{Key: FieldImpact, Label: "Impact"},
@@ -62,13 +62,13 @@ func controlKinds() []record.Kind {
 			{Name: FieldReductionSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
 			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldNoted, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},
-		}, reporting.QuestionFields(false), []record.Definition{reporting.TargetField()})}, trait.Reviewed),
+			{Name: FieldRecordedResult, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},
+		}, reporting.MetricQueryFields(false), []record.Definition{reporting.TargetField()})}, trait.HasReviewDate),
 		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true, Facet: true},
 			{Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true, Choices: results},
 			{Name: FieldTestedOn, Label: "Tested on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
-		}}, trait.Titled, trait.Discussed),
+		}}, trait.Titled, trait.HasComments),
 	}
 }

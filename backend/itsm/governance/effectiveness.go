@@ -20,7 +20,7 @@ const (
 )
 
 // IsEffective reports whether the light is green or amber.
-func (l Light) Holds() bool { return l == Green || l == Amber }
+func (l Light) IsEffective() bool { return l == Green || l == Amber }
 
 // WorstFirst returns the lights in order of severity. Missing data ranks as worse than amber and green, because unknown does not mean
 // passed.
@@ -116,8 +116,8 @@ func LastTest(control *record.State, evidence []*record.State, now time.Time) Te
 	}
 	test.Until = cmp.Or(DayOf(test.Evidence, FieldValidUntil, now.Location()), on.AddDate(0, cmp.Or(months, defaultTestIntervalMonths), 0))
 	switch {
-	case test.Evidence.Text(FieldResult) != Passed || IsOver(test.Until, now):
-	case IsOver(test.Until, now.AddDate(0, 0, warningDays)):
+	case test.Evidence.Text(FieldResult) != Passed || HasDayEnded(test.Until, now):
+	case HasDayEnded(test.Until, now.AddDate(0, 0, warningDays)):
 		test.Light = Amber
 	default:
 		test.Light = Green
@@ -126,14 +126,14 @@ func LastTest(control *record.State, evidence []*record.State, now time.Time) Te
 }
 
 // LastEffective returns when a control with the given light was last effective, or zero if that was never recorded.
-func LastHeld(control *record.State, light Light, test Test, now time.Time) (at time.Time) {
-	switch recorded := control.Text(FieldNoted); {
-	case light.Holds() || recorded == Passed:
+func LastEffective(control *record.State, light Light, test Test, now time.Time) (at time.Time) {
+	switch recorded := control.Text(FieldRecordedResult); {
+	case light.IsEffective() || recorded == Passed:
 		at = now
 	case recorded == Failed:
-		at = control.Origin(FieldNoted).When().Time()
+		at = control.Origin(FieldRecordedResult).When().Time()
 	}
-	if IsOver(test.Until, cmp.Or(at, now)) && test.Evidence.Text(FieldResult) == Passed {
+	if HasDayEnded(test.Until, cmp.Or(at, now)) && test.Evidence.Text(FieldResult) == Passed {
 		return test.Until
 	}
 	return at

@@ -20,7 +20,7 @@ type Exposure struct {
 }
 
 // NewExposure computes the score and band for a likelihood and an impact.
-func Exposed(likelihood, impact int) Exposure {
+func NewExposure(likelihood, impact int) Exposure {
 	score := likelihood * impact
 	band, _ := slices.BinarySearch([]int{0, 4, 9, 15}, score)
 	return Exposure{likelihood, impact, score, []string{"unrated", "low", "moderate", "high", "critical"}[band]}
@@ -32,23 +32,23 @@ func ExposureOf(state *record.State) Exposure {
 		number, _ := strconv.Atoi(state.Text(field)) // an empty field yields 0, meaning not rated
 		return number
 	}
-	return Exposed(step(FieldLikelihood), step(FieldImpact))
+	return NewExposure(step(FieldLikelihood), step(FieldImpact))
 }
 
 // AfterTreatment returns the residual risk after a treatment alternative. Ratings that the alternative leaves empty are unchanged.
-func (e Exposure) After(alternative *record.State) Exposure {
+func (e Exposure) AfterTreatment(alternative *record.State) Exposure {
 	treated := ExposureOf(alternative)
-	return Exposed(cmp.Or(treated.Likelihood, e.Likelihood), cmp.Or(treated.Impact, e.Impact))
+	return NewExposure(cmp.Or(treated.Likelihood, e.Likelihood), cmp.Or(treated.Impact, e.Impact))
 }
 
 // AfterControl returns the residual risk under an effective control.
-func (e Exposure) Lowered(control *record.State) Exposure {
+func (e Exposure) AfterControl(control *record.State) Exposure {
 	steps := int(min(max(control.Integer(FieldReductionSteps), 1), 4))
 	switch lowers := control.Text(FieldReduces); {
 	case e.Score > 0 && lowers == FieldLikelihood:
-		return Exposed(max(e.Likelihood-steps, 1), e.Impact)
+		return NewExposure(max(e.Likelihood-steps, 1), e.Impact)
 	case e.Score > 0 && lowers == FieldImpact:
-		return Exposed(e.Likelihood, max(e.Impact-steps, 1))
+		return NewExposure(e.Likelihood, max(e.Impact-steps, 1))
 	}
 	return e
 }
@@ -57,7 +57,7 @@ var ambiguousNumber = regexp.MustCompile(`^\s*[1-9]\d{0,2}[.,]\d{3}\s*$`)
 
 // ParseAnnualRate parses an annual rate of occurrence from 0 to 100,000, with a decimal point or comma. It rejects "1,000" and "1.000",
 // which mean one in one language and a thousand in another.
-func Rate(text string) (float64, bool) {
+func ParseAnnualRate(text string) (float64, bool) {
 	if ambiguousNumber.MatchString(text) {
 		return 0, false
 	}
@@ -67,12 +67,12 @@ func Rate(text string) (float64, bool) {
 
 // AnnualCost returns, in cents, the annual cost of a treatment alternative plus the annual loss expectancy that remains. It is nil if
 // the loss or the rate is unknown.
-func Yearly(risk, alternative *record.State) *int64 {
+func AnnualCost(risk, alternative *record.State) *int64 {
 	loss := alternative.Shown(FieldLoss)
 	if len(loss) == 0 {
 		loss = risk.Shown(FieldLoss)
 	}
-	rate, known := Rate(cmp.Or(alternative.Text(FieldRate), risk.Text(FieldRate)))
+	rate, known := ParseAnnualRate(cmp.Or(alternative.Text(FieldRate), risk.Text(FieldRate)))
 	if !known || len(loss) == 0 {
 		return nil
 	}

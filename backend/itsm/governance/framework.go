@@ -31,7 +31,7 @@ func Tiers() []string {
 
 // MergeFramework adds a framework to a list. If the list already has its key, its entries replace those with the same number, and the
 // others are appended.
-func Laid(frameworks []Framework, overlay Framework) []Framework {
+func MergeFramework(frameworks []Framework, overlay Framework) []Framework {
 	at := slices.IndexFunc(frameworks, func(f Framework) bool { return f.Key == overlay.Key })
 	if at < 0 {
 		return append(frameworks, overlay)
@@ -50,7 +50,7 @@ func Laid(frameworks []Framework, overlay Framework) []Framework {
 
 // MatchesNumber reports whether a reference written in a control denotes a requirement number of this framework. It accepts A.8.32,
 // 8.32 and, where frameworks share a number, iso27001:A.8.32.
-func (f *Framework) Means(written, number string) bool {
+func (f *Framework) MatchesNumber(written, number string) bool {
 	normalize := func(text string) string {
 		return strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(text, " ", "")), f.Key+":"), "a.")
 	}
@@ -58,6 +58,6 @@ func (f *Framework) Means(written, number string) bool {
 }
 
 // RequirementNumbers returns the requirement numbers that a control lists, splitting entries at commas and semicolons.
-func Served(control *record.State) []string {
+func RequirementNumbers(control *record.State) []string {
 	return strings.FieldsFunc(strings.Join(control.Texts(FieldRequirements), ","), func(r rune) bool { return r == ',' || r == ';' })
 }

@@ -8,15 +8,15 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func TestASampleIsWhatSha256sumGives(t *testing.T) {
-	if got := fmt.Sprint(Draw("7", strings.Fields("A B C D E"), 3)); got != "[A C B]" {
+func TestSampleMatchesSha256sum(t *testing.T) {
+	if got := fmt.Sprint(DrawSample("7", strings.Fields("A B C D E"), 3)); got != "[A C B]" {
 		t.Error(got)
 	}
 }
 
-func TestOwnEntriesReplaceAndExtendAFramework(t *testing.T) {
+func TestCustomEntriesReplaceAndExtendAFramework(t *testing.T) {
 	builtIn := []Framework{{Key: "a", Entries: []Requirement{{Number: "1"}, {Number: "2"}}}}
-	got := Laid(Laid(builtIn, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
+	got := MergeFramework(MergeFramework(builtIn, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
 	if len(got) != 2 || len(got[0].Entries) != 3 || got[0].Entries[1].Title != "Ours" {
 		t.Error(got)
 	}
@@ -36,20 +36,20 @@ func FuzzANameIsFoundAmongOtherWords(f *testing.F) {
 	f.Add("Eva Lundgren")
 	f.Add("\xff")
 	f.Fuzz(func(t *testing.T, around string) {
-		if names := NamesOf(&record.State{}, "eva lund"); !names.In(around + " EVA\tLund, " + around) {
+		if names := NewNameMatcher(&record.State{}, "eva lund"); !names.Matches(around + " EVA\tLund, " + around) {
 			t.Error(around)
 		}
 	})
 }
 
-func TestANameIsFoundAsPeopleWriteIt(t *testing.T) {
-	names := NamesOf(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al", "jmw2")
+func TestNameMatcherHandlesSpellingVariants(t *testing.T) {
+	names := NewNameMatcher(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al", "jmw2")
 	for text, want := range map[string]bool{
 		"Müller-Weiß | Jördis": true, "JÖRDIS MÜLLER-WEISS": true, "Joerdis Mueller-Weiss's laptop": true, "jordis_muller_weiss.pdf": true,
 		"Jo\u0308rdis Mül\u00adler Weiß": true, "call 030 5550123": true, "(030) 555 01-23, 9 to 5": true, "<JMW@n.example>": true, "担当は山田太郎です": true,
 		"jmw2 12:30": true, "Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false, "Al": false, "": false,
 	} {
-		if names.In(text) != want {
+		if names.Matches(text) != want {
 			t.Errorf("found in %q: %v", text, !want)
 		}
 	}

@@ -24,7 +24,7 @@ func (g Grant) Right() *record.State { return g.findOrEmpty(g.Ref(FieldRight)) }
 // Answer is a reviewer's decision on a grant.
 type Answer struct {
 	record.Item
-	Word, Note string
+	Decision, Note string
 }
 
 // AnswerEntry returns an item of FieldAnswers.
@@ -36,7 +36,7 @@ func AnswerEntry(campaign record.ID, decision, note string) record.Value {
 func CampaignOf(entry record.Value) record.ID { return entry.AsNamed()["review"].AsRef() }
 
 // LatestAnswer returns the last answer given in an access review. Its Decision is empty if there is none.
-func (g Grant) Answer(campaign record.ID) (last Answer) {
+func (g Grant) LatestAnswer(campaign record.ID) (last Answer) {
 	for _, item := range g.Fields[FieldAnswers].Items {
 		if named := item.Value.AsNamed(); CampaignOf(item.Value) == campaign && item.When() >= last.When() {
 			last = Answer{item, named["answer"].AsText(), named[trait.ItemText].AsText()}
@@ -50,19 +50,19 @@ func (g Grant) Answer(campaign record.ID) (last Answer) {
 func (g Grant) Reviewers(campaign record.ID) []record.ID {
 	holder := g.Ref(FieldHolder)
 	all := []record.ID{g.Right().Ref(trait.FieldOwner), g.findOrEmpty(campaign).Ref(trait.FieldOwner), g.findOrEmpty(holder).Ref(identity.FieldSuperior)}
-	return slices.DeleteFunc(all, func(id record.ID) bool { return id == holder || g.Find(id) == nil || !identity.Works(g.Find(id)) })
+	return slices.DeleteFunc(all, func(id record.ID) bool { return id == holder || g.Find(id) == nil || !identity.IsActive(g.Find(id)) })
 }
 
 // EndReason returns why the grant must end, or "" if it need not. A review answer counts however late it arrives.
 func (g Grant) EndReason(now time.Time) string {
-	if !identity.Works(g.findOrEmpty(g.Ref(FieldHolder))) {
+	if !identity.IsActive(g.findOrEmpty(g.Ref(FieldHolder))) {
 		return HolderLeft
 	}
-	if IsOver(DayOf(g.State, FieldValidUntil, now.Location()), now) {
+	if HasDayEnded(DayOf(g.State, FieldValidUntil, now.Location()), now) {
 		return Expired
 	}
 	for _, campaign := range g.Refs(FieldCampaigns) {
-		if decision := g.Answer(campaign).Word; decision == Revoke {
+		if decision := g.LatestAnswer(campaign).Decision; decision == Revoke {
 			return Revoke
 		} else if decision == "" && g.findOrEmpty(campaign).Text(trait.FieldStatus) == Closed {
 			return Unanswered
@@ -73,27 +73,27 @@ func (g Grant) EndReason(now time.Time) string {
 
 // AutomaticTransition returns the state to which the grant moves automatically and the end reason, or "" if it stays. Access that a
 // person revoked manually is never restored this way.
-func (g Grant) Next(now time.Time) (to, reason string) {
+func (g Grant) AutomaticTransition(now time.Time) (to, reason string) {
 	switch status, reason := g.Text(trait.FieldStatus), g.EndReason(now); {
 	case reason != "" && (status == Requested || status == Approved):
 		return Cancelled, reason
 	case reason != "" && status == Granted:
 		return Revoking, reason
-	case reason == "" && status == Revoking && slices.Contains([]string{Revoke, Unanswered}, g.Text(FieldEnding)):
+	case reason == "" && status == Revoking && slices.Contains([]string{Revoke, Unanswered}, g.Text(FieldEndReason)):
 		return Granted, ""
 	}
 	return "", ""
 }
 
 // ShouldJoin reports whether a running access review covers the grant and does not include it yet.
-func (g Grant) Joins(campaign *record.State) bool {
+func (g Grant) ShouldJoin(campaign *record.State) bool {
 	service := g.Right().Ref(trait.FieldService)
 	return g.Text(trait.FieldStatus) == Granted && g.Origin(trait.FieldStatus).When() <= campaign.Origin(trait.FieldStatus).When() &&
 		cmp.Or(campaign.Ref(trait.FieldService), service) == service && !slices.Contains(g.Refs(FieldCampaigns), campaign.ID)
 }
 
 // LastConfirmed returns when the grant was last granted or reviewed.
-func (g Grant) Confirmed() time.Time {
+func (g Grant) LastConfirmed() time.Time {
 	last := g.Origin(trait.FieldStatus).When()
 	for _, item := range g.Fields[FieldAnswers].Items {
 		last = max(last, item.When())
@@ -102,11 +102,11 @@ func (g Grant) Confirmed() time.Time {
 }
 
 // OpenGrantStates returns the states in which a person has the access or is about to get it.
-func InForce() []string { return []string{Requested, Approved, Granted, Revoking} }
+func OpenGrantStates() []string { return []string{Requested, Approved, Granted, Revoking} }
 
 // AreMutuallyExclusive reports whether two rights must not be held by one person (segregation of duties). It suffices that one excludes
 // the other.
-func Exclude(a, b *record.State) bool {
+func AreMutuallyExclusive(a, b *record.State) bool {
 	return slices.Contains(a.Refs(FieldExcludes), b.ID) || slices.Contains(b.Refs(FieldExcludes), a.ID)
 }
 

@@ -10,13 +10,13 @@ type Indicator struct {
 	Key, Label string
 	// Population is the list of tested records, as a kind and filters, and Failing lists those that fail. Without Failing, each record
 	// is examined individually.
-	Of, Failing string
+	Population, Failing string
 	// Expected lists the records that should be in Population. Those that are not lack the data for a verdict.
 	Expected string
 	// Class narrows Expected to an asset class and its subclasses, if the site has that class.
 	Class string
 	// Metric replaces the lists. It must reach Target, in percent, over 90 days.
-	Figure string
+	Metric string
 	Target int
 }
 
@@ -26,46 +26,46 @@ const anyDay = "1971-01-01.."
 // Indicators returns all indicators.
 func Indicators() []Indicator {
 	return []Indicator{
-		{Key: "changes_approved", Label: "Changes of the last 90 days were approved", Of: "change status:closed closed_at:today-90.."},
+		{Key: "changes_approved", Label: "Changes of the last 90 days were approved", Population: "change status:closed closed_at:today-90.."},
 		{Key: "backups_restored", Label: "A backup of Holdfast was proven in the last 7 days"},
-		{Key: "access_reviewed", Label: "Access was granted or reviewed within a year", Of: "access status:granted"},
-		{Key: "access_removed", Label: "Access is taken away within two days", Of: "access status:revoking status:revoked"},
-		{Key: "duties_apart", Label: "Nobody has two rights that exclude each other", Of: "access status:granted status:revoking"},
+		{Key: "access_reviewed", Label: "Access was granted or reviewed within a year", Population: "access status:granted"},
+		{Key: "access_removed", Label: "Access is taken away within two days", Population: "access status:revoking status:revoked"},
+		{Key: "duties_apart", Label: "Nobody has two rights that exclude each other", Population: "access status:granted status:revoking"},
 		{Key: "assets_patched", Label: "Computers in use were patched within 30 days", Expected: "asset status:in_use", Class: "computer",
-			Of: "asset status:in_use patched_on:..today", Failing: "asset status:in_use patched_on:..today-31"},
+			Population: "asset status:in_use patched_on:..today", Failing: "asset status:in_use patched_on:..today-31"},
 		{Key: "assets_placed", Label: "Assets in use have a user or a place",
-			Of: "asset status:in_use", Failing: "asset status:in_use user:- location:- parent:- links:-"},
-		{Key: "licences_covered", Label: "Licences cover what is installed", Of: "licence"},
-		{Key: "services_valued", Label: "Live services have their value rated", Of: "service stage:live"},
+			Population: "asset status:in_use", Failing: "asset status:in_use user:- location:- parent:- links:-"},
+		{Key: "licences_covered", Label: "Licences cover what is installed", Population: "licence"},
+		{Key: "services_valued", Label: "Live services have their value rated", Population: "service stage:live"},
 		{Key: "services_owned", Label: "Services have an owner",
-			Of: "service", Failing: "service owner:-"},
-		{Key: "budgets_kept", Label: "Forecasts stay within their budgets", Of: "budget"},
+			Population: "service", Failing: "service owner:-"},
+		{Key: "budgets_kept", Label: "Forecasts stay within their budgets", Population: "budget"},
 		{Key: "reviews_held", Label: "Service reviews are held on time",
-			Of: "service_review status:planned status:held", Failing: "service_review status:planned review_on:..today-1"},
-		{Key: "suppliers_reliable", Label: "Suppliers keep nine of ten targets", Of: "supplier"},
-		{Key: "targets_reached", Label: "Agreed targets are reached", Of: "service_target"},
-		{Key: "levels_kept", Label: "Service levels are kept", Figure: "sla", Target: 90},
-		{Key: "services_available", Label: "Services are available", Figure: "availability", Target: 99},
-		{Key: "callers_satisfied", Label: "Callers are satisfied", Figure: "satisfaction", Target: 80},
-		{Key: "changes_succeed", Label: "Changes succeed", Figure: "change_success", Target: 90},
+			Population: "service_review status:planned status:held", Failing: "service_review status:planned review_on:..today-1"},
+		{Key: "suppliers_reliable", Label: "Suppliers keep nine of ten targets", Population: "supplier"},
+		{Key: "targets_reached", Label: "Agreed targets are reached", Population: "service_target"},
+		{Key: "levels_kept", Label: "Service levels are kept", Metric: "sla", Target: 90},
+		{Key: "services_available", Label: "Services are available", Metric: "availability", Target: 99},
+		{Key: "callers_satisfied", Label: "Callers are satisfied", Metric: "satisfaction", Target: 80},
+		{Key: "changes_succeed", Label: "Changes succeed", Metric: "change_success", Target: 90},
 		{Key: "incidents_moving", Label: "Open incidents are younger than 30 days",
-			Of: "incident phase:open", Failing: "incident phase:open created:..today-30"},
+			Population: "incident phase:open", Failing: "incident phase:open created:..today-30"},
 		{Key: "problems_moving", Label: "Open problems were worked on within 30 days",
-			Of: "problem phase:open", Failing: "problem phase:open changed:..today-31"},
+			Population: "problem phase:open", Failing: "problem phase:open changed:..today-31"},
 		{Key: "articles_reviewed", Label: "Articles are reviewed on time", Expected: "article status:published",
-			Of: "article status:published review_on:" + anyDay, Failing: "article status:published review_on:..today-1"},
-		{Key: "plans_exercised", Label: "Recovery plans are exercised on time", Of: "plan status:in_force"},
+			Population: "article status:published review_on:" + anyDay, Failing: "article status:published review_on:..today-1"},
+		{Key: "plans_exercised", Label: "Recovery plans are exercised on time", Population: "plan status:in_force"},
 		{Key: "risks_decided", Label: "No risk has waited over 30 days for a decision",
-			Of: "risk phase:open", Failing: "risk status:identified created:..today-31"},
+			Population: "risk phase:open", Failing: "risk status:identified created:..today-31"},
 		{Key: "risks_reviewed", Label: "Risks are reviewed on time", Expected: "risk phase:open",
-			Of: "risk phase:open review_on:" + anyDay, Failing: "risk phase:open review_on:..today-1"},
-		{Key: "controls_tested", Label: "No test of a control has failed or is overdue", Of: "control"},
-		{Key: "policies_read", Label: "Policies are published and read", Of: "policy"},
+			Population: "risk phase:open review_on:" + anyDay, Failing: "risk phase:open review_on:..today-1"},
+		{Key: "controls_tested", Label: "No test of a control has failed or is overdue", Population: "control"},
+		{Key: "policies_read", Label: "Policies are published and read", Population: "policy"},
 		{Key: "obligations_served", Label: "Obligations have a control or a policy",
-			Of: "obligation", Failing: "obligation controls:- policies:-"},
+			Population: "obligation", Failing: "obligation controls:- policies:-"},
 		{Key: "findings_closed", Label: "No finding is overdue", Expected: "finding phase:open",
-			Of: "finding due_on:" + anyDay, Failing: "finding phase:open due_on:..today-1"},
-		{Key: "breaches_reported", Label: "Data breaches are reported within 72 hours", Of: "data_breach"},
+			Population: "finding due_on:" + anyDay, Failing: "finding phase:open due_on:..today-1"},
+		{Key: "breaches_reported", Label: "Data breaches are reported within 72 hours", Population: "data_breach"},
 	}
 }
 
@@ -80,7 +80,7 @@ func IndicatorKeys() (keys []string) {
 var filterStart = regexp.MustCompile(`\s+([\w.]+)[:=]`)
 
 // ParseListQuery splits a list query such as "incident priority:1 team:Service desk" into its kind and filters.
-func ReadList(query string) (kind string, filters []string) {
+func ParseListQuery(query string) (kind string, filters []string) {
 	parts := strings.Split(filterStart.ReplaceAllString(strings.TrimSpace(query), "\n$1:"), "\n")
 	return strings.ToLower(parts[0]), parts[1:]
 }

@@ -27,7 +27,7 @@ func Kinds() []record.Kind {
 }
 
 // Workflows returns the workflows of this package.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return slices.Concat(riskWorkflows(), accessWorkflows(), auditWorkflows(), privacyWorkflows())
 }
 
@@ -47,7 +47,7 @@ var approverRoles = []string{"service-owner", "service-manager", "administrator"
 
 // ownedKind adds the traits of a kind that has an owner, and numbering if it has a prefix.
 func ownedKind(kind record.Kind, more ...record.Trait) record.Kind {
-	traits := []record.Trait{trait.Titled, trait.Owned, trait.Discussed, trait.Linked}
+	traits := []record.Trait{trait.Titled, trait.Owned, trait.HasComments, trait.Linked}
 	if kind.Prefix != "" {
 		traits = slices.Insert(traits, 0, trait.Numbered)
 	}
@@ -57,16 +57,16 @@ func ownedKind(kind record.Kind, more ...record.Trait) record.Kind {
 // DayOf returns the midnight at which the date in a field begins, or zero if the field is empty.
 func DayOf(state *record.State, field string, zone *time.Location) time.Time {
 	if at := state.Time(field); !at.IsZero() {
-		return sla.DateMeant(at, zone).Midnight(zone)
+		return sla.DateFromStored(at, zone).Midnight(zone)
 	}
 	return time.Time{}
 }
 
 // HasDayEnded reports whether a day has ended by now. It is false for the zero time.
-func IsOver(day, now time.Time) bool { return !day.IsZero() && !now.Before(day.AddDate(0, 0, 1)) }
+func HasDayEnded(day, now time.Time) bool { return !day.IsZero() && !now.Before(day.AddDate(0, 0, 1)) }
 
 // IsParticipantMutation reports whether a mutation answers an access review or acknowledges a policy, which anybody may be asked to do
 // regardless of role.
-func TakesPart(kind string, m *record.Mutation) bool {
-	return m.Op == record.OpAppend && (kind == KindGrant && m.Field == FieldAnswers || kind == KindPolicy && m.Field == FieldReadings)
+func IsParticipantMutation(kind string, m *record.Mutation) bool {
+	return m.Op == record.OpAppend && (kind == KindGrant && m.Field == FieldAnswers || kind == KindPolicy && m.Field == FieldAcknowledgements)
 }

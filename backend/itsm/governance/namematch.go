@@ -15,7 +15,7 @@ import (
 
 // NameMatcher finds mentions of a person in text, regardless of spelling and separators. It errs towards matching: a false positive
 // costs a look, but a missed mention breaks the law.
-type Names struct {
+type NameMatcher struct {
 	Written  []string // the names as they were given
 	patterns [][]byte
 }
@@ -28,7 +28,7 @@ const (
 
 // NewNameMatcher returns a matcher for a person's name, addresses, login and phone numbers, and for any further names. The record may
 // be empty.
-func NamesOf(person *record.State, more ...string) (names Names) {
+func NewNameMatcher(person *record.State, more ...string) (names NameMatcher) {
 	var all []string
 	for _, field := range []string{identity.FieldTitle, identity.FieldEmail, identity.FieldLogin, identity.FieldPhone, identity.FieldEmergencyPhone} {
 		all = append(all, person.Text(field))
@@ -41,7 +41,7 @@ func NamesOf(person *record.State, more ...string) (names Names) {
 	return names
 }
 
-func (n *Names) add(name string) {
+func (n *NameMatcher) add(name string) {
 	folded := string(bytes.TrimSpace(foldText(name)))
 	if len(folded) < minNameLength {
 		return
@@ -59,7 +59,7 @@ func (n *Names) add(name string) {
 }
 
 // Matches reports whether a text contains one of the names as whole words.
-func (n *Names) In(text string) bool {
+func (n *NameMatcher) Matches(text string) bool {
 	if text == "" {
 		return false
 	}

@@ -70,7 +70,7 @@ var freeTextFields = []string{
 }
 
 // IsFreeText reports whether a passage was written by people, as opposed to data that the program depends on.
-func (p *Passage) Written(kind string) bool {
+func (p *Passage) IsFreeText(kind string) bool {
 	name := p.Field.Name
 	if kind == identity.Person {
 		return p.Field.Type == record.TypeText && name != identity.FieldSite
@@ -78,5 +78,5 @@ func (p *Passage) Written(kind string) bool {
 	// Metrics and stock-takes depend on tags, serial numbers and the like.
 	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique
 	searched := p.Field.Searchable && name != trait.FieldSourceNumber && !classifies
-	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(freeTextFields, name) || strings.HasPrefix(name, record.OwnPrefix)
+	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(freeTextFields, name) || strings.HasPrefix(name, record.CustomFieldPrefix)
 }

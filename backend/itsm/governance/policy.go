@@ -17,14 +17,14 @@ const (
 
 // Fields of these kinds.
 const (
-	FieldText     = "policy_text"
-	FieldReaders  = "must_read"
-	FieldTeams    = "must_read_teams"
-	FieldVersions = "policy_versions"
-	FieldReadings = "readings"
-	FieldBasis    = "obligation_basis"
-	FieldClause   = "clause"
-	FieldPolicies = "policies"
+	FieldText             = "policy_text"
+	FieldReaders          = "must_read"
+	FieldTeams            = "must_read_teams"
+	FieldVersions         = "policy_versions"
+	FieldAcknowledgements = "readings"
+	FieldBasis            = "obligation_basis"
+	FieldClause           = "clause"
+	FieldPolicies         = "policies"
 )
 
 func policyKinds() []record.Kind {
@@ -34,8 +34,8 @@ func policyKinds() []record.Kind {
 			{Name: FieldReaders, Label: "People who must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 			{Name: FieldTeams, Label: "Teams that must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldVersions, Label: "Versions", Rule: record.RuleList, Type: record.TypeEntry},
-			{Name: FieldReadings, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
-		}}, trait.Reviewed),
+			{Name: FieldAcknowledgements, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
+		}}, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
 			{Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: "law", Label: "Law"},
@@ -45,17 +45,17 @@ func policyKinds() []record.Kind {
 			{Name: FieldClause, Label: "Clause", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
 			{Name: FieldPolicies, Label: "Policies", Rule: record.RuleSet, Type: record.TypeRef, Target: KindPolicy, Filter: true},
-		}}, trait.Reviewed),
+		}}, trait.HasReviewDate),
 	}
 }
 
 // AcknowledgementEntry returns an item of FieldAcknowledgements. It names the version, because a newer one may not have synced yet.
-func ReadingEntry(version record.ID) record.Value {
+func AcknowledgementEntry(version record.ID) record.Value {
 	return record.Named(map[string]record.Value{"version": record.Ref(version)})
 }
 
 // CurrentPolicyVersion returns the latest published version of a policy, or the zero item if there is none.
-func InForceOf(policy *record.State) record.Item {
+func CurrentPolicyVersion(policy *record.State) record.Item {
 	if versions := policy.Fields[FieldVersions].Items; len(versions) > 0 {
 		return versions[len(versions)-1]
 	}
@@ -63,9 +63,9 @@ func InForceOf(policy *record.State) record.Item {
 }
 
 // Acknowledgements returns who has read the current version, and when they first did.
-func Readings(policy *record.State) map[record.ID]time.Time {
-	read, entry := map[record.ID]time.Time{}, ReadingEntry(InForceOf(policy).ID)
-	for _, item := range slices.Backward(policy.Fields[FieldReadings].Items) {
+func Acknowledgements(policy *record.State) map[record.ID]time.Time {
+	read, entry := map[record.ID]time.Time{}, AcknowledgementEntry(CurrentPolicyVersion(policy).ID)
+	for _, item := range slices.Backward(policy.Fields[FieldAcknowledgements].Items) {
 		if item.Value.Equal(entry) {
 			read[item.Author] = item.When().Time()
 		}
@@ -75,7 +75,7 @@ func Readings(policy *record.State) map[record.ID]time.Time {
 
 // HasUnpublishedDraft reports whether the draft of a policy differs from the version in force.
 func HasUnpublishedDraft(policy *record.State) bool {
-	published, _ := trait.Said(InForceOf(policy).Value)
+	published, _ := trait.SplitComment(CurrentPolicyVersion(policy).Value)
 	draft := policy.Text(FieldText)
 	return draft != "" && draft != published
 }

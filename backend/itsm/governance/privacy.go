@@ -22,20 +22,20 @@ const (
 
 // Fields of these kinds.
 const (
-	FieldPurpose     = "processing_purpose"
-	FieldLegalBasis  = "legal_basis"
-	FieldSubjects    = "data_subjects"
-	FieldData        = "data_categories"
-	FieldRecipients  = "data_recipients"
-	FieldKeptFor     = "data_kept_for"
-	FieldIncident    = "of_incident"
-	FieldAwareAt     = "aware_at"
-	FieldReportBy    = "report_by"
-	FieldAuthorityAt = "authority_told_at"
-	FieldDelayReason = "why_told_late"
-	FieldPeopleAt    = "people_told_at"
-	FieldRecords     = "retained_list"
-	FieldKeepMonths  = "retained_months"
+	FieldPurpose             = "processing_purpose"
+	FieldLegalBasis          = "legal_basis"
+	FieldSubjects            = "data_subjects"
+	FieldData                = "data_categories"
+	FieldRecipients          = "data_recipients"
+	FieldKeptFor             = "data_kept_for"
+	FieldIncident            = "of_incident"
+	FieldAwareAt             = "aware_at"
+	FieldReportBy            = "report_by"
+	FieldAuthorityNotifiedAt = "authority_told_at"
+	FieldDelayReason         = "why_told_late"
+	FieldSubjectsNotifiedAt  = "people_told_at"
+	FieldRetainedKind        = "retained_list"
+	FieldRetentionMonths     = "retained_months"
 )
 
 // Assessing is the state in which the 72 hours of a data breach are running.
@@ -59,25 +59,25 @@ func privacyKinds() []record.Kind {
 			{Name: FieldKeptFor, Label: "Kept for", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
-		}}, trait.Reviewed),
+		}}, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindBreach, Label: "Data breach", Prefix: "DBR", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
 			{Name: FieldAwareAt, Label: "Known since", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldReportBy, Label: "To be reported by", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldSubjects, Label: "Whose data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldData, Label: "Which data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-			{Name: FieldAuthorityAt, Label: "Authority told at", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: FieldAuthorityNotifiedAt, Label: "Authority told at", Rule: record.RuleRegister, Type: record.TypeInstant},
 			delayReasonField,
-			{Name: FieldPeopleAt, Label: "Those affected told at", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: FieldSubjectsNotifiedAt, Label: "Those affected told at", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		}}, trait.Staged),
+		}}, trait.HasWorkflow),
 		ownedKind(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
-			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
+			{Name: FieldRetainedKind, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
 				{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"}, {Key: "change", Label: "Changes"},
 				{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Visits"}, {Key: "mail", Label: "Received mails"},
 			}},
-			{Name: FieldKeepMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
-		}}, trait.Reviewed),
+			{Name: FieldRetentionMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
+		}}, trait.HasReviewDate),
 	}
 }
 
@@ -88,7 +88,7 @@ func privacyWorkflows() []workflow.Definition {
 		Kind: KindBreach,
 		States: []workflow.State{
 			{Key: Assessing, Label: "Being assessed", Phase: workflow.Open, Initial: true},
-			{Key: reported, Label: "Reported", Phase: workflow.Closed, Required: []string{FieldAuthorityAt}},
+			{Key: reported, Label: "Reported", Phase: workflow.Closed, Required: []string{FieldAuthorityNotifiedAt}},
 			{Key: notReportable, Label: "Need not be reported", Phase: workflow.Closed, Required: []string{FieldDecision}},
 		},
 		Transitions: []workflow.Transition{
@@ -106,11 +106,11 @@ const clockSkew = 5 * time.Minute
 
 // BreachTransitionRefusal explains why a data breach cannot enter a state, or returns "". A report after 72 hours must give the reason
 // for the delay (GDPR, article 33 (1)).
-func AgainstBreachStep(to string, value func(field string) record.Value, now time.Time) string {
+func BreachTransitionRefusal(to string, value func(field string) record.Value, now time.Time) string {
 	if to != reported {
 		return ""
 	}
-	notified := value(FieldAuthorityAt).AsInstant().Time()
+	notified := value(FieldAuthorityNotifiedAt).AsInstant().Time()
 	switch {
 	case notified.After(now.Add(clockSkew)):
 		return "That time is still to come. Write when the authority was told, once it has been."
@@ -122,11 +122,11 @@ func AgainstBreachStep(to string, value func(field string) record.Value, now tim
 
 // BreachTransitionFields returns the fields that a transition requires beyond those of the workflow, and those that it offers because
 // the entered report time may make them necessary.
-func BreachStepAsks(to string, breach *record.State) (required, offered []record.Definition) {
+func BreachTransitionFields(to string, breach *record.State) (required, offered []record.Definition) {
 	switch {
 	case to != reported:
 		return nil, nil
-	case ReportedLate(breach, time.Time{}):
+	case IsReportedLate(breach, time.Time{}):
 		return []record.Definition{delayReasonField}, nil
 	}
 	return nil, []record.Definition{delayReasonField}
@@ -136,7 +136,7 @@ func BreachStepAsks(to string, breach *record.State) (required, offered []record
 const reportWithin = 72 * time.Hour
 
 // BreachDerivedFields computes the reporting deadline of a data breach.
-func BreachImplied(value func(field string) record.Value) map[string]record.Value {
+func BreachDerivedFields(value func(field string) record.Value) map[string]record.Value {
 	if len(value(FieldAwareAt)) == 0 {
 		return nil
 	}
@@ -144,8 +144,8 @@ func BreachImplied(value func(field string) record.Value) map[string]record.Valu
 }
 
 // IsReportedLate reports whether a data breach has missed its reporting deadline.
-func ReportedLate(breach *record.State, now time.Time) bool {
-	notified := breach.Time(FieldAuthorityAt)
+func IsReportedLate(breach *record.State, now time.Time) bool {
+	notified := breach.Time(FieldAuthorityNotifiedAt)
 	if breach.Text(trait.FieldStatus) == Assessing {
 		notified = cmp.Or(notified, now)
 	}

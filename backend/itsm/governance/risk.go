@@ -80,7 +80,7 @@ func riskKinds() []record.Kind {
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true, Judged: true},
 			{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true, Judged: true},
-		})}, trait.Staged, trait.Reviewed),
+		})}, trait.HasWorkflow, trait.HasReviewDate),
 		trait.Compose(record.Kind{Name: KindAlternative, Label: "Alternative", Like: likeTickets, Fields: append([]record.Definition{
 			{Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true, Facet: true},
 			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
@@ -90,7 +90,7 @@ func riskKinds() []record.Kind {
 
 // RiskTransitionRefusal explains why a risk cannot enter a state, or returns "". A risk cannot be accepted with a review date in the
 // past, because the acceptance would expire at once.
-func AgainstRiskStep(to string, value func(field string) record.Value, now time.Time) string {
+func RiskTransitionRefusal(to string, value func(field string) record.Value, now time.Time) string {
 	review := value(trait.FieldReviewOn)
 	if to == Accepted && len(review) > 0 && review.AsInstant().Time().AddDate(0, 0, 1).Before(now) {
 		return "The day of the review is over. Choose one that is still to come."

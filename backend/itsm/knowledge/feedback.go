@@ -32,7 +32,7 @@ func (r *Feedback) AnswerText() string {
 }
 
 // FeedbackOf returns the readers' feedback on an article, oldest first.
-func Remarks(state *record.State) []Feedback {
+func FeedbackOf(state *record.State) []Feedback {
 	items := state.Fields[FieldFeedback].Items
 	var remarks []Feedback
 	for _, item := range items {
@@ -51,20 +51,20 @@ func Remarks(state *record.State) []Feedback {
 }
 
 // IsReviewDue reports whether a published article has reached its review date. now must be in the site's time zone.
-func ReviewDue(state *record.State, now time.Time) bool {
+func IsReviewDue(state *record.State, now time.Time) bool {
 	on := state.Shown(FieldReviewOn)
 	at := on.AsInstant().Time()
 	// Earlier releases stored a time of day with the date; such a review is due no later than that time.
-	reached := !at.After(now) || !sla.DateOf(now).Before(sla.DateMeant(at, now.Location()))
+	reached := !at.After(now) || !sla.DateOf(now).Before(sla.DateFromStored(at, now.Location()))
 	return len(on) > 0 && state.Shown(FieldStatus).AsText() == Published && reached
 }
 
 // NeedsAttention reports whether an article's owner has to act, because its review is due or it has unanswered feedback.
-func Waits(state *record.State, now time.Time) bool {
+func NeedsAttention(state *record.State, now time.Time) bool {
 	if state.Archived || state.Shown(FieldStatus).AsText() == Retired {
 		return false
 	}
-	return ReviewDue(state, now) || slices.ContainsFunc(Remarks(state), func(r Feedback) bool { return r.Answer == nil })
+	return IsReviewDue(state, now) || slices.ContainsFunc(FeedbackOf(state), func(r Feedback) bool { return r.Answer == nil })
 }
 
 // IsRating reports whether a mutation only rates an article or leaves feedback, which every reader may do.

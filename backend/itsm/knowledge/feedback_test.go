@@ -13,7 +13,7 @@ func feedbackItem(id byte, parts map[string]record.Value) record.Item {
 	return record.Item{ID: record.ID{id}, Value: record.Named(parts)}
 }
 
-func TestAnArticleWaitsForWhoeverKeepsIt(t *testing.T) {
+func TestArticleNeedsItsOwnersAttention(t *testing.T) {
 	now := time.Date(2026, 4, 3, 14, 0, 0, 0, time.UTC)
 	remark := feedbackItem(1, map[string]record.Value{"text": record.Text("Step 3 is missing"), "helped": record.Flag(false)})
 	answered := feedbackItem(2, map[string]record.Value{"text": record.Text("Added"), "answers": record.Text(record.ID{1}.String())})
@@ -42,13 +42,13 @@ func TestAnArticleWaitsForWhoeverKeepsIt(t *testing.T) {
 		if !tc.review.IsZero() {
 			state.Fields[knowledge.FieldReviewOn] = record.Field{Values: []record.Held{{Value: record.Instant(clock.At(tc.review))}}}
 		}
-		if got := knowledge.Waits(state, now); got != tc.waits {
+		if got := knowledge.NeedsAttention(state, now); got != tc.waits {
 			t.Errorf("%s: waits %v, want %v", name, got, tc.waits)
 		}
 	}
 }
 
-func TestWhoeverReadsMaySayHowItHelped(t *testing.T) {
+func TestIsRatingAcceptsOnlyReaderFeedback(t *testing.T) {
 	for name, tc := range map[string]struct {
 		mutation record.Mutation
 		rating   bool

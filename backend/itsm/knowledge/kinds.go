@@ -60,11 +60,11 @@ func Kinds() []record.Kind {
 			{Name: FieldFeedback, Label: "Feedback", Rule: record.RuleList, Type: record.TypeEntry},
 		},
 	}
-	return []record.Kind{trait.Judging(trait.Extend(kind, trait.Approved), FieldTitle, FieldBody)}
+	return []record.Kind{trait.WithApprovedFields(trait.Extend(kind, trait.HasApprovals), FieldTitle, FieldBody)}
 }
 
 // Workflows returns the workflow of an article.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Article,
 		States: []workflow.State{

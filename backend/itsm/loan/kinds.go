@@ -26,7 +26,7 @@ func kinds() []record.Kind {
 			{Name: fieldBackOn, Label: "Back on", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: fieldDeposit, Label: "Deposit", Rule: record.RuleRegister, Type: record.TypeMoney},
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Tagged, trait.Discussed, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Tagged, trait.HasComments, trait.Linked)}
 }
 
 func workflows() []workflow.Definition {

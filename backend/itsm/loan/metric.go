@@ -5,8 +5,8 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-var loansMetric = &metrics.Figure{
-	Name: "loans", Label: "Loans", Unit: metrics.Count, Of: metrics.AreaEvent,
+var loansMetric = &metrics.Metric{
+	Name: "loans", Label: "Loans", Unit: metrics.Count, Event: metrics.AreaEvent,
 	Dimensions: []metrics.Dimension{metrics.Site, metrics.Status},
 	Definition: "Loans that began in the period.",
 }

@@ -23,6 +23,6 @@ func Module() area.Module {
 		},
 		API:     api.Module{Routes: registerRoutes},
 		Jobs:    []scheduler.Job{{Name: "overdue loans", On: scheduler.OnLeader, Run: tagOverdueLoans}},
-		Metrics: []*metrics.Figure{loansMetric},
+		Metrics: []*metrics.Metric{loansMetric},
 	}
 }

@@ -30,8 +30,8 @@ func needsOverdueTag(state *record.State, now time.Time) bool {
 
 // tagOverdueLoans is a job: it proposes a system edit that tags each overdue loan.
 func tagOverdueLoans(ctx context.Context, env *scheduler.Env) error {
-	records, proposals := env.Desk.AgreedShelf(), env.Proposals()
-	for _, state := range records.All(Kind, map[string][]string{trait.FieldStatus: {stateOut}}) {
+	records, proposals := env.Desk.CommittedRecords(), env.Proposals()
+	for _, state := range records.Find(Kind, map[string][]string{trait.FieldStatus: {stateOut}}) {
 		if !needsOverdueTag(state, env.Now()) {
 			continue
 		}

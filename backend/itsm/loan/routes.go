@@ -14,15 +14,15 @@ import (
 
 // OverdueLoans is the response of GET /loans/overdue.
 type OverdueLoans struct {
-	Loans []api.LinkedView `json:"loans"`
+	Loans []api.RecordSummary `json:"loans"`
 }
 
 func registerRoutes(router huma.API, server *api.Server) {
-	api.Handle(router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReading(server, listOverdue))
+	api.Handle(router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReadContext(server, listOverdue))
 }
 
-func listOverdue(_ context.Context, r *api.Reading, _ *api.None) (OverdueLoans, error) {
-	out := r.Shelf.All(Kind, map[string][]string{trait.FieldStatus: {stateOut}})
+func listOverdue(_ context.Context, r *api.ReadContext, _ *api.None) (OverdueLoans, error) {
+	out := r.Cache.Find(Kind, map[string][]string{trait.FieldStatus: {stateOut}})
 	overdue := slices.DeleteFunc(out, func(state *record.State) bool { return !isOverdue(state, r.AsOf) })
-	return OverdueLoans{Loans: r.LinkedViews(overdue)}, nil
+	return OverdueLoans{Loans: r.RecordSummaries(overdue)}, nil
 }

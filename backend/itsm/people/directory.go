@@ -23,7 +23,7 @@ type Entry struct {
 	Texts       map[string]string // values by field; an empty one keeps the existing value
 	OtherEmails []string
 	Superior    string // the id of the manager's entry
-	Off         bool   // disabled or expired
+	Disabled    bool   // disabled or expired
 }
 
 // Some is a count of people with the names of the first few.
@@ -62,7 +62,7 @@ func DirectoryID(directory record.ID, entry string) string { return directory.St
 
 // PlanSync compares a directory's entries with the existing people and returns the updates to apply. People whose account is gone or
 // disabled are deactivated. active is the number of the directory's people who were active before the sync.
-func Compare(directory record.ID, entries []Entry, existing []*record.State) (run DirectoryRun, updates []Update, active int) {
+func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (run DirectoryRun, updates []Update, active int) {
 	run.Read = len(entries)
 	matched, ids, staying := match(directory, entries, existing), map[string]record.ID{}, map[record.ID]bool{}
 	if matched.conflicts.Count > 0 {
@@ -71,7 +71,7 @@ func Compare(directory record.ID, entries []Entry, existing []*record.State) (ru
 	for _, entry := range entries {
 		if person := matched.people[entry.ID]; person != nil {
 			ids[entry.ID] = person.ID
-		} else if !entry.Off && !matched.skipped[entry.ID] {
+		} else if !entry.Disabled && !matched.skipped[entry.ID] {
 			ids[entry.ID] = uuid.NewSHA1(directory, []byte(entry.ID))
 		}
 	}
@@ -80,10 +80,10 @@ func Compare(directory record.ID, entries []Entry, existing []*record.State) (ru
 			continue
 		}
 		person, entry := matched.people[entry.ID], matched.withoutShared(entry)
-		staying[ids[entry.ID]] = !entry.Off
+		staying[ids[entry.ID]] = !entry.Disabled
 		update := entry.update(directory, ids, person)
 		switch {
-		case entry.Off || len(update.Fields) == 0:
+		case entry.Disabled || len(update.Fields) == 0:
 			continue
 		case person == nil:
 			run.New.add(entry.Texts[identity.FieldTitle])
@@ -94,7 +94,7 @@ func Compare(directory record.ID, entries []Entry, existing []*record.State) (ru
 	}
 	for _, person := range existing {
 		stays, listed := staying[person.ID]
-		if !identity.Works(person) || !listed && !strings.HasPrefix(person.Text(identity.FieldDirectoryID), directory.String()) {
+		if !identity.IsActive(person) || !listed && !strings.HasPrefix(person.Text(identity.FieldDirectoryID), directory.String()) {
 			continue
 		}
 		if active++; !stays && !matched.contested[person.ID] {

@@ -19,7 +19,7 @@ func account(login, address string) Entry {
 }
 
 func disabled(entry Entry) Entry {
-	entry.Off = true
+	entry.Disabled = true
 	return entry
 }
 
@@ -57,7 +57,7 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		"a leaver's address is reused":     {[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0},
 		"the only account is deleted":      {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
 	} {
-		run, updates, _ := Compare(testDirectory, c.entries, c.here)
+		run, updates, _ := PlanSync(testDirectory, c.entries, c.here)
 		var got []string
 		for _, update := range updates {
 			who, what := "new", "stays"

@@ -35,18 +35,18 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 	m := &matching{
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
 	}
-	book, logins := identity.NewBook(persons), map[string]*record.State{}
+	book, logins := identity.NewAddressBook(persons), map[string]*record.State{}
 	for _, person := range persons {
 		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
 	}
 	delete(logins, "")
 	disabled := map[string]bool{}
 	for i := range entries {
-		disabled[DirectoryID(directory, entries[i].ID)] = entries[i].Off
+		disabled[DirectoryID(directory, entries[i].ID)] = entries[i].Disabled
 	}
 	// Somebody who has left may have passed their address on to a new account.
 	current := func(person *record.State) *record.State {
-		if person != nil && isLinked(person) && (!identity.Works(person) || disabled[person.Text(identity.FieldDirectoryID)]) {
+		if person != nil && isLinked(person) && (!identity.IsActive(person) || disabled[person.Text(identity.FieldDirectoryID)]) {
 			return nil
 		}
 		return person
@@ -54,11 +54,11 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 	found := make([]candidates, len(entries))
 	for i := range entries {
 		entry := &entries[i]
-		found[i] = candidates{current(book.At(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])])}
+		found[i] = candidates{current(book.ByAddress(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])])}
 		if person := book[DirectoryID(directory, entry.ID)]; person != nil {
 			m.people[entry.ID], found[i] = person, candidates{person, person}
 		}
-		if !entry.Off {
+		if !entry.Disabled {
 			for _, key := range claimKeys(entry, found[i]) {
 				m.claims[key] = append(m.claims[key], entry)
 			}
@@ -103,7 +103,7 @@ func (m *matching) rivals(entry *Entry, found candidates) []*Entry {
 // link matches an account to a person, and describes its conflict if it has one.
 func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
-	if entry.Off { // an old account may still carry the address of a new one, which then comes first
+	if entry.Disabled { // an old account may still carry the address of a new one, which then comes first
 		if m.people[entry.ID] == nil && person != nil && !isLinked(person) && len(m.claims[person.ID.String()]) == 0 {
 			m.people[entry.ID] = person
 		}

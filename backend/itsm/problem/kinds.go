@@ -70,11 +70,11 @@ func Kinds() []record.Kind {
 			{Name: FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldDuplicateOf, Label: "Duplicate of", Rule: record.RuleRegister, Type: record.TypeRef, Target: Problem},
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Prioritised, trait.Owned, trait.Staffed, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Prioritised, trait.Owned, trait.Assignable, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
 }
 
 // Workflows returns the workflow of a problem.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	leads := []string{"service-owner", "service-manager", "administrator"}
 	ending := []string{FieldResolutionCode}
 	return []workflow.Definition{{
@@ -108,7 +108,7 @@ func Lifecycles() []workflow.Definition {
 
 // MissingFields returns the fields that a problem needs, beyond those of its workflow, to enter the state to. Resolving with a fix
 // needs the cause and the fix; accepting the risk needs a reason.
-func Lacking(to string, value func(field string) record.Value) []string {
+func MissingFields(to string, value func(field string) record.Value) []string {
 	if to != Resolved {
 		return nil
 	}
@@ -126,7 +126,7 @@ func Lacking(to string, value func(field string) record.Value) []string {
 }
 
 // DerivedFields marks a problem as a known error as soon as it has both a cause and a workaround.
-func Implied(value func(field string) record.Value) map[string]record.Value {
+func DerivedFields(value func(field string) record.Value) map[string]record.Value {
 	known := value(FieldCause).AsText() != "" && value(FieldWorkaround).AsText() != ""
 	if !known && len(value(FieldKnownError)) == 0 {
 		return nil
@@ -136,7 +136,7 @@ func Implied(value func(field string) record.Value) map[string]record.Value {
 
 // TransitionDefaults returns the default values for resolving a problem. During the fix, the code is FixApplied and the fix becomes the
 // resolution that requesters read. In earlier states the code is RiskAccepted.
-func Usual(to string, value func(field string) record.Value) map[string]record.Value {
+func TransitionDefaults(to string, value func(field string) record.Value) map[string]record.Value {
 	switch {
 	case to != Resolved:
 		return nil

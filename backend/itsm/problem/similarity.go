@@ -31,7 +31,7 @@ var stopWords = func() map[string]bool {
 }()
 
 // Keywords returns the distinct words of a title in order and in lower case, without numbers and stop words.
-func Words(title string) []string {
+func Keywords(title string) []string {
 	var words []string
 	for word := range strings.FieldsFuncSeq(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '\'' }) {
 		word = strings.Trim(word, "'")
@@ -44,7 +44,7 @@ func Words(title string) []string {
 }
 
 // Similarity returns the Jaccard index of two lists of words or word ids, from 0 (disjoint) to 1 (equal).
-func Likeness[W comparable](a, b []W) float64 {
+func Similarity[W comparable](a, b []W) float64 {
 	shared := 0
 	for _, word := range a {
 		if slices.Contains(b, word) {
@@ -58,7 +58,7 @@ func Likeness[W comparable](a, b []W) float64 {
 }
 
 // CommonWords returns the words that are in both lists.
-func Common(a, b []string) []string {
+func CommonWords(a, b []string) []string {
 	var common []string
 	for _, word := range a {
 		if slices.Contains(b, word) {
@@ -69,14 +69,14 @@ func Common(a, b []string) []string {
 }
 
 // MinSuggestionScore is how closely a known error must match the typed text to be suggested.
-const WorthShowing = 0.4
+const MinSuggestionScore = 0.4
 
 // Coverage returns the fraction of the typed words that occur in text, from 0 to 1.
-func Covered(typed, text []string) float64 {
+func Coverage(typed, text []string) float64 {
 	if len(typed) == 0 {
 		return 0
 	}
-	return float64(len(Common(typed, text))) / float64(len(typed))
+	return float64(len(CommonWords(typed, text))) / float64(len(typed))
 }
 
 // Report is the part of an incident that clustering looks at.
@@ -96,7 +96,7 @@ type pair struct {
 // Clusters returns groups of reports that are similar enough to suggest a common cause, largest first. Every member must resemble every
 // other (complete linkage), because resembling just one would chain unrelated incidents together. The most similar pairs are merged
 // first, then the oldest.
-func Groups(reports []Report) [][]Report {
+func Clusters(reports []Report) [][]Report {
 	reports = slices.Clone(reports)
 	slices.SortStableFunc(reports, func(a, b Report) int { return a.At.Compare(b.At) })
 	words := keywordIDs(reports)
@@ -136,7 +136,7 @@ func keywordIDs(reports []Report) [][]int {
 	numbers := map[string]int{}
 	all := make([][]int, len(reports))
 	for i := range reports {
-		for _, word := range Words(reports[i].Title) {
+		for _, word := range Keywords(reports[i].Title) {
 			if _, known := numbers[word]; !known {
 				numbers[word] = len(numbers)
 			}
@@ -164,7 +164,7 @@ func similarPairs(reports []Report, words [][]int) []pair {
 					continue
 				}
 				compared[other] = i + 1
-				if score := Likeness(words[other], words[i]); score >= minSimilarity {
+				if score := Similarity(words[other], words[i]); score >= minSimilarity {
 					found = append(found, pair{other, i, score})
 				}
 			}
@@ -191,7 +191,7 @@ func (g *cluster) canMerge(other *cluster) bool {
 	}
 	for _, a := range g.words {
 		for _, b := range other.words {
-			if Likeness(a, b) < minSimilarity {
+			if Similarity(a, b) < minSimilarity {
 				return false
 			}
 		}

@@ -26,7 +26,7 @@ func reports(titles ...string) []problem.Report {
 // formatClusters formats the clusters as "1+2, 3+4", numbering the reports in input order.
 func formatClusters(list []problem.Report) string {
 	var groups []string
-	for _, group := range problem.Groups(list) {
+	for _, group := range problem.Clusters(list) {
 		var members []string
 		for _, r := range group {
 			members = append(members, fmt.Sprint(r.ID[15]))
@@ -61,7 +61,7 @@ func TestSimilarIncidents(t *testing.T) {
 }
 
 // All pairs in a cluster are similar, and the clusters do not depend on the input order.
-func TestGroupsHoldTogether(t *testing.T) {
+func TestClustersAreCohesiveAndOrderIndependent(t *testing.T) {
 	words := []string{"vpn", "printer", "outlook", "slow", "down", "office"}
 	rapid.Check(t, func(t *rapid.T) {
 		var list []problem.Report
@@ -69,10 +69,10 @@ func TestGroupsHoldTogether(t *testing.T) {
 			title := strings.Join(rapid.SliceOfN(rapid.SampledFrom(words), 1, 4).Draw(t, "title"), " ")
 			list = append(list, problem.Report{ID: uuid.UUID{15: byte(i + 1)}, Title: title, At: begin.Add(time.Duration(i*5) * time.Hour)})
 		}
-		for _, group := range problem.Groups(list) {
+		for _, group := range problem.Clusters(list) {
 			for _, a := range group {
 				for _, b := range group {
-					if problem.Likeness(problem.Words(a.Title), problem.Words(b.Title)) < 0.4 || a.At.Sub(b.At).Abs() > 24*time.Hour {
+					if problem.Similarity(problem.Keywords(a.Title), problem.Keywords(b.Title)) < 0.4 || a.At.Sub(b.At).Abs() > 24*time.Hour {
 						t.Fatalf("%q and %q are one group", a.Title, b.Title)
 					}
 				}
@@ -86,7 +86,7 @@ func TestGroupsHoldTogether(t *testing.T) {
 	})
 }
 
-func BenchmarkGroups(b *testing.B) {
+func BenchmarkClusters(b *testing.B) {
 	var list []problem.Report
 	for i := range 2_000 {
 		list = append(
@@ -98,6 +98,6 @@ func BenchmarkGroups(b *testing.B) {
 		)
 	}
 	for b.Loop() {
-		problem.Groups(list)
+		problem.Clusters(list)
 	}
 }

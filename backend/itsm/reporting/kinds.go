@@ -26,14 +26,14 @@ const (
 
 // Field names.
 const (
-	FieldFigure       = "figure"
+	FieldMetric       = "figure"
 	FieldPeriod       = "figure_period"
-	FieldWhere        = "figure_where" // such as priority=1
+	FieldFilters      = "figure_where" // such as priority=1
 	FieldStatistic    = "statistic"
 	FieldBaseline     = "baseline"
 	FieldTarget       = "target"
 	FieldResult       = "measured_result"
-	FieldBy           = "figure_by"
+	FieldGroupBy      = "figure_by"
 	FieldSchedule     = "report_schedule" // the period after whose end the report is generated
 	FieldFormat       = "report_format"
 	FieldMeasuredAt   = "measured_at"
@@ -50,18 +50,18 @@ const (
 
 // MetricQueryFields defines the fields with which a record selects a metric, its period and its filters. required makes the metric
 // mandatory.
-func QuestionFields(required bool) []record.Definition {
+func MetricQueryFields(required bool) []record.Definition {
 	fields := []record.Definition{
-		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metricChoices(metrics.Standard())},
+		{Name: FieldMetric, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metricChoices(metrics.Standard())},
 		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metrics.Periods()},
 		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 		{Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer, Facet: true},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
-		{Name: FieldWhere, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
+		{Name: FieldFilters, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
 		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 			{Key: metrics.Median, Label: "Median"},
 			{Key: metrics.Mean, Label: "Mean"},
-			{Key: metrics.Ninety, Label: "90 % within"},
+			{Key: metrics.P90, Label: "90 % within"},
 		}},
 	}
 	fields[0].Required = required
@@ -77,18 +77,18 @@ func TargetField() record.Definition {
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{
-			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: append(QuestionFields(true), TargetField()),
-		}, trait.Titled, trait.Owned, trait.Reviewed, trait.Linked),
+			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: append(MetricQueryFields(true), TargetField()),
+		}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.Linked),
 		trait.Compose(record.Kind{
-			Name: KindImprovement, Label: "Improvement", Prefix: "IMP", Title: trait.FieldTitle, Like: "ticket", Fields: append(QuestionFields(false), []record.Definition{
+			Name: KindImprovement, Label: "Improvement", Prefix: "IMP", Title: trait.FieldTitle, Like: "ticket", Fields: append(MetricQueryFields(false), []record.Definition{
 				{Name: FieldBaseline, Label: "Baseline", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldResult, Label: "Measured result", Rule: record.RuleRegister, Type: record.TypeText},
 			}...),
-		}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Reviewed, trait.Discussed, trait.Linked),
+		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
 		trait.Compose(record.Kind{
-			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(QuestionFields(false), []record.Definition{
-				{Name: FieldBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
+			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(MetricQueryFields(false), []record.Definition{
+				{Name: FieldGroupBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldSchedule, Label: "Schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 					{Key: "last_week", Label: "Every Monday"},
 					{Key: "last_month", Label: "On the first of each month"},
@@ -100,7 +100,7 @@ func Kinds() []record.Kind {
 				}},
 				identity.LanguageField(),
 			}...),
-		}, trait.Titled, trait.Discussed),
+		}, trait.Titled, trait.HasComments),
 		{Name: KindMeasurement, Label: "Measurement", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
@@ -111,12 +111,12 @@ func Kinds() []record.Kind {
 }
 
 // Workflows returns the workflow of an improvement.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindImprovement,
 		States: []workflow.State{
 			{Key: Proposed, Label: "Proposed", Phase: workflow.Open, Initial: true},
-			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldFigure, FieldBaseline, FieldTarget}},
+			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldMetric, FieldBaseline, FieldTarget}},
 			{Key: Done, Label: "Done", Phase: workflow.Closed, Required: []string{FieldResult}},
 			{Key: Dropped, Label: "Not needed", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
 		},
@@ -132,14 +132,14 @@ func Lifecycles() []workflow.Definition {
 
 // HasInvalidResult reports whether an improvement's result cannot be parsed as a value of its metric. The result may be followed by a
 // period in parentheses.
-func Unmeasured(known metrics.Catalogue, value func(field string) record.Value) bool {
+func HasInvalidResult(known metrics.Catalogue, value func(field string) record.Value) bool {
 	result := value(FieldResult).AsText()
-	metric, err := known.Called(value(FieldFigure).AsText())
+	metric, err := known.Lookup(value(FieldMetric).AsText())
 	if result == "" || err != nil {
 		return false
 	}
 	amount, _, _ := strings.Cut(result, "(")
-	_, readable := metric.Read(amount)
+	_, readable := metric.ParseValue(amount)
 	return !readable
 }
 
@@ -147,7 +147,7 @@ func Unmeasured(known metrics.Catalogue, value func(field string) record.Value) 
 func OfferMetrics(kinds record.Catalogue, known metrics.Catalogue) {
 	for i := range kinds {
 		for j := range kinds[i].Fields {
-			if field := &kinds[i].Fields[j]; field.Name == FieldFigure {
+			if field := &kinds[i].Fields[j]; field.Name == FieldMetric {
 				field.Choices = metricChoices(known)
 			}
 		}

@@ -154,13 +154,13 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 		if _, sited := kind.Field(identity.FieldSite); sited {
 			t.add(record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site)})
 		}
-		if state := s.desk.Initial(kind.Name); state != "" {
+		if state := s.desk.InitialState(kind.Name); state != "" {
 			if err := t.transitionTo(state); err != nil {
 				return err
 			}
 		}
 	} else {
-		t.state = s.desk.Initial(kind.Name)
+		t.state = s.desk.InitialState(kind.Name)
 	}
 	if err := t.setFields(r.Fields); err != nil {
 		return err
@@ -375,7 +375,7 @@ func (t *recordBuilder) transitionTo(state string) error {
 	before, phase := t.desk.Phase(t.kind.Name, t.state), t.desk.Phase(t.kind.Name, state)
 	t.add(record.Mutation{Op: record.OpTransition, Field: field, From: t.state, Value: record.Text(state)})
 	first := t.state == ""
-	if t.state = state; first || phase == before || !t.kind.Has(trait.Staged) {
+	if t.state = state; first || phase == before || !t.kind.Has(trait.HasWorkflow) {
 		return nil
 	}
 	if err := t.appendText(trait.FieldPhases, phase); err != nil {

@@ -94,7 +94,7 @@ const actionStarter = "starter"
 
 func (s *starter) add(c desk.Creation) (record.ID, error) {
 	c.Action = actionStarter
-	draft, id, err := s.desk.DraftOf(s.actor, c)
+	draft, id, err := s.desk.CreationDraft(s.actor, c)
 	if err != nil {
 		return record.ID{}, err
 	}

@@ -17,7 +17,7 @@ const ItemAudience = "audience"
 const ownTicket = "own"
 
 // EncodeAudience returns the value of ItemAudience for a reply that is stored on the ticket holder.
-func Audience(holder record.ID, tickets []record.ID) record.Value {
+func EncodeAudience(holder record.ID, tickets []record.ID) record.Value {
 	return record.Text(strings.ReplaceAll(strings.Join(uuid.UUIDs(tickets).Strings(), " "), holder.String(), ownTicket))
 }
 
@@ -30,7 +30,7 @@ func AudienceOf(holder record.ID, reply record.Item) (tickets []record.ID) {
 	return tickets
 }
 
-// Admits reports whether an audience includes the requester and the watchers of a ticket.
-func Admits(audience []record.ID, ticket record.ID) bool {
+// AudienceIncludes reports whether an audience includes the requester and the watchers of a ticket.
+func AudienceIncludes(audience []record.ID, ticket record.ID) bool {
 	return len(audience) == 0 || slices.Contains(audience, ticket)
 }

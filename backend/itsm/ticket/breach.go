@@ -46,7 +46,7 @@ func (b *Breach) key() string {
 func (b *Breach) Same(other Breach) bool { return b.key() == other.key() }
 
 // ParseBreach decodes an item of FieldBreaches. retracted is true if the item withdraws the breach.
-func BreachIn(value record.Value) (b Breach, retracted, ok bool) {
+func ParseBreach(value record.Value) (b Breach, retracted, ok bool) {
 	named := value.AsNamed()
 	b = Breach{
 		Metric: named[itemMetric].AsText(), Start: named[itemStart].AsInstant().Time(), Target: named[itemTarget].AsText(),
@@ -65,10 +65,10 @@ type BreachLog struct {
 }
 
 // ReadBreachLog builds the breach log of a ticket.
-func NotedOn(state *record.State) *BreachLog {
+func ReadBreachLog(state *record.State) *BreachLog {
 	n := &BreachLog{record: state.ID, counts: map[string]int{}, breach: map[string]Breach{}}
 	for _, item := range state.Fields[FieldBreaches].Items {
-		b, _, ok := BreachIn(item.Value)
+		b, _, ok := ParseBreach(item.Value)
 		if !ok {
 			continue
 		}
@@ -83,10 +83,10 @@ func NotedOn(state *record.State) *BreachLog {
 }
 
 // IsActive reports whether a breach is recorded and has not been retracted since.
-func (n *BreachLog) Stands(b Breach) bool { return n.counts[b.key()]%2 == 1 }
+func (n *BreachLog) IsActive(b Breach) bool { return n.counts[b.key()]%2 == 1 }
 
 // Active returns the active breaches in the order in which they were first recorded.
-func (n *BreachLog) Standing() []Breach {
+func (n *BreachLog) Active() []Breach {
 	var active []Breach
 	for _, key := range n.ordered {
 		if n.counts[key]%2 == 1 {
@@ -98,7 +98,7 @@ func (n *BreachLog) Standing() []Breach {
 
 // Toggle returns the mutation that records an inactive breach or retracts an active one. The item id derives from the ticket, the
 // breach and its entry count, so every device produces the same entry.
-func (n *BreachLog) Turn(b Breach) record.Mutation {
+func (n *BreachLog) Toggle(b Breach) record.Mutation {
 	key := b.key()
 	named := map[string]record.Value{
 		itemMetric: record.Text(b.Metric), itemStart: record.Instant(clock.At(b.Start)), itemTarget: record.Text(b.Target),
@@ -107,7 +107,7 @@ func (n *BreachLog) Turn(b Breach) record.Mutation {
 	if b.Party != "" {
 		named[itemTeam] = record.Text(b.Party)
 	}
-	if n.Stands(b) {
+	if n.IsActive(b) {
 		named[itemRetracted] = record.Flag(true)
 	}
 	return record.Mutation{

@@ -36,8 +36,8 @@ const (
 func Kinds() []record.Kind {
 	return []record.Kind{
 		withTicketFields(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{majorField(), paperNumberField()}}),
-		trait.Judging(
-			trait.Extend(withTicketFields(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.Approved),
+		trait.WithApprovedFields(
+			trait.Extend(withTicketFields(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.HasApprovals),
 			trait.FieldTitle, trait.FieldDescription, trait.FieldService, trait.FieldCaller, attachment.Field,
 		),
 		{Name: Category, Label: "Category", Title: trait.FieldTitle, Fields: []record.Definition{
@@ -48,7 +48,7 @@ func Kinds() []record.Kind {
 }
 
 // IsTicket reports whether a kind is an incident or a request.
-func Is(kind string) bool { return kind == Incident || kind == Request }
+func IsTicket(kind string) bool { return kind == Incident || kind == Request }
 
 func majorField() record.Definition {
 	return record.Definition{Name: FieldMajor, Label: "Major incident", Rule: record.RuleRegister, Type: record.TypeFlag}
@@ -72,7 +72,7 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: trait.FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice},
 		{Name: trait.FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
 		{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldDueSet, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
+		{Name: FieldDueOverride, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldAgreedLevel, Label: "Agreed service level", Rule: record.RuleRegister, Type: record.TypeChoice},
 		{Name: FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
@@ -80,19 +80,19 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-	}, sitemove.MovingFields(), kind.Fields)
+	}, sitemove.Fields(), kind.Fields)
 	return trait.Compose(
 		kind,
 		trait.Numbered,
 		trait.Titled,
-		trait.Staged,
+		trait.HasWorkflow,
 		trait.Prioritised,
-		trait.Staffed,
+		trait.Assignable,
 		trait.Tagged,
-		trait.Discussed,
-		trait.Brought,
+		trait.HasComments,
+		trait.Imported,
 		trait.Linked,
-		trait.Promised,
+		trait.HasSLA,
 		trait.Movable,
 	)
 }

@@ -55,7 +55,7 @@ func isMergedLater(a, b *record.State) bool {
 
 // WouldCreateMergeCycle reports whether into is already merged into id, directly or indirectly. A chain longer than maxMergeChain
 // counts as a cycle.
-func Encircles(r record.Reader, id, into record.ID) (bool, error) {
+func WouldCreateMergeCycle(r record.Reader, id, into record.ID) (bool, error) {
 	for range maxMergeChain {
 		if into == id {
 			return true, nil

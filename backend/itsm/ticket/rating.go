@@ -25,7 +25,7 @@ func (r *Rating) Valid() bool {
 }
 
 // IsPoor reports whether the score is 2 or less and so needs a follow-up. It is false for nil.
-func (r *Rating) Bad() bool { return r != nil && r.Mark <= 2 }
+func (r *Rating) IsPoor() bool { return r != nil && r.Mark <= 2 }
 
 // Value encodes the rating as an item of FieldRatings.
 func (r *Rating) Value() record.Value {
@@ -37,7 +37,7 @@ func (r *Rating) Value() record.Value {
 }
 
 // LatestRating returns a ticket's latest valid rating, or nil, and who entered it when.
-func RatingOn(state *record.State) (*Rating, record.Origin) {
+func LatestRating(state *record.State) (*Rating, record.Origin) {
 	for _, item := range slices.Backward(state.Fields[FieldRatings].Items) {
 		named := item.Value.AsNamed()
 		r := &Rating{Mark: named["mark"].AsInteger(), Text: named[trait.ItemText].AsText()}
@@ -54,7 +54,7 @@ func RatingOn(state *record.State) (*Rating, record.Origin) {
 var leadingScorePattern = regexp.MustCompile(`(?is)^([1-5])(?: ?(?:/|of|von) ?5| stars?| Sterne?)? *(?:$|\n|[-–,.!:]+(?:\s|$))(.*)`)
 
 // ParseRating parses an e-mail reply that starts with a score. It returns nil for other text, such as "3 printers fail".
-func RatingIn(text string) *Rating {
+func ParseRating(text string) *Rating {
 	found := leadingScorePattern.FindStringSubmatch(text)
 	if found == nil {
 		return nil

@@ -27,7 +27,7 @@ type Reminder struct {
 }
 
 // ParseReminder decodes an item of FieldReminders.
-func ReminderIn(value record.Value) (r Reminder, ok bool) {
+func ParseReminder(value record.Value) (r Reminder, ok bool) {
 	named := value.AsNamed()
 	r = Reminder{Metric: named[itemMetric].AsText(), Party: named[itemTeam].AsText(), Step: named[itemStep].AsText()}
 	r.Start = named[itemStart].AsInstant().Time()
@@ -36,7 +36,7 @@ func ReminderIn(value record.Value) (r Reminder, ok bool) {
 
 // Mutation returns the mutation that records the reminder. The item id derives from the ticket, the cycle and the step, so every device
 // produces the same entry.
-func (r *Reminder) Entry(ticket record.ID) record.Mutation {
+func (r *Reminder) Mutation(ticket record.ID) record.Mutation {
 	key := strings.Join([]string{"step", r.Metric, r.Party, strconv.FormatInt(r.Start.UnixMilli(), 10), r.Step}, "\x00")
 	named := map[string]record.Value{itemMetric: record.Text(r.Metric), itemStep: record.Text(r.Step), itemStart: record.Instant(clock.At(r.Start))}
 	if r.Party != "" {

@@ -18,7 +18,7 @@ const (
 	// fields.
 	FieldTerms = trait.FieldTerms
 	// FieldDueOverride is a manually set due time, which replaces the one computed from the service level.
-	FieldDueSet = "due_set"
+	FieldDueOverride = "due_set"
 	// FieldDueReason is the reason for the manual due time.
 	FieldDueReason = "due_reason"
 	// FieldAgreedLevel overrides the service's SLA, with that of the requester's customer or with one chosen manually.
@@ -53,7 +53,7 @@ type Terms struct {
 func (t *Terms) Empty() bool { return !t.Chosen && t.Team == (record.ID{}) && t.ApprovalSince.IsZero() }
 
 // PastTerms returns the terms that applied to a ticket earlier, oldest first.
-func TermsOf(state *record.State) []Terms {
+func PastTerms(state *record.State) []Terms {
 	items := state.Fields[FieldTerms].Items
 	if len(items) == 0 {
 		return nil
@@ -79,7 +79,7 @@ func timeOrZero(value record.Value) time.Time {
 }
 
 // Mutation returns the mutation that records the terms which the edit e ends. The item id derives from the edit.
-func (t *Terms) Note(state *record.State, e *record.Edit) record.Mutation {
+func (t *Terms) Mutation(state *record.State, e *record.Edit) record.Mutation {
 	named := map[string]record.Value{}
 	if t.Chosen {
 		named[itemChosen], named[itemLevel], named[itemPriority] = record.Flag(true), record.Text(t.Level), record.Text(t.Priority)

@@ -29,7 +29,7 @@ const (
 )
 
 // Encode returns the stored form of a round.
-func (r *Round) Entry() record.Value {
+func (r *Round) Encode() record.Value {
 	groups := map[string]record.Value{}
 	for i, group := range r.Groups {
 		groups[indexKey(i)] = record.Named(map[string]record.Value{
@@ -79,10 +79,10 @@ func listValues(named map[string]record.Value) []record.Value {
 
 // CurrentRound returns the latest round of a record, or nil if approval was never requested. The latest is the one committed last,
 // regardless of its edit's timestamp.
-func RoundOn(state *record.State) *Round {
+func CurrentRound(state *record.State) *Round {
 	var newest *Round
 	for _, item := range state.Fields[trait.FieldApprovals].Items {
-		if round := RoundIn(item.ID, item.Value); newest == nil || round.Turn > newest.Turn {
+		if round := DecodeRound(item.ID, item.Value); newest == nil || round.Turn > newest.Turn {
 			newest = round
 		}
 	}
@@ -90,17 +90,17 @@ func RoundOn(state *record.State) *Round {
 }
 
 // RoundByID returns the round of a record with the given id, or nil.
-func RoundCalled(state *record.State, id record.ID) *Round {
+func RoundByID(state *record.State, id record.ID) *Round {
 	for i := range state.Fields[trait.FieldApprovals].Items {
 		if item := &state.Fields[trait.FieldApprovals].Items[i]; item.ID == id {
-			return RoundIn(item.ID, item.Value)
+			return DecodeRound(item.ID, item.Value)
 		}
 	}
 	return nil
 }
 
 // DecodeRound decodes a stored round.
-func RoundIn(id record.ID, entry record.Value) *Round {
+func DecodeRound(id record.ID, entry record.Value) *Round {
 	named := entry.AsNamed()
 	round := &Round{ID: id, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
 	round.Continues = decodeRefs(named[itemContinues])
@@ -120,7 +120,7 @@ func decodeGroup(named map[string]record.Value) Group {
 }
 
 // Encode returns the stored form of a vote. The voter and time are those of the edit that stores it.
-func (v *Vote) Entry() record.Value {
+func (v *Vote) Encode() record.Value {
 	named := map[string]record.Value{
 		itemRound: record.Ref(v.Round), itemSeat: record.Ref(v.Seat), itemYes: record.Flag(v.Yes), trait.ItemText: record.Text(v.Reason),
 	}
@@ -131,7 +131,7 @@ func (v *Vote) Entry() record.Value {
 }
 
 // DecodeVote decodes a stored vote. by and at are the author and time of its edit.
-func VoteIn(value record.Value, by record.ID, at clock.Stamp) Vote {
+func DecodeVote(value record.Value, by record.ID, at clock.Stamp) Vote {
 	named := value.AsNamed()
 	return Vote{
 		Round: named[itemRound].AsRef(), Seat: named[itemSeat].AsRef(), By: by, Yes: named[itemYes].AsFlag(), Reason: named[trait.ItemText].AsText(), At: at,
@@ -144,7 +144,7 @@ func VotesOn(state *record.State) []Vote {
 	items := state.Fields[trait.FieldVotes].Items
 	votes := make([]Vote, 0, len(items))
 	for i := range items {
-		vote := VoteIn(items[i].Value, items[i].Author, items[i].When())
+		vote := DecodeVote(items[i].Value, items[i].Author, items[i].When())
 		vote.Tie = items[i].Edit.String()
 		votes = append(votes, vote)
 	}

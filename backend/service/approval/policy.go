@@ -3,7 +3,7 @@ package approval
 import "slices"
 
 // GroupRule defines a group of approvers by function (owner, role, team), which is resolved to people when a round starts.
-type Asked struct {
+type GroupRule struct {
 	File  string // the configuration file that defines it
 	Label string
 	Owner bool // the owner of each service that the record names
@@ -17,11 +17,11 @@ type Asked struct {
 	Advisory   bool
 	When       map[string][]string // applies only if each of these fields or form questions has one of the listed values
 	// applies only if the first-year cost exceeds this, in the smallest unit of the form's currency; 0 means any cost
-	Over int64
+	CostAbove int64
 }
 
 // AppliesTo reports whether a record meets the When conditions. value returns the text of one of its fields.
-func (a *Asked) Fits(value func(field string) string) bool {
+func (a *GroupRule) AppliesTo(value func(field string) string) bool {
 	for field, wanted := range a.When {
 		if !slices.Contains(wanted, value(field)) {
 			return false
@@ -32,6 +32,6 @@ func (a *Asked) Fits(value func(field string) string) bool {
 
 // Policy defines who must approve a record.
 type Policy struct {
-	Groups []Asked
-	Days   int // after this many 24-hour days, anybody whose role permits the transition may decide alone; 0 means never
+	Groups         []GroupRule
+	EscalationDays int // after this many 24-hour days, anybody whose role permits the transition may decide alone; 0 means never
 }

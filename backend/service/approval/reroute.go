@@ -20,7 +20,7 @@ type Substitutes struct {
 // seats. Votes already cast keep their seats. A group needs as many approvals as before, unless nobody is left who could give them. No
 // groups remain if nobody is left to decide.
 func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, changed bool) {
-	open := result.Open()
+	open := result.PendingSeats()
 	vacant := func(seat record.ID) bool { return slices.Contains(open, seat) && s.Inactive(seat) }
 	for i := range result.Groups {
 		status := &result.Groups[i]
@@ -47,7 +47,7 @@ func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Su
 	group := status.Group
 	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
 	unseated := func(candidates []record.ID) []record.ID {
-		return slices.DeleteFunc(round.Seats(candidates), func(person record.ID) bool { return slices.Contains(group.Seats, person) })
+		return slices.DeleteFunc(round.EligibleApprovers(candidates), func(person record.ID) bool { return slices.Contains(group.Seats, person) })
 	}
 	for _, seat := range status.Seats {
 		if !vacant(seat) {
@@ -81,7 +81,9 @@ func (r *Round) Amended(id record.ID, groups []Group) Round {
 }
 
 // CountsVotesOf reports whether the votes cast in the round with this id count in r.
-func (r *Round) Counts(id record.ID) bool { return id == r.ID || slices.Contains(r.Continues, id) }
+func (r *Round) CountsVotesOf(id record.ID) bool {
+	return id == r.ID || slices.Contains(r.Continues, id)
+}
 
 // Reassigned returns a round's groups with one person's seats given to another. It returns false if the other person already sits in
 // one of those groups, where one vote would count twice.

@@ -71,7 +71,7 @@ type Result struct {
 // unrelated rounds, of people without a seat, and on one's own request.
 func Tally(round *Round, votes []Vote) Result {
 	votes = slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool {
-		return !round.Counts(v.Round) || round.Own(v.By) || round.Own(v.Seat) || !round.Asks(v.Seat)
+		return !round.CountsVotesOf(v.Round) || round.IsOwnRequest(v.By) || round.IsOwnRequest(v.Seat) || !round.HasSeat(v.Seat)
 	})
 	slices.SortFunc(votes, func(a, b Vote) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Tie, b.Tie)) })
 	result := evaluate(round, nil)
@@ -144,17 +144,17 @@ func evaluate(round *Round, counted []Vote) Result {
 }
 
 // IsOwnRequest reports whether a person is the requester or filed the request on the requester's behalf.
-func (r *Round) Own(person record.ID) bool {
+func (r *Round) IsOwnRequest(person record.ID) bool {
 	return person != (record.ID{}) && (person == r.Requester || person == r.Filer)
 }
 
 // HasSeat reports whether a person has a seat in the round.
-func (r *Round) Asks(person record.ID) bool {
+func (r *Round) HasSeat(person record.ID) bool {
 	return slices.ContainsFunc(r.Groups, func(g Group) bool { return slices.Contains(g.Seats, person) })
 }
 
 // PendingSeats returns the approvers whose votes are still awaited, or nil once the round is decided.
-func (r *Result) Open() []record.ID {
+func (r *Result) PendingSeats() []record.ID {
 	var open []record.ID
 	if r.Outcome != Waiting {
 		return nil
@@ -174,10 +174,10 @@ func (r *Result) Open() []record.ID {
 }
 
 // EligibleApprovers returns the distinct people from a list who may vote, which excludes the requester and the filer.
-func (r *Round) Seats(people []record.ID) []record.ID {
+func (r *Round) EligibleApprovers(people []record.ID) []record.ID {
 	var seats []record.ID
 	for _, person := range people {
-		if !r.Own(person) && person != (record.ID{}) && !slices.Contains(seats, person) {
+		if !r.IsOwnRequest(person) && person != (record.ID{}) && !slices.Contains(seats, person) {
 			seats = append(seats, person)
 		}
 	}

@@ -30,7 +30,7 @@ func castVotes(round *approval.Round, votes string) []approval.Vote {
 	return all
 }
 
-func TestHowManyHaveToAgree(t *testing.T) {
+func TestQuorumNeeded(t *testing.T) {
 	for _, c := range []struct {
 		quorum string
 		n      int
@@ -54,7 +54,7 @@ func TestHowManyHaveToAgree(t *testing.T) {
 	}
 }
 
-func TestWhatVotesComeTo(t *testing.T) {
+func TestTallyOutcomes(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		n      int
@@ -75,8 +75,8 @@ func TestWhatVotesComeTo(t *testing.T) {
 	} {
 		round := newRound(c.n, c.quorum)
 		result := approval.Tally(round, castVotes(round, c.votes))
-		if result.Outcome != c.want || len(result.Open()) != c.open {
-			t.Errorf("%s: %s, %d still asked, want %s, %d", c.name, result.Outcome, len(result.Open()), c.want, c.open)
+		if result.Outcome != c.want || len(result.PendingSeats()) != c.open {
+			t.Errorf("%s: %s, %d still asked, want %s, %d", c.name, result.Outcome, len(result.PendingSeats()), c.want, c.open)
 		}
 	}
 }
@@ -109,7 +109,7 @@ func TestVotesThatDoNotCount(t *testing.T) {
 	}
 }
 
-func TestADeputySpeaksUntilThePersonDoes(t *testing.T) {
+func TestDeputyVoteCountsUntilTheApproverVotes(t *testing.T) {
 	round := newRound(2, approval.All)
 	deputy := approval.Vote{Round: round.ID, Seat: person(0), By: person(9), Yes: true, At: 5}
 	own := approval.Vote{Round: round.ID, Seat: person(0), By: person(0), Yes: false, At: 4}
@@ -121,7 +121,7 @@ func TestADeputySpeaksUntilThePersonDoes(t *testing.T) {
 	}
 }
 
-func TestEachGroupThatBindsHasToAgree(t *testing.T) {
+func TestEveryBindingGroupMustApprove(t *testing.T) {
 	round := newRound(2, approval.Any)
 	round.Groups = append(round.Groups,
 		approval.Group{Quorum: approval.Any, Seats: []record.ID{person(5)}},
@@ -138,7 +138,7 @@ func TestEachGroupThatBindsHasToAgree(t *testing.T) {
 }
 
 // Votes that were cast offline may arrive in any order with the same result.
-func TestTheOrderOfArrivalIsNoMatter(t *testing.T) {
+func TestTallyIsIndependentOfArrivalOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		quorum := rapid.SampledFrom([]approval.Quorum{approval.Any, approval.All, "2", "50 %", "67 %"}).Draw(t, "quorum")
 		round := newRound(rapid.IntRange(1, 7).Draw(t, "n"), quorum)

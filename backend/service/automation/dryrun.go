@@ -11,7 +11,7 @@ import (
 
 // DryRun replays a record's history up to now and returns when a rule would have fired. The rule's own effects and their consequences
 // are not simulated. requesterField names the field that holds the requester.
-func Rehearse(
+func DryRun(
 	rule *Rule, kind *record.Kind, rows []record.Change, requesterField string, refers func(record.ID, string) bool, now time.Time,
 ) []time.Time {
 	var times []time.Time

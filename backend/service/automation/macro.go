@@ -15,11 +15,11 @@ type Macro struct {
 }
 
 // MaxDigit is the highest shortcut key of a macro.
-const DigitMax = 9
+const MaxDigit = 9
 
 // MacrosFor returns the macros that apply to any of the kinds, sorted by digit. It assigns the free digits to macros that have none or
 // a duplicate, until they run out.
-func Offered(all []Macro, kinds []string) []Macro {
+func MacrosFor(all []Macro, kinds []string) []Macro {
 	var offered []Macro
 	taken := map[int]bool{}
 	for _, macro := range all {
@@ -34,7 +34,7 @@ func Offered(all []Macro, kinds []string) []Macro {
 	}
 	free := 1
 	for i := range offered {
-		for offered[i].Digit == 0 && free <= DigitMax {
+		for offered[i].Digit == 0 && free <= MaxDigit {
 			if !taken[free] {
 				offered[i].Digit = free
 			}
@@ -48,7 +48,7 @@ func Offered(all []Macro, kinds []string) []Macro {
 // sortKey orders macros by digit, with those that have none last.
 func sortKey(m Macro) int {
 	if m.Digit == 0 {
-		return DigitMax + 1
+		return MaxDigit + 1
 	}
 	return m.Digit
 }

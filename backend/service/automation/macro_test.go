@@ -24,7 +24,7 @@ func TestMacrosKeepTheirDigitsAndTheOthersTakeWhatIsFree(t *testing.T) {
 		{[]string{"problem"}, ""},
 	} {
 		got := ""
-		for _, macro := range automation.Offered(all, c.kinds) {
+		for _, macro := range automation.MacrosFor(all, c.kinds) {
 			got += fmt.Sprintf(" %d%s", macro.Digit, macro.Key)
 		}
 		if len(got) > 0 {
@@ -44,7 +44,7 @@ func TestTheTenthMacroHasNoDigit(t *testing.T) {
 	for i := range all {
 		all[i] = automation.Macro{Key: string(rune('a' + i)), Kinds: []string{"incident"}}
 	}
-	offered := automation.Offered(all, []string{"incident"})
+	offered := automation.MacrosFor(all, []string{"incident"})
 	if offered[8].Digit != 9 || offered[9].Digit != 0 || slices.ContainsFunc(offered[9:], func(m automation.Macro) bool { return m.Digit != 0 }) {
 		t.Errorf("%+v", offered[8:])
 	}

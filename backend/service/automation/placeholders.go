@@ -6,7 +6,7 @@ import "strings"
 func Placeholders() []string { return []string{"caller", "service", "number", "title", "me"} }
 
 // ExpandPlaceholders replaces each placeholder with the value that named returns. An empty value also removes the space before it.
-func Fill(text string, named func(placeholder string) string) string {
+func ExpandPlaceholders(text string, named func(placeholder string) string) string {
 	var pairs []string
 	for _, name := range Placeholders() {
 		word, value := "{"+name+"}", named(name)

@@ -36,14 +36,14 @@ func Periods() []string { return []string{"day", "week", "month", "year"} }
 
 // Recurring is the template of a record that is created on a schedule.
 type Recurring struct {
-	File   string // the configuration file that defines it
-	Key    string // the name of its file
-	Label  string
-	Kind   string
-	Sites  []string // site codes; empty means every site
-	Fields map[string]string
-	Tags   []string
-	Plan   Schedule
+	File     string // the configuration file that defines it
+	Key      string // the name of its file
+	Label    string
+	Kind     string
+	Sites    []string // site codes; empty means every site
+	Fields   map[string]string
+	Tags     []string
+	Schedule Schedule
 }
 
 // Schedule computes the occurrences of a recurrence on a business calendar.
@@ -55,7 +55,7 @@ type Schedule struct {
 }
 
 // Recurrence is a schedule as written in the configuration.
-type Repetition struct {
+type Recurrence struct {
 	Every    string   // one of Periods
 	Interval int      // every n-th period; 0 means 1
 	Days     []string // weekly: monday; monthly: 15, last, first monday, last friday; yearly: 12-24
@@ -69,7 +69,7 @@ var defaultStart = sla.Date{Year: 2024, Month: time.January, Day: 1}
 
 // NewSchedule builds the schedule of a recurrence, using the calendar's days and time zone. Errors are worded for the author of the
 // configuration.
-func NewPlan(r Repetition, calendar *sla.Calendar) (Schedule, error) {
+func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	const op = "automation.NewPlan"
 	from := r.From
 	if from == (sla.Date{}) {
@@ -193,7 +193,7 @@ func (p *Schedule) shiftToOpenDay(d sla.Date) (sla.Date, bool) {
 }
 
 // RecordID returns the id of the record for a site and day. It is deterministic, so every device creates the same record.
-func (r *Recurring) Record(site string, at time.Time) record.ID {
-	day := sla.DateOf(at.In(r.Plan.calendar.Zone()))
+func (r *Recurring) RecordID(site string, at time.Time) record.ID {
+	day := sla.DateOf(at.In(r.Schedule.calendar.Zone()))
 	return uuid.NewSHA1(uuid.NameSpaceOID, []byte(strings.Join([]string{"holdfast recurring", site, r.Key, day.String()}, "\x00")))
 }

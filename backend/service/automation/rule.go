@@ -29,7 +29,7 @@ func Events() []string {
 }
 
 // EmptyValue is the value by which a condition matches an empty field.
-const Nothing = "none"
+const EmptyValue = "none"
 
 // Rule is an automation rule.
 type Rule struct {
@@ -104,7 +104,7 @@ func (r *Rule) isTriggered(on Event, m *Moment) bool {
 // fieldMatches reports whether a field has one of the wanted values, ignoring case. Free text matches on a substring.
 func fieldMatches(definition record.Definition, values []record.Value, wanted []string, refers func(record.ID, string) bool) bool {
 	if len(values) == 0 {
-		return slices.Contains(wanted, Nothing)
+		return slices.Contains(wanted, EmptyValue)
 	}
 	return slices.ContainsFunc(values, func(value record.Value) bool {
 		text := formatValue(definition.Type, value)

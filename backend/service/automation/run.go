@@ -23,54 +23,54 @@ const (
 
 // Run is a log entry that either schedules a rule to run on a record or completes such an entry.
 type Run struct {
-	ID      record.ID // the id of the entry
-	Rule    string    // the rule's key
-	Label   string    // the rule's label at the time
-	Chain   []string  // the keys of the rules whose actions led here, in order
-	Done    record.ID // the entry that this one completes; zero if it schedules a run
-	Trouble string    // why the rule was not carried out, as a sentence
+	ID        record.ID // the id of the entry
+	Rule      string    // the rule's key
+	Label     string    // the rule's label at the time
+	Chain     []string  // the keys of the rules whose actions led here, in order
+	Completes record.ID // the entry that this one completes; zero if it schedules a run
+	Failure   string    // why the rule was not carried out, as a sentence
 }
 
 // NewRun returns the entry that schedules a rule on a record because of an edit. Its id is deterministic, so the rule runs once whoever
 // schedules it. A rule that is already in the chain would loop forever, so its entry records a failure instead.
-func RunOf(rule *Rule, on record.ID, cause string, chain []string) Run {
+func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {
-		run.Trouble = "It was about to run again because of what it had done itself, and was stopped."
+		run.Failure = "It was about to run again because of what it had done itself, and was stopped."
 	}
 	return run
 }
 
 // Completion returns the entry that completes a run. failure says why it was not carried out, or is empty on success.
-func (r *Run) End(on record.ID, failure string) Run {
-	return Run{ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Done: r.ID, Trouble: failure}
+func (r *Run) Completion(on record.ID, failure string) Run {
+	return Run{ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Completes: r.ID, Failure: failure}
 }
 
 // Mutation returns the mutation that appends the entry to a record's log.
-func (r *Run) Entry(on record.ID) record.Mutation {
+func (r *Run) Mutation(on record.ID) record.Mutation {
 	named := map[string]record.Value{itemRule: record.Text(r.Rule), itemLabel: record.Text(r.Label)}
-	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemFailure: r.Trouble} {
+	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemFailure: r.Failure} {
 		if text != "" {
 			named[name] = record.Text(text)
 		}
 	}
-	if r.Done != (record.ID{}) {
-		named[itemDone] = record.Ref(r.Done)
+	if r.Completes != (record.ID{}) {
+		named[itemDone] = record.Ref(r.Completes)
 	}
 	return record.Mutation{Op: record.OpAppend, Record: on, Field: Field, Item: r.ID, Value: record.Named(named)}
 }
 
 // DecodeRun decodes a log entry.
-func ReadRun(id record.ID, value record.Value) Run {
+func DecodeRun(id record.ID, value record.Value) Run {
 	named := value.AsNamed()
 	return Run{
 		ID: id, Rule: named[itemRule].AsText(), Label: named[itemLabel].AsText(), Chain: strings.Fields(named[itemChain].AsText()),
-		Done: named[itemDone].AsRef(), Trouble: named[itemFailure].AsText(),
+		Completes: named[itemDone].AsRef(), Failure: named[itemFailure].AsText(),
 	}
 }
 
 // PendingRuns returns the runs of a record that are not completed yet, oldest first.
-func Owed(state *record.State) []Run {
+func PendingRuns(state *record.State) []Run {
 	items := state.Fields[Field].Items
 	if len(items) == 0 {
 		return nil
@@ -78,8 +78,8 @@ func Owed(state *record.State) []Run {
 	var open []Run
 	ended := map[record.ID]bool{}
 	for i := range items {
-		run := ReadRun(items[i].ID, items[i].Value)
-		if ended[run.Done] = true; run.Done == (record.ID{}) && run.Trouble == "" {
+		run := DecodeRun(items[i].ID, items[i].Value)
+		if ended[run.Completes] = true; run.Completes == (record.ID{}) && run.Failure == "" {
 			open = append(open, run)
 		}
 	}

@@ -31,25 +31,25 @@ const (
 const maxAnswerBytes = 8 << 10
 
 // Submission is a form together with validated answers.
-type Filled struct {
-	Asked []string               // the keys of the questions that are shown given these answers, in order
-	Wrong map[string]AnswerError // by question key
-	Price Price
-	Title string            // the title of the request
-	Text  string            // the answers in Markdown
-	Given map[string]string // the valid answers to the questions that are shown
-	form  *Form
+type Submission struct {
+	Asked   []string               // the keys of the questions that are shown given these answers, in order
+	Errors  map[string]AnswerError // by question key
+	Price   Price
+	Title   string            // the title of the request
+	Text    string            // the answers in Markdown
+	Answers map[string]string // the valid answers to the questions that are shown
+	form    *Form
 	// unescaped is Text without Markdown escaping, as older requests store it.
 	unescaped string
 }
 
 // Fill validates answers against a form and computes the request's title, text and price. Answers to hidden questions are dropped.
-func (f *Form) Fill(answers map[string]string) Filled {
+func (f *Form) Fill(answers map[string]string) Submission {
 	given := map[string]string{}
-	if requester := strings.TrimSpace(answers[Caller]); requester != "" {
-		given[Caller] = requester
+	if requester := strings.TrimSpace(answers[RequesterKey]); requester != "" {
+		given[RequesterKey] = requester
 	}
-	filled := Filled{Wrong: map[string]AnswerError{}, Given: given, form: f}
+	filled := Submission{Errors: map[string]AnswerError{}, Answers: given, form: f}
 	var lines, unescaped []string
 	for i := range f.Questions {
 		q := &f.Questions[i]
@@ -62,7 +62,7 @@ func (f *Form) Fill(answers map[string]string) Filled {
 			answer = ""
 		}
 		if wrong := q.validateAnswer(answer); wrong != "" {
-			filled.Wrong[q.Key] = wrong
+			filled.Errors[q.Key] = wrong
 			continue
 		}
 		if answer != "" {
@@ -77,7 +77,7 @@ func (f *Form) Fill(answers map[string]string) Filled {
 			lines, unescaped = append(lines, line(markdown.Escape(words))), append(unescaped, line(words))
 		}
 	}
-	if total := f.Total(filled.Price); total != "" {
+	if total := f.FormatPrice(filled.Price); total != "" {
 		lines, unescaped = append(lines, "", "**"+total+"**"), append(unescaped, "", "**"+total+"**")
 	}
 	filled.Title = filled.expand(f.Title)
@@ -87,13 +87,13 @@ func (f *Form) Fill(answers map[string]string) Filled {
 }
 
 // expand replaces each {key} in a line with the answer to that question.
-func (f *Filled) expand(line string) string {
+func (f *Submission) expand(line string) string {
 	for i := range f.form.Questions {
 		q := &f.form.Questions[i]
-		words, _ := q.describe(f.Given[q.Key])
+		words, _ := q.describe(f.Answers[q.Key])
 		line = strings.ReplaceAll(line, "{"+q.Key+"}", words)
 	}
-	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+Caller+"}", f.Given[Caller])), " ")
+	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+RequesterKey+"}", f.Answers[RequesterKey])), " ")
 }
 
 // conditionsMet reports whether each named question has one of the listed answers.
@@ -157,14 +157,14 @@ func (q *Question) describe(answer string) (words string, price Price) {
 
 // priceSuffix returns a price in parentheses, or "" if it is zero.
 func (f *Form) priceSuffix(price Price) string {
-	if text := f.Total(price); text != "" {
+	if text := f.FormatPrice(price); text != "" {
 		return " (" + text + ")"
 	}
 	return ""
 }
 
 // FormatPrice formats a price as "Once 900.00 EUR, monthly 25.00 EUR". It returns "" if the price is zero.
-func (f *Form) Total(price Price) string {
+func (f *Form) FormatPrice(price Price) string {
 	var parts []string
 	if price.Once != 0 {
 		parts = append(parts, f.Once+" "+f.formatMoney(price.Once))

@@ -77,7 +77,7 @@ type Task struct {
 const Any = "*"
 
 // RequesterKey is the answer key that holds the requester's name, unless a question has that key. Titles and tasks use it as {caller}.
-const Caller = "caller"
+const RequesterKey = "caller"
 
 // ForAllServices reports whether every service offers the form.
 func (f *Form) ForAllServices() bool { return slices.Contains(f.Services, Any) }

@@ -28,7 +28,7 @@ func TestAnswersReadAsTheyWereGiven(t *testing.T) {
 	filled := laptops().Fill(map[string]string{
 		"who": "Nadia ", "model": "light", "why": "typed before the model was chosen", "screens": "2", "sim": "yes", "from": "2027-01-04",
 	})
-	if len(filled.Wrong) > 0 || filled.Price != (form.Price{Once: 120100, Monthly: 999}) || filled.Title != "Light one for Nadia" {
+	if len(filled.Errors) > 0 || filled.Price != (form.Price{Once: 120100, Monthly: 999}) || filled.Title != "Light one for Nadia" {
 		t.Errorf("%+v", filled)
 	}
 	want := strings.Join([]string{
@@ -40,7 +40,7 @@ func TestAnswersReadAsTheyWereGiven(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongIsSaidByQuestion(t *testing.T) {
+func TestErrorsAreReportedPerQuestion(t *testing.T) {
 	for _, c := range []struct {
 		key, answer string
 		want        form.AnswerError
@@ -51,14 +51,14 @@ func TestWhatIsWrongIsSaidByQuestion(t *testing.T) {
 	} {
 		answers := map[string]string{"who": "Nadia", "model": "own", "why": "x"}
 		answers[c.key] = c.answer
-		if wrong := laptops().Fill(answers).Wrong; len(wrong) != 1 && c.key != "model" || wrong[c.key] != c.want {
+		if wrong := laptops().Fill(answers).Errors; len(wrong) != 1 && c.key != "model" || wrong[c.key] != c.want {
 			t.Errorf("%s %q: %v, want %s", c.key, c.answer, wrong, c.want)
 		}
 	}
 }
 
-func TestAFormIsCheckedBeforeAnybodyFillsItIn(t *testing.T) {
-	if found := laptops().Check(); len(found) > 0 {
+func TestValidateFormDefinition(t *testing.T) {
+	if found := laptops().Validate(); len(found) > 0 {
 		t.Fatal(found)
 	}
 	f := laptops()
@@ -66,7 +66,7 @@ func TestAFormIsCheckedBeforeAnybodyFillsItIn(t *testing.T) {
 	f.Questions[3].Min = 5
 	f.Questions[4].Key = "who"
 	f.Questions[5].Type = form.Choice
-	if found := f.Check(); len(found) != 5 {
+	if found := f.Validate(); len(found) != 5 {
 		t.Errorf("%d findings, want 5: %v", len(found), found)
 	}
 }
@@ -84,10 +84,10 @@ func TestMoney(t *testing.T) {
 	}
 }
 
-func TestAnswersAndPriceSayWhoIsAsked(t *testing.T) {
+func TestAnswersAndPriceSelectApprovers(t *testing.T) {
 	f := laptops()
-	f.Approval = &approval.Policy{Groups: []approval.Asked{
-		{Label: "owner"}, {Label: "finance", Over: 100000}, {Label: "security", When: map[string][]string{"model": {"own"}}},
+	f.Approval = &approval.Policy{Groups: []approval.GroupRule{
+		{Label: "owner"}, {Label: "finance", CostAbove: 100000}, {Label: "security", When: map[string][]string{"model": {"own"}}},
 	}}
 	for _, c := range []struct {
 		answers map[string]string
@@ -110,7 +110,7 @@ func TestAnswersAndPriceSayWhoIsAsked(t *testing.T) {
 		}
 	}
 	exact := laptops().Fill(map[string]string{"who": "Nadia", "model": "light"})
-	f.Approval.Groups[1].Over = exact.Price.Once
+	f.Approval.Groups[1].CostAbove = exact.Price.Once
 	filled := f.Fill(map[string]string{"who": "Nadia", "model": "light"})
 	if groups := filled.Approvers(filled.Text).Groups; len(groups) != 1 {
 		t.Errorf("at exactly that price %d groups are asked", len(groups))
@@ -122,17 +122,17 @@ func TestTasksAreChecked(t *testing.T) {
 	f.Tasks = []form.Task{
 		{Key: "order", After: []string{"set"}}, {Key: "set", After: []string{"order"}, When: map[string][]string{"model": {"heavy"}}}, {Key: "set"},
 	}
-	if found := f.Check(); len(found) != 3 {
+	if found := f.Validate(); len(found) != 3 {
 		t.Errorf("%d findings, want 3: %v", len(found), found)
 	}
 }
 
-func TestATitleMayNameWhomTheRequestIsFor(t *testing.T) {
+func TestTitleMayNameTheRequester(t *testing.T) {
 	f := laptops()
 	f.Title = "{model} of {caller}"
 	f.Tasks = []form.Task{{Key: "hand", Label: "Hand it to {caller}"}}
 	filled := f.Fill(map[string]string{"who": "x", "model": "light", "caller": "Nadia"})
-	if filled.Title != "Light one of Nadia" || filled.Work()[0].Label != "Hand it to Nadia" || strings.Contains(filled.Text, "Nadia") {
+	if filled.Title != "Light one of Nadia" || filled.FulfilmentTasks()[0].Label != "Hand it to Nadia" || strings.Contains(filled.Text, "Nadia") {
 		t.Errorf("%+v", filled)
 	}
 }

@@ -11,29 +11,29 @@ const firstYearMonths = 12
 
 // Approvers returns the approval policy for a request, or nil if it needs no approval. Groups are filtered by the answers and the price
 // only while text, the request's visible description, still matches the answers. Otherwise all groups apply.
-func (f *Filled) Approvers(text string) *approval.Policy {
-	if f.form.Approval == nil || len(f.Wrong) > 0 || f.Text != text && f.unescaped != text {
+func (f *Submission) Approvers(text string) *approval.Policy {
+	if f.form.Approval == nil || len(f.Errors) > 0 || f.Text != text && f.unescaped != text {
 		return f.form.Approval
 	}
 	return f.ApproversSoFar()
 }
 
 // ApproversSoFar returns the approval policy for the answers given so far, while the form is still being filled in.
-func (f *Filled) ApproversSoFar() *approval.Policy {
+func (f *Submission) ApproversSoFar() *approval.Policy {
 	if f.form.Approval == nil {
 		return nil
 	}
 	cost := f.Price.Once + firstYearMonths*f.Price.Monthly
 	policy := *f.form.Approval
-	policy.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.Asked) bool {
-		return !conditionsMet(group.When, f.Given) || group.Over > 0 && cost <= group.Over
+	policy.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
+		return !conditionsMet(group.When, f.Answers) || group.CostAbove > 0 && cost <= group.CostAbove
 	})
 	return &policy
 }
 
 // FulfilmentTasks returns the tasks that the answers call for. The dependants of an omitted task inherit its prerequisites. If the
 // answers are invalid or unknown, it returns all tasks.
-func (f *Filled) Work() []Task {
+func (f *Submission) FulfilmentTasks() []Task {
 	var work []Task
 	instead := map[string][]string{} // the prerequisites that replace each omitted task
 	for _, task := range f.form.Tasks {
@@ -49,7 +49,7 @@ func (f *Filled) Work() []Task {
 				}
 			}
 		}
-		if len(f.Wrong) == 0 && !conditionsMet(task.When, f.Given) {
+		if len(f.Errors) == 0 && !conditionsMet(task.When, f.Answers) {
 			instead[task.Key] = after
 			continue
 		}
@@ -60,4 +60,4 @@ func (f *Filled) Work() []Task {
 }
 
 // CompletionMessage returns the message for the requester when all tasks are done, or "" if the form has none.
-func (f *Filled) Done() string { return f.expand(f.form.Done) }
+func (f *Submission) CompletionMessage() string { return f.expand(f.form.Done) }

@@ -8,7 +8,7 @@ import (
 )
 
 // Validate returns the defects of a form definition.
-func (f *Form) Check() []finding.Finding {
+func (f *Form) Validate() []finding.Finding {
 	c := validator{before: map[string]*Question{}}
 	for i := range f.Questions {
 		c.checkQuestion(fmt.Sprintf("questions[%d]", i), &f.Questions[i])

@@ -11,7 +11,7 @@ import (
 const (
 	Median = "median"
 	Mean   = "mean"
-	Ninety = "p90" // by the nearest-rank method
+	P90    = "p90" // by the nearest-rank method
 )
 
 // responsesMin is the number of responses below which a survey metric only reports their count.
@@ -19,10 +19,10 @@ const responsesMin = 5
 
 // Result is the computed value of a metric.
 type Result struct {
-	Value      *float64           // in the metric's unit, money in whole currency units; nil if there is too little data
-	Count      int                // the number of points
-	Statistics map[string]float64 // the statistics of durations, or the mean rating
-	Spread     []int              // for surveys: how often each rating was given, lowest first
+	Value        *float64           // in the metric's unit, money in whole currency units; nil if there is too little data
+	Count        int                // the number of points
+	Statistics   map[string]float64 // the statistics of durations, or the mean rating
+	Distribution []int              // for surveys: how often each rating was given, lowest first
 }
 
 // aggregate accumulates the points of one row or of the total.
@@ -53,7 +53,7 @@ func percentage(part, whole int64, decimals int) *float64 {
 	return &percent
 }
 
-func (t *aggregate) result(q *Question, unit string) Result {
+func (t *aggregate) result(q *Query, unit string) Result {
 	r := Result{Count: t.count}
 	switch {
 	case unit == Count:
@@ -61,12 +61,12 @@ func (t *aggregate) result(q *Question, unit string) Result {
 	case unit == Money:
 		r.Value = new(float64(t.sum) / 100)
 	case t.count == 0:
-	case q.Timed():
+	case q.IsDuration():
 		r.Statistics = t.durationStatistics(unit)
 		r.Value = new(r.Statistics[cmp.Or(q.Statistic, Median)])
-	case q.Of == Rated || q.Of == Recommended:
-		t.addSurveyResult(q.Of, &r)
-	case q.Of == Up:
+	case q.Event == Rated || q.Event == Recommended:
+		t.addSurveyResult(q.Event, &r)
+	case q.Event == Uptime:
 		r.Value = percentage(t.sum, t.weight, 3)
 	default:
 		r.Value = percentage(t.sum, int64(t.count), 1)
@@ -83,12 +83,12 @@ func (t *aggregate) durationStatistics(unit string) map[string]float64 {
 	return map[string]float64{
 		Median: roundTo(float64(t.values[(n-1)/2]+t.values[n/2])/2/per, 2),
 		Mean:   roundTo(float64(t.sum)/float64(n)/per, 2),
-		Ninety: roundTo(float64(t.values[(9*n+9)/10-1])/per, 2),
+		P90:    roundTo(float64(t.values[(9*n+9)/10-1])/per, 2),
 	}
 }
 
 // addSurveyResult fills in the CSAT or NPS value, the mean and the distribution, provided there are enough responses.
-func (t *aggregate) addSurveyResult(of Happening, r *Result) {
+func (t *aggregate) addSurveyResult(of Event, r *Result) {
 	if t.count < responsesMin {
 		return
 	}
@@ -98,10 +98,10 @@ func (t *aggregate) addSurveyResult(of Happening, r *Result) {
 	}
 	r.Statistics = map[string]float64{Mean: roundTo(float64(t.sum)/float64(t.count), 2)}
 	if of == Rated {
-		r.Spread, r.Value = counts[1:6], percentage(int64(counts[4]+counts[5]), int64(t.count), 1)
+		r.Distribution, r.Value = counts[1:6], percentage(int64(counts[4]+counts[5]), int64(t.count), 1)
 		return
 	}
 	promoters := counts[9] + counts[10]
 	detractors := t.count - promoters - counts[7] - counts[8]
-	r.Spread, r.Value = counts[:], new(math.Round(100*float64(promoters-detractors)/float64(t.count)))
+	r.Distribution, r.Value = counts[:], new(math.Round(100*float64(promoters-detractors)/float64(t.count)))
 }

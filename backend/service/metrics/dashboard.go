@@ -26,19 +26,19 @@ type Tile struct {
 const tilesMax = 24
 
 // Validate returns an error if the dashboard has too many tiles or names an unknown period, metric or dimension.
-func (d *Dashboard) Check(known Catalogue) error {
-	_, err := PeriodCalled(d.Period, time.Unix(0, 0).UTC())
+func (d *Dashboard) Validate(known Catalogue) error {
+	_, err := NamedPeriod(d.Period, time.Unix(0, 0).UTC())
 	if len(d.Tiles) > tilesMax {
 		return fault.New(fault.Invalid, "figure.Check", "A dashboard has at most 24 tiles.")
 	}
 	for _, tile := range d.Tiles {
-		f, unknown := known.Called(tile.Figure)
+		f, unknown := known.Lookup(tile.Figure)
 		if unknown != nil {
 			return unknown
 		}
 		for _, named := range append([]string{tile.By}, tile.Where...) {
 			name, _, _ := strings.Cut(named, "=")
-			if _, err := f.Dimension(name); err != nil && named != "" && !IsStep(named) {
+			if _, err := f.Dimension(name); err != nil && named != "" && !IsInterval(named) {
 				return err
 			}
 		}
@@ -47,7 +47,7 @@ func (d *Dashboard) Check(known Catalogue) error {
 }
 
 // DefaultDashboards returns the dashboards that every site has. A configuration file with the same key replaces one.
-func UsualDashboards() []Dashboard {
+func DefaultDashboards() []Dashboard {
 	return []Dashboard{
 		{Key: "my-day", Label: "My day", Period: "7d", Tiles: []Tile{
 			{Figure: "due_today", By: "clock", Where: []string{"assignee=me"}},

@@ -19,7 +19,7 @@ const (
 	Service
 	Team
 	Assignee
-	Caller
+	Requester
 	Priority
 	Category
 	Subcategory
@@ -33,7 +33,7 @@ const (
 	Customer
 	Clock
 	Age
-	Mark
+	Rating
 )
 
 var dimensions = [...]record.Choice{
@@ -42,7 +42,7 @@ var dimensions = [...]record.Choice{
 	Service:     {Key: "service", Label: "Service"},
 	Team:        {Key: "team", Label: "Team"},
 	Assignee:    {Key: "assignee", Label: "Assignee"},
-	Caller:      {Key: "caller", Label: "Caller"},
+	Requester:   {Key: "caller", Label: "Caller"},
 	Priority:    {Key: "priority", Label: "Priority"},
 	Category:    {Key: "category", Label: "Category"},
 	Subcategory: {Key: "subcategory", Label: "Subcategory"},
@@ -56,7 +56,7 @@ var dimensions = [...]record.Choice{
 	Customer:    {Key: "customer", Label: "Customer"},
 	Clock:       {Key: "clock", Label: "Clock"},
 	Age:         {Key: "age", Label: "Age in days"},
-	Mark:        {Key: "mark", Label: "Mark"},
+	Rating:      {Key: "mark", Label: "Mark"},
 }
 
 // Name returns the name that scripts use. If a record field holds the dimension, this is the field's name.
@@ -69,11 +69,11 @@ func (d Dimension) Label() string { return dimensions[d].Label }
 const None = "-"
 
 // Event is the type of a data point.
-type Happening uint8
+type Event uint8
 
 // The events. The comments say what a point's Value and Weight hold. Durations are in milliseconds.
 const (
-	Created Happening = iota
+	Created Event = iota
 	Resolved
 	Reopened
 	Cancelled
@@ -87,9 +87,9 @@ const (
 	SLAOutcome   // 1 if the SLA target was met, 0 if breached; a future point is the breach that happens unless somebody acts
 	Rated        // the rating, from 1 to 5
 	Recommended  // the recommendation score, from 0 to 10
-	Changed      // 1 if the change succeeded, otherwise 0
+	ChangeClosed // 1 if the change succeeded, otherwise 0
 	Measured
-	Up      // Value is the uptime out of Weight, the agreed service time
+	Uptime  // Value is the uptime out of Weight, the agreed service time
 	Spent   // cents
 	Charged // cents
 	// No metric counts these two. They mark archived records that the costs and charges of earlier months depend on.
@@ -102,8 +102,8 @@ const (
 // Point is a data point: one event at one instant. Instants are Unix milliseconds.
 type Point struct {
 	At, Value, Weight int64
-	What              Happening
-	Clock             string // the name of the SLA clock, or of an area's metric
+	Event             Event
+	Label             string // the name of the SLA clock, or of an area's metric
 }
 
 // Fact holds everything that metrics need to know about one record.
@@ -121,22 +121,22 @@ func (f *Fact) Add(p Point) {
 		f.First, f.Last = p.At, p.At
 	}
 	f.Points, f.First, f.Last = append(f.Points, p), min(f.First, p.At), max(f.Last, p.At)
-	f.EventMask |= 1 << p.What
-	if p.What == Open {
+	f.EventMask |= 1 << p.Event
+	if p.Event == Open {
 		f.Last = max(f.Last, p.Value)
 	}
 }
 
 // AddValue adds a point that has no weight.
-func (f *Fact) Note(event Happening, at time.Time, value int64) {
-	f.Add(Point{What: event, At: at.UnixMilli(), Value: value})
+func (f *Fact) AddValue(event Event, at time.Time, value int64) {
+	f.Add(Point{Event: event, At: at.UnixMilli(), Value: value})
 }
 
 // NewFact returns a fact with the record's dimension values and no points.
-func FactOf(state *record.State) Fact {
+func NewFact(state *record.State) Fact {
 	f := Fact{ID: state.ID}
 	for d := range Customer {
-		if !slices.Contains([]Dimension{Service, Team, Assignee, Caller}, d) {
+		if !slices.Contains([]Dimension{Service, Team, Assignee, Requester}, d) {
 			f.Keys[d] = state.Text(d.Name())
 		} else if id := state.Ref(d.Name()); id != (record.ID{}) {
 			f.Keys[d] = id.String()
@@ -147,7 +147,7 @@ func FactOf(state *record.State) Fact {
 }
 
 // BoolValue returns 1 for true and 0 for false, the values of a point that counts towards a percentage.
-func Whether(condition bool) int64 {
+func BoolValue(condition bool) int64 {
 	if condition {
 		return 1
 	}
@@ -155,6 +155,6 @@ func Whether(condition bool) int64 {
 }
 
 // AddEvent adds a data point for a metric that an area has registered.
-func (f *Fact) AddEvent(metric *Figure, at time.Time, value int64) {
-	f.Add(Point{What: AreaEvent, Clock: metric.Name, At: at.UnixMilli(), Value: value})
+func (f *Fact) AddEvent(metric *Metric, at time.Time, value int64) {
+	f.Add(Point{Event: AreaEvent, Label: metric.Name, At: at.UnixMilli(), Value: value})
 }

@@ -11,9 +11,9 @@ import (
 // Facts holds the facts of many records, packed to a quarter of their size so that a million tickets fit on a laptop. The zero value is
 // empty. Concurrent reads are safe while nothing is being added.
 type Facts struct {
-	Packed []Packed
-	Words  []string // the interned keys and labels; packed facts refer to them by index
-	codes  map[string]uint64
+	Packed  []Packed
+	Strings []string // the interned keys and labels; packed facts refer to them by index
+	codes   map[string]uint64
 }
 
 // Packed is one fact in Facts. It can only be decoded with their Strings. The cache file stores it with gob, so its field names must
@@ -29,7 +29,7 @@ type Packed struct {
 }
 
 // PackFacts packs the given facts.
-func FactsOf(all ...Fact) *Facts {
+func PackFacts(all ...Fact) *Facts {
 	facts := &Facts{}
 	for i := range all {
 		facts.Packed = append(facts.Packed, facts.Pack(&all[i]))
@@ -46,15 +46,15 @@ func (s *Facts) Pack(f *Fact) Packed {
 	packed[0] = byte(len(packed))
 	for _, p := range f.Points {
 		begins := len(packed)
-		if p.What == Open { // both are instants close to At, so the differences are shorter
+		if p.Event == Open { // both are instants close to At, so the differences are shorter
 			p.Value, p.Weight = p.Value-p.At, p.Weight-p.At
 		}
-		packed = append(packed, byte(p.What), 0)
+		packed = append(packed, byte(p.Event), 0)
 		for _, number := range [...]int64{p.At - f.First, p.Value, p.Weight} {
 			packed = binary.AppendVarint(packed, number)
 		}
-		if p.Clock != "" {
-			packed = binary.AppendUvarint(packed, s.intern(p.Clock))
+		if p.Label != "" {
+			packed = binary.AppendUvarint(packed, s.intern(p.Label))
 		}
 		packed[begins+1] = byte(len(packed) - begins)
 	}
@@ -64,16 +64,16 @@ func (s *Facts) Pack(f *Fact) Packed {
 // intern returns the index of a string in Strings, adding it if necessary.
 func (s *Facts) intern(word string) uint64 {
 	if s.codes == nil {
-		s.codes = make(map[string]uint64, len(s.Words))
-		for code, known := range s.Words {
+		s.codes = make(map[string]uint64, len(s.Strings))
+		for code, known := range s.Strings {
 			s.codes[known] = uint64(code)
 		}
 	}
 	code, known := s.codes[word]
 	if !known {
 		word = strings.Clone(word) // a substring would keep the whole encoded record in memory
-		code = uint64(len(s.Words))
-		s.codes[word], s.Words = code, append(s.Words, word)
+		code = uint64(len(s.Strings))
+		s.codes[word], s.Strings = code, append(s.Strings, word)
 	}
 	return code
 }
@@ -87,14 +87,14 @@ func (s *Facts) Key(f *Packed, d Dimension) string {
 		}
 	}
 	code, _ := binary.Uvarint(f.Bytes[at:])
-	return s.Words[code]
+	return s.Strings[code]
 }
 
 // Points iterates over a fact's points of one event.
-func (s *Facts) Points(f *Packed, of Happening) iter.Seq[Point] {
+func (s *Facts) Points(f *Packed, of Event) iter.Seq[Point] {
 	return func(yield func(Point) bool) {
 		for rest := f.Bytes[f.Bytes[0]:]; len(rest) > 0; rest = rest[rest[1]:] {
-			if Happening(rest[0]) == of && !yield(s.decodePoint(f, rest[:rest[1]])) {
+			if Event(rest[0]) == of && !yield(s.decodePoint(f, rest[:rest[1]])) {
 				return
 			}
 		}
@@ -108,12 +108,12 @@ func (s *Facts) decodePoint(f *Packed, packed []byte) Point {
 		number, length := binary.Varint(rest)
 		numbers[i], rest = number, rest[length:]
 	}
-	p := Point{What: Happening(packed[0]), At: f.First + numbers[0], Value: numbers[1], Weight: numbers[2]}
-	if p.What == Open {
+	p := Point{Event: Event(packed[0]), At: f.First + numbers[0], Value: numbers[1], Weight: numbers[2]}
+	if p.Event == Open {
 		p.Value, p.Weight = p.Value+p.At, p.Weight+p.At
 	}
 	if code, length := binary.Uvarint(rest); length > 0 {
-		p.Clock = s.Words[code]
+		p.Label = s.Strings[code]
 	}
 	return p
 }

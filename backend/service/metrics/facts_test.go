@@ -8,11 +8,11 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestFactsComeOutAsTheyWerePacked(t *testing.T) {
+func TestPackedFactsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		facts := &Facts{}
 		for word := range rapid.SampledFrom([]int{0, 120, 17000}).Draw(t, "words before") { // codes of one, two and three bytes
-			facts.Words = append(facts.Words, strconv.Itoa(word))
+			facts.Strings = append(facts.Strings, strconv.Itoa(word))
 		}
 		var fact Fact
 		for d := range Customer {
@@ -21,7 +21,7 @@ func TestFactsComeOutAsTheyWerePacked(t *testing.T) {
 		for range rapid.IntRange(0, 20).Draw(t, "points") {
 			fact.Add(Point{
 				At: rapid.Int64().Draw(t, "at"), Value: rapid.Int64().Draw(t, "value"), Weight: rapid.Int64().Draw(t, "weight"),
-				What: Happening(rapid.IntRange(0, int(Charged)).Draw(t, "what")), Clock: rapid.SampledFrom([]string{"", "resolution"}).Draw(t, "clock"),
+				Event: Event(rapid.IntRange(0, int(Charged)).Draw(t, "what")), Label: rapid.SampledFrom([]string{"", "resolution"}).Draw(t, "clock"),
 			})
 		}
 		packed := facts.Pack(&fact)
@@ -31,7 +31,7 @@ func TestFactsComeOutAsTheyWerePacked(t *testing.T) {
 			}
 		}
 		for what := range Charged + 1 {
-			want := slices.DeleteFunc(slices.Clone(fact.Points), func(p Point) bool { return p.What != what })
+			want := slices.DeleteFunc(slices.Clone(fact.Points), func(p Point) bool { return p.Event != what })
 			if got := slices.Collect(facts.Points(&packed, what)); !slices.Equal(got, want) {
 				t.Errorf("%v, want %v", got, want)
 			}

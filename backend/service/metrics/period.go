@@ -31,7 +31,7 @@ func Periods() []record.Choice {
 }
 
 // NamedPeriod returns the named period as of now, in the time zone of now. It fails with fault.Invalid.
-func PeriodCalled(key string, now time.Time) (Period, error) {
+func NamedPeriod(key string, now time.Time) (Period, error) {
 	tomorrow, month, week := startOfInterval(now, "day").AddDate(0, 0, 1), startOfInterval(now, "month"), startOfInterval(now, "week")
 	days := func(n int) Period { return Period{tomorrow.AddDate(0, 0, -n), tomorrow} }
 	all := map[string]Period{
@@ -46,7 +46,7 @@ func PeriodCalled(key string, now time.Time) (Period, error) {
 
 // Previous returns the period to compare with. If the period starts on the first of a month and is longer than a week, that is the same
 // days of the preceding months. Otherwise it is the same number of days immediately before.
-func (p Period) Before() Period {
+func (p Period) Previous() Period {
 	from, last := sla.DateOf(p.From), sla.DateOf(p.To.Add(-time.Millisecond))
 	days := from.DaysUntil(last) + 1
 	if from.Day > 1 || days <= 7 {
@@ -62,7 +62,7 @@ const Time = "time"
 var intervals = []string{Time, "day", "week", "month", "quarter", "year"}
 
 // IsInterval reports whether a grouping is by time and not by a dimension.
-func IsStep(by string) bool { return slices.Contains(intervals, by) }
+func IsInterval(by string) bool { return slices.Contains(intervals, by) }
 
 // startOfInterval returns the start of the day, week, month, quarter or year that contains at. Weeks start on Monday.
 func startOfInterval(at time.Time, interval string) time.Time {
@@ -78,11 +78,11 @@ func startOfInterval(at time.Time, interval string) time.Time {
 		month, day = 1, 1
 	}
 	date := sla.DateOf(time.Date(year, month, day, 0, 0, 0, 0, time.UTC))
-	return sla.Always(at.Location()).At(date, 0) // some zones skip midnight when daylight saving time begins
+	return sla.AlwaysOpen(at.Location()).At(date, 0) // some zones skip midnight when daylight saving time begins
 }
 
 // Bucket is one interval of a period, clipped to that period.
-type Part struct {
+type Bucket struct {
 	Period
 	Key string // 2026-03-09, 2026-W11, 2026-03, 2026-Q1, 2026
 }
@@ -90,7 +90,7 @@ type Part struct {
 const bucketsMax = 5000
 
 // Buckets divides a period that has a lower bound into intervals. It fails with fault.Invalid if there would be more than 5,000.
-func (p Period) Parts(interval string) (buckets []Part, err error) {
+func (p Period) Buckets(interval string) (buckets []Bucket, err error) {
 	if interval == Time {
 		longest := []float64{15, 100, 400, 1200} // the longest period, in days, for which each interval is used
 		fitting, _ := slices.BinarySearch(longest, p.To.Sub(p.From).Hours()/24)
@@ -103,7 +103,7 @@ func (p Period) Parts(interval string) (buckets []Part, err error) {
 			return nil, fault.New(fault.Invalid, "figure.Parts", "That would be more than 5,000 rows. Take a shorter period, or group by month.")
 		}
 		next := startOfInterval(startOfInterval(from, interval).Add(time.Duration(24*days+12)*time.Hour), interval)
-		buckets = append(buckets, Part{Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, bucketKey(from, interval)})
+		buckets = append(buckets, Bucket{Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, bucketKey(from, interval)})
 	}
 	return buckets, nil
 }

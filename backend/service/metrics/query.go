@@ -19,12 +19,12 @@ type Filter struct {
 }
 
 // Query describes how to compute a metric: over which period, with which filters and with which grouping.
-type Question struct {
-	*Figure
+type Query struct {
+	*Metric
 	Period
 	Now       time.Time // later events have not happened yet
 	By        *Dimension
-	Parts     []Part // groups by time; used instead of By
+	Buckets   []Bucket // groups by time; used instead of By
 	Where     []Filter
 	Statistic string // for durations: Mean or P90; the default is the median
 	// Customers maps each requester to their customer. It is only needed to group or filter by customer.
@@ -41,7 +41,7 @@ var ageBands = []string{"0-7", "8-30", "31-90", "over 90"}
 
 // scanner iterates over the points that match a query.
 type scanner struct {
-	*Question
+	*Query
 	facts         *Facts
 	from, to      int64
 	bucketEnds    []int64  // the end of each time bucket
@@ -50,9 +50,9 @@ type scanner struct {
 	factFilters, pointFilters []Filter
 }
 
-func (q *Question) newScanner(facts *Facts) *scanner {
-	w := &scanner{Question: q, facts: facts, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
-	if q.Ahead() {
+func (q *Query) newScanner(facts *Facts) *scanner {
+	w := &scanner{Query: q, facts: facts, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
+	if q.IsForecast() {
 		w.from, w.to = q.Now.UnixMilli()+1, q.To.UnixMilli()
 	}
 	for _, filter := range q.Where {
@@ -62,7 +62,7 @@ func (q *Question) newScanner(facts *Facts) *scanner {
 			w.pointFilters = append(w.pointFilters, filter)
 		}
 	}
-	for _, part := range q.Parts {
+	for _, part := range q.Buckets {
 		w.bucketEnds = append(w.bucketEnds, min(part.To.UnixMilli(), w.to))
 	}
 	for i, days := range []int{7, 30, 90} {
@@ -75,13 +75,13 @@ func (q *Question) newScanner(facts *Facts) *scanner {
 func (w *scanner) key(d Dimension, f *Packed, p *Point) string {
 	switch d {
 	case Customer:
-		return cmp.Or(w.Customers[w.facts.Key(f, Caller)], None)
+		return cmp.Or(w.Customers[w.facts.Key(f, Requester)], None)
 	case Clock:
-		return p.Clock
-	case Mark:
+		return p.Label
+	case Rating:
 		return strconv.FormatInt(p.Value, 10)
 	case Age:
-		return ageBands[Whether(p.Weight < w.ageBandStarts[0])+Whether(p.Weight < w.ageBandStarts[1])+Whether(p.Weight < w.ageBandStarts[2])]
+		return ageBands[BoolValue(p.Weight < w.ageBandStarts[0])+BoolValue(p.Weight < w.ageBandStarts[1])+BoolValue(p.Weight < w.ageBandStarts[2])]
 	}
 	return cmp.Or(w.facts.Key(f, d), None)
 }
@@ -92,14 +92,14 @@ func (w *scanner) each(take func(row string, f *Packed, p *Point)) {
 	var p Point // reused, because whatever is passed to take escapes to the heap
 	for i := range w.facts.Packed {
 		f := &w.facts.Packed[i]
-		if f.Tells&(1<<w.Of) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.matches(w.factFilters, f, nil) {
+		if f.Tells&(1<<w.Event) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.matches(w.factFilters, f, nil) {
 			continue
 		}
-		for p = range w.facts.Points(f, w.Of) {
-			if w.Of == AreaEvent && p.Clock != w.Name {
+		for p = range w.facts.Points(f, w.Event) {
+			if w.Event == AreaEvent && p.Label != w.Name {
 				continue
 			}
-			if p.At < w.to && (p.At >= w.from || p.What == Open) && w.matches(w.pointFilters, f, &p) {
+			if p.At < w.to && (p.At >= w.from || p.Event == Open) && w.matches(w.pointFilters, f, &p) {
 				w.assignToRows(f, &p, take)
 			}
 		}
@@ -118,51 +118,51 @@ func (w *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
 // assignToRows calls take for the total and the rows in which a point counts. An open ticket counts in every time bucket at whose end
 // it was open.
 func (w *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *Point)) {
-	if p.What != Open || p.Value >= w.to {
+	if p.Event != Open || p.Value >= w.to {
 		if take("", f, p); w.By != nil {
 			take(w.key(*w.By, f, p), f, p)
 		}
 	}
 	part, _ := slices.BinarySearch(w.bucketEnds, p.At+1)
-	if p.What != Open && part < len(w.bucketEnds) {
-		take(w.Parts[part].Key, f, p)
+	if p.Event != Open && part < len(w.bucketEnds) {
+		take(w.Buckets[part].Key, f, p)
 	}
-	for ; p.What == Open && part < len(w.bucketEnds) && w.bucketEnds[part] <= p.Value; part++ {
-		take(w.Parts[part].Key, f, p)
+	for ; p.Event == Open && part < len(w.bucketEnds) && w.bucketEnds[part] <= p.Value; part++ {
+		take(w.Buckets[part].Key, f, p)
 	}
 }
 
 // fixedRowKeys returns, in order, the rows that are shown even when empty. It returns nil if the rows depend on the data.
-func (q *Question) fixedRowKeys() (keys []string) {
-	for _, part := range q.Parts {
+func (q *Query) fixedRowKeys() (keys []string) {
+	for _, part := range q.Buckets {
 		keys = append(keys, part.Key)
 	}
 	switch {
 	case q.By != nil && *q.By == Age:
 		return ageBands
-	case q.By != nil && *q.By == Mark:
-		return strings.Fields(map[Happening]string{Rated: "1 2 3 4 5", Recommended: "0 1 2 3 4 5 6 7 8 9 10"}[q.Of])
+	case q.By != nil && *q.By == Rating:
+		return strings.Fields(map[Event]string{Rated: "1 2 3 4 5", Recommended: "0 1 2 3 4 5 6 7 8 9 10"}[q.Event])
 	}
 	return keys
 }
 
 // RowUnit returns the unit of the rows. Rows that are grouped by rating count responses.
-func (q *Question) RowUnit() string {
-	if q.By != nil && *q.By == Mark {
+func (q *Query) RowUnit() string {
+	if q.By != nil && *q.By == Rating {
 		return Count
 	}
 	return q.Unit
 }
 
 // IsRanked reports whether the rows are sorted by value.
-func (q *Question) Ranked() bool {
+func (q *Query) IsRanked() bool {
 	return q.fixedRowKeys() == nil && q.By != nil && !slices.Contains([]Dimension{Priority, Impact, Urgency}, *q.By)
 }
 
 // Run computes the total and the rows. Ranked rows start with the worst value, or the largest if neither direction is better. Other
 // rows are in their natural order.
-func (q *Question) Answer(facts *Facts) (Result, []Row) {
-	total, aggregates, keepValues := &aggregate{}, map[string]*aggregate{}, q.Timed() || q.Of == Rated || q.Of == Recommended
+func (q *Query) Run(facts *Facts) (Result, []Row) {
+	total, aggregates, keepValues := &aggregate{}, map[string]*aggregate{}, q.IsDuration() || q.Event == Rated || q.Event == Recommended
 	q.newScanner(facts).each(func(row string, _ *Packed, p *Point) {
 		into := total
 		if row != "" {
@@ -181,42 +181,42 @@ func (q *Question) Answer(facts *Facts) (Result, []Row) {
 	for i, key := range keys {
 		rows[i] = Row{key, cmp.Or(aggregates[key], &aggregate{}).result(q, q.RowUnit())}
 	}
-	if q.Ranked() {
+	if q.IsRanked() {
 		slices.SortStableFunc(rows, func(a, b Row) int {
 			if a.Value == nil || b.Value == nil {
 				return b.Count - a.Count
 			}
-			return cmp.Or(q.Better, Less) * cmp.Compare(*a.Value, *b.Value)
+			return cmp.Or(q.Better, LowerIsBetter) * cmp.Compare(*a.Value, *b.Value)
 		})
 	}
 	return total.result(q, q.Unit), rows
 }
 
 // Detail is a data point that contributes to a result, with the id of its record.
-type Trace struct {
+type Detail struct {
 	ID record.ID
 	Point
 }
 
 // Details returns the points behind a row, or behind the total if row is "". The worst come first, then the newest. Open tickets and
 // forecasts are in chronological order.
-func (q *Question) Traces(facts *Facts, row string) (details []Trace) {
+func (q *Query) Details(facts *Facts, row string) (details []Detail) {
 	q.newScanner(facts).each(func(in string, f *Packed, p *Point) {
 		if in == row {
-			details = append(details, Trace{f.ID, *p})
+			details = append(details, Detail{f.ID, *p})
 		}
 	})
-	slices.SortFunc(details, func(a, b Trace) int {
-		if q.Of == Open || q.Ahead() {
+	slices.SortFunc(details, func(a, b Detail) int {
+		if q.Event == Open || q.IsForecast() {
 			return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.ID[:], b.ID[:]))
 		}
-		return cmp.Or(cmp.Or(q.Better, Less)*cmp.Compare(a.Value-a.Weight, b.Value-b.Weight), cmp.Compare(b.At, a.At), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(cmp.Or(q.Better, LowerIsBetter)*cmp.Compare(a.Value-a.Weight, b.Value-b.Weight), cmp.Compare(b.At, a.At), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	return details
 }
 
 // EarliestEvent returns the time of the first point of an event, or fallback if that is earlier.
-func Beginning(facts *Facts, of Happening, fallback time.Time) time.Time {
+func EarliestEvent(facts *Facts, of Event, fallback time.Time) time.Time {
 	first := fallback.UnixMilli()
 	for i := range facts.Packed {
 		if f := &facts.Packed[i]; f.First < first {
@@ -229,7 +229,7 @@ func Beginning(facts *Facts, of Happening, fallback time.Time) time.Time {
 }
 
 // Keys returns all values that occur in a dimension, in any period. It returns none for Customer, because customers are records.
-func (q *Question) Keys(facts *Facts, d Dimension) []string {
+func (q *Query) Keys(facts *Facts, d Dimension) []string {
 	seen := map[string]bool{}
 	for i := range facts.Packed {
 		switch f := &facts.Packed[i]; {
@@ -237,10 +237,10 @@ func (q *Question) Keys(facts *Facts, d Dimension) []string {
 			seen[facts.Key(f, d)] = true
 		case d == Clock:
 			for p := range facts.Points(f, SLAOutcome) {
-				seen[p.Clock] = true
+				seen[p.Label] = true
 			}
 		}
 	}
 	delete(seen, "")
-	return slices.AppendSeq(slices.Clone((&Question{Figure: q.Figure, By: &d}).fixedRowKeys()), maps.Keys(seen))
+	return slices.AppendSeq(slices.Clone((&Query{Metric: q.Metric, By: &d}).fixedRowKeys()), maps.Keys(seen))
 }

@@ -15,7 +15,7 @@ var (
 
 // ParseValue parses a value as people write it, such as "99,5 %", "4 h 30 min" or "1,200.00". A duration without a unit is in the
 // metric's own unit.
-func (f *Figure) Read(written string) (value float64, ok bool) {
+func (f *Metric) ParseValue(written string) (value float64, ok bool) {
 	if f.Unit != Percent && strings.Contains(written, "%") {
 		return 0, false
 	}
@@ -30,10 +30,10 @@ func (f *Figure) Read(written string) (value float64, ok bool) {
 		}
 		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
 		factor, known := factors[part[2][:min(len(part[2]), 2)]]
-		if err != nil || f.Timed() && !known || !f.Timed() && timeUnitPattern.MatchString(part[2]) {
+		if err != nil || f.IsDuration() && !known || !f.IsDuration() && timeUnitPattern.MatchString(part[2]) {
 			return 0, false
 		}
 		value += number * cmp.Or(factor, 1)
 	}
-	return value, len(found) == 1 || len(found) > 1 && f.Timed()
+	return value, len(found) == 1 || len(found) > 1 && f.IsDuration()
 }

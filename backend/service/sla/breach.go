@@ -8,13 +8,13 @@ import (
 // evaluateCycle computes the clock of one cycle under each set of targets that applied during it. It returns false if no target applies
 // at its end and none was breached.
 func (s *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
-	clock := Clock{Metric: c.metric, PartyName: c.party.name, Condition: Running, Start: c.from}
+	clock := Clock{Metric: c.metric, PartyName: c.party.name, Status: Running, Start: c.from}
 	end := s.now
 	switch {
 	case c.unmet:
-		end, clock.Condition = c.to, Cancelled
+		end, clock.Status = c.to, Cancelled
 	case !c.to.IsZero():
-		end, clock.Condition, clock.MetAt = c.to, Met, c.to
+		end, clock.Status, clock.MetAt = c.to, Met, c.to
 	}
 	overridden := c.metric == Resolution && !s.dueOverride.Due.IsZero() && s.dueOverride.At.Before(end)
 	targeted := false
@@ -47,31 +47,31 @@ func (s *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 
 // asOf returns the term with the policy version that was in force at the given time.
 func (t term) asOf(at time.Time) term {
-	if t.event.Then != nil {
-		t.event.Promise, t.event.Policy = t.event.Then(at)
+	if t.event.TargetsAt != nil {
+		t.event.Targets, t.event.Policy = t.event.TargetsAt(at)
 	}
 	return t
 }
 
 // hasTarget reports whether the term has a target for a clock. For an agreement, it also sets the clock's Party.
 func (t term) hasTarget(clock *Clock, with party) bool {
-	if t.event.Promise == nil {
+	if t.event.Targets == nil {
 		return false
 	}
 	if clock.Metric == Agreement {
-		name, agreed := with.agreementName(t.event.Promise)
+		name, agreed := with.agreementName(t.event.Targets)
 		if !agreed {
 			return false
 		}
 		clock.Party = name
 	}
-	target, _ := t.event.Promise.For(clock.Metric, clock.Party)
+	target, _ := t.event.Targets.TargetFor(clock.Metric, clock.Party)
 	return !target.IsZero()
 }
 
 // applyTerm computes the clock under one term, which is in force up to until, and records a breach that falls within it.
 func (s *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
-	target, calendar := t.event.Promise.For(clock.Metric, clock.Party)
+	target, calendar := t.event.Targets.TargetFor(clock.Metric, clock.Party)
 	start, pauses := s.startAndPauses(clock.Start, t)
 	pauses = s.pausesBeforeStop(pauses, clock, end)
 	deadline, err := Due(calendar, start, target, pauses)
@@ -83,16 +83,16 @@ func (s *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
 	if !deadline.Paused && until.After(deadline.Due) && !until.Before(t.from) {
 		clock.Breaches = append(clock.Breaches, Breach{maxTime(deadline.Due, maxTime(t.from, clock.Start)), t.event.Policy, target})
 	}
-	if !clock.Condition.isStopped() {
-		clock.Condition = Running
+	if !clock.Status.isStopped() {
+		clock.Status = Running
 		if s.isPaused() {
-			clock.Condition = Paused
+			clock.Status = Paused
 		}
 	}
 	if s.deadlinesOnly {
 		return nil
 	}
-	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Condition.isStopped())
+	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Status.isStopped())
 	clock.Elapsed = Elapsed(calendar, start, end, pauses)
 	return s.setRemaining(clock, calendar, start, target, pauses, end)
 }
@@ -129,7 +129,7 @@ func (s *timeline) startAndPauses(start time.Time, t term) (time.Time, []Span) {
 
 // pausesBeforeStop drops the pauses that began once the clock had stopped, since resolving a ticket also starts a pause.
 func (s *timeline) pausesBeforeStop(pauses []Span, clock *Clock, end time.Time) []Span {
-	if !clock.Condition.isStopped() {
+	if !clock.Status.isStopped() {
 		return pauses
 	}
 	var kept []Span

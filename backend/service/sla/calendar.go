@@ -74,7 +74,7 @@ func (c *Calendar) cachedAt(d Date, seconds int) time.Time {
 }
 
 // AlwaysOpen returns a 24×7 calendar in the given zone.
-func Always(zone *time.Location) *Calendar {
+func AlwaysOpen(zone *time.Location) *Calendar {
 	c := &Calendar{rules: Rules{Zone: zone}}
 	for day := range c.rules.Week {
 		c.rules.Week[day] = []Window{{Close: 24 * 60 * 60}}

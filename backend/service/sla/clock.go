@@ -22,42 +22,42 @@ const (
 func Metrics() []Metric { return []Metric{FirstResponse, NextUpdate, Resolution, Approval, Agreement} }
 
 // EventType is what an event means for the clocks.
-type Happening string
+type EventType string
 
 // Event types. Internal notes and automatic replies are not answers, so they produce no event.
 const (
-	Created    Happening = "created"    // carries the targets in force at creation
-	Retargeted Happening = "retargeted" // the priority, service or policy changed; carries the new targets
-	Held       Happening = "held"
-	Resumed    Happening = "resumed"
-	Asked      Happening = "asked"     // the customer sent a message
-	Answered   Happening = "answered"  // an agent replied publicly or called
-	Done       Happening = "done"      // resolved or closed
-	Withdrawn  Happening = "withdrawn" // cancelled: the clocks stop without being met
-	Reopened   Happening = "reopened"
-	Submitted  Happening = "submitted" // for approval
-	Judged     Happening = "judged"    // approved, rejected or withdrawn
-	Handed     Happening = "handed"    // assigned to Party, or unassigned
-	Fixed      Happening = "fixed"     // a person set or cleared a manual due time
+	Created       EventType = "created"    // carries the targets in force at creation
+	Retargeted    EventType = "retargeted" // the priority, service or policy changed; carries the new targets
+	Held          EventType = "held"
+	Resumed       EventType = "resumed"
+	CustomerWrote EventType = "asked"     // the customer sent a message
+	Answered      EventType = "answered"  // an agent replied publicly or called
+	Done          EventType = "done"      // resolved or closed
+	Withdrawn     EventType = "withdrawn" // cancelled: the clocks stop without being met
+	Reopened      EventType = "reopened"
+	Submitted     EventType = "submitted" // for approval
+	Decided       EventType = "judged"    // approved, rejected or withdrawn
+	Assigned      EventType = "handed"    // assigned to Party, or unassigned
+	DueOverridden EventType = "fixed"     // a person set or cleared a manual due time
 )
 
 // Event is one fact in a ticket's history. Events may be passed in any order, because they are sorted by At and then Tie.
 type Event struct {
 	At   time.Time
 	Tie  string // the edit's id; orders simultaneous events identically on every replica
-	What Happening
+	Type EventType
 	// For Created and Retargeted: the targets from now on (nil if there are none), the rule for running clocks, and the policy's name
 	// in the history.
-	Promise  *Promise
+	Targets  *TargetSet
 	OnChange ChangeRule
 	Policy   string
 	// TargetsAt returns the targets and policy name as of a time, so that stopped clocks keep the version they ran under. It is nil if
 	// they never changed.
-	Then func(at time.Time) (*Promise, string)
+	TargetsAt func(at time.Time) (*TargetSet, string)
 
 	// MatchesParty reports, for Assigned, whether an agreement is with the party, which it may know by a former name. If it is nil, the
 	// names must be equal.
-	Agreed func(*PartyTarget) bool
+	MatchesParty func(*PartyTarget) bool
 
 	Party  string    // for Assigned
 	Due    time.Time // for DueOverridden; zero clears the override
@@ -65,19 +65,19 @@ type Event struct {
 }
 
 // ClockStatus is the status of a clock.
-type Condition string
+type ClockStatus string
 
 // Clock statuses. A clock that was met late also has a breach.
 const (
-	Running Condition = "running"
-	Paused  Condition = "paused"
-	Met     Condition = "met"
+	Running ClockStatus = "running"
+	Paused  ClockStatus = "paused"
+	Met     ClockStatus = "met"
 	// Cancelled means that the clock stopped without being met: the ticket was cancelled, or was resolved without any response.
-	Cancelled Condition = "cancelled"
+	Cancelled ClockStatus = "cancelled"
 )
 
 // isStopped reports whether the clock has ended, met or not.
-func (c Condition) isStopped() bool { return c == Met || c == Cancelled }
+func (c ClockStatus) isStopped() bool { return c == Met || c == Cancelled }
 
 // Breach is one missed target. A later, more lenient target does not retract it.
 type Breach struct {
@@ -91,7 +91,7 @@ type Clock struct {
 	Metric    Metric
 	Party     string // for Agreement: the party's name in the agreement
 	PartyName string // for Agreement: the party's current name
-	Condition Condition
+	Status    ClockStatus
 	Start     time.Time
 	Deadline  Deadline      // under the targets now in force
 	MetAt     time.Time     // zero unless Met
@@ -130,7 +130,7 @@ func (s *timeline) clocks() ([]Clock, error) {
 
 // Next returns the running clock that is due first, or false if none is running.
 func Next(clocks []Clock) (Clock, bool) {
-	running := slices.DeleteFunc(slices.Clone(clocks), func(c Clock) bool { return c.Condition != Running })
+	running := slices.DeleteFunc(slices.Clone(clocks), func(c Clock) bool { return c.Status != Running })
 	if len(running) == 0 {
 		return Clock{}, false
 	}
@@ -173,7 +173,7 @@ type party struct {
 }
 
 // agreementName returns the party's name in the agreements of a target set, or false if there is no agreement with it.
-func (p party) agreementName(targets *Promise) (string, bool) {
+func (p party) agreementName(targets *TargetSet) (string, bool) {
 	for i := 0; targets != nil && i < len(targets.Agreements); i++ {
 		if agreement := &targets.Agreements[i]; p.matches == nil && agreement.Party == p.name || p.matches != nil && p.matches(agreement) {
 			return agreement.Party, true
@@ -209,7 +209,7 @@ type timeline struct {
 func newTimeline(events []Event, now time.Time) *timeline {
 	ordered := slices.Clone(events)
 	slices.SortStableFunc(ordered, func(a, b Event) int {
-		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Tie, b.Tie), cmp.Compare(a.What, b.What))
+		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Tie, b.Tie), cmp.Compare(a.Type, b.Type))
 	})
 	s := &timeline{now: now, openCycles: map[Metric]int{}}
 	for _, e := range ordered {
@@ -227,7 +227,7 @@ func newTimeline(events []Event, now time.Time) *timeline {
 }
 
 func (s *timeline) add(e Event) {
-	switch e.What {
+	switch e.Type {
 	case Created:
 		s.terms = append(s.terms, term{from: e.At, event: e, initial: true})
 		s.begin(FirstResponse, e.At)
@@ -238,7 +238,7 @@ func (s *timeline) add(e Event) {
 		s.held = true
 	case Resumed:
 		s.held = false
-	case Asked:
+	case CustomerWrote:
 		if !s.withdrawn {
 			s.begin(NextUpdate, e.At)
 		}
@@ -257,24 +257,24 @@ func (s *timeline) add(e Event) {
 		s.reopen(e.At)
 	case Submitted:
 		s.begin(Approval, e.At)
-	case Judged:
+	case Decided:
 		s.end(Approval, e.At)
-	case Handed:
+	case Assigned:
 		s.end(Agreement, e.At)
-		s.party = party{e.Party, e.Agreed}
+		s.party = party{e.Party, e.MatchesParty}
 		s.beginAgreement(e.At)
-	case Fixed:
+	case DueOverridden:
 		s.dueOverride = e
 	}
 	s.updatePause(e.At)
 }
 
 // options returns the clock options of the policy in force.
-func (s *timeline) options() Manner {
-	if n := len(s.terms); n > 0 && s.terms[n-1].event.Promise != nil {
-		return s.terms[n-1].event.Promise.Manner
+func (s *timeline) options() ClockOptions {
+	if n := len(s.terms); n > 0 && s.terms[n-1].event.Targets != nil {
+		return s.terms[n-1].event.Targets.Options
 	}
-	return Manner{}
+	return ClockOptions{}
 }
 
 // restartNextUpdate starts the next update clock if the policy requires updates even when the customer has not asked.
@@ -304,7 +304,7 @@ func (s *timeline) reopen(at time.Time) {
 	if i, exists := s.openCycles[FirstResponse]; exists && s.cycles[i].unmet {
 		s.resume(FirstResponse)
 	}
-	if s.options().AnewWhenReopened {
+	if s.options().RestartOnReopen {
 		delete(s.openCycles, Resolution)
 		s.begin(Resolution, at)
 	} else {

@@ -30,7 +30,7 @@ func windowLead(at time.Time, zone *time.Location) time.Duration {
 
 // DateFromStored returns the date that the stored value of a date-only field stands for. The reader's zone matters only at -11:00 and
 // +14:00.
-func DateMeant(t time.Time, zone *time.Location) Date {
+func DateFromStored(t time.Time, zone *time.Location) Date {
 	return DateOf(t.UTC().Add(windowLead(t, zone)))
 }
 

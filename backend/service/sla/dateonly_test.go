@@ -28,7 +28,7 @@ func checkEveryDay(t *testing.T, writtenIn, readIn string, value func(sla.Date, 
 	}
 	for day := (sla.Date{Year: 2026, Month: time.January, Day: 1}); day.Year == 2026; day = day.Add(1) {
 		stored := value(day, writer)
-		if got := sla.DateMeant(stored, reader); got != day {
+		if got := sla.DateFromStored(stored, reader); got != day {
 			t.Fatalf("%s written in %s is read as %s in %s", day, writer, got, reader)
 		}
 		if stored.Before(day.WindowStart(reader)) || !stored.Before(day.Add(1).WindowStart(reader)) {
@@ -70,7 +70,7 @@ func TestAnInstantSentForADateOnlyField(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := sla.DateMeant(sla.StoredFrom(at, site), time.UTC).String(); got != "2026-03-10" {
+		if got := sla.DateFromStored(sla.StoredFrom(at, site), time.UTC).String(); got != "2026-03-10" {
 			t.Errorf("%s is stored as %s", sent, got)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-func TestWorkedCases(t *testing.T) {
+func TestDueExamples(t *testing.T) {
 	cases := []struct{ calendar, start, target, want string }{
 		{"A", "2026-03-10 10:00", "4 hours", "2026-03-10 14:00"},
 		{"A", "2026-03-13 16:30", "8 hours", "2026-03-16 14:30"},
@@ -47,7 +47,7 @@ func TestWorkedCases(t *testing.T) {
 	}
 }
 
-func TestWorkedCasesInUniversalTime(t *testing.T) {
+func TestDueExamplesInUTC(t *testing.T) {
 	all := calendars(t)
 	tokyo := time.Date(2026, 3, 11, 8, 30, 0, 0, zone(t, "Asia/Tokyo"))
 	cases := []struct {
@@ -72,7 +72,7 @@ func TestWorkedCasesInUniversalTime(t *testing.T) {
 	}
 }
 
-func TestWorkedPauses(t *testing.T) {
+func TestPauseExamples(t *testing.T) {
 	cal := calendars(t)["A"]
 	cases := []struct {
 		name, start, target, from, to, want string
@@ -132,7 +132,7 @@ func TestWorkingDaysClipToTheDay(t *testing.T) {
 
 // A special day affects only the windows that start on it. A night shift that began the evening before continues, even into a closed
 // day.
-func TestASpecialDayIsAboutWhatStartsOnIt(t *testing.T) {
+func TestSpecialDayAffectsOnlyWindowsStartingOnIt(t *testing.T) {
 	night := sla.Window{Open: 22 * hour, Close: 30 * hour}
 	for _, c := range []struct {
 		what         string
@@ -193,7 +193,7 @@ func TestNoCalendarIsAlwaysOpen(t *testing.T) {
 	}
 }
 
-func TestAPauseThatGoesOnHasNoDueTime(t *testing.T) {
+func TestOngoingPauseHasNoDueTime(t *testing.T) {
 	cal := calendars(t)["A"]
 	for _, text := range []string{"8 hours", "1 working day"} {
 		got, err := sla.Due(cal, at(t, cal, "2026-03-09 09:00"), target(t, text), []sla.Span{{From: at(t, cal, "2026-03-09 11:00")}})
@@ -261,7 +261,7 @@ func TestTargetsNeedAUnit(t *testing.T) {
 	}
 }
 
-func TestATargetThatIsNoneIsAnError(t *testing.T) {
+func TestInvalidTargetIsAnError(t *testing.T) {
 	for _, none := range []sla.Target{{}, {Amount: 1}, {Amount: 1, Unit: "days"}, {Amount: -1, Unit: sla.Hours}} {
 		if got, err := sla.Due(nil, time.Unix(0, 0), none, nil); err == nil {
 			t.Errorf("%+v is due at %s", none, got.Due)

@@ -12,5 +12,5 @@ func FieldDate(state *record.State, field string, zone *time.Location) Date {
 	if len(value) == 0 {
 		return Date{}
 	}
-	return DateMeant(value.AsInstant().Time(), zone)
+	return DateFromStored(value.AsInstant().Time(), zone)
 }

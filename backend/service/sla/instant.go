@@ -15,7 +15,7 @@ const (
 
 // ParseInstant parses a time such as 2026-03-10T10:00 or 2026-03-10T10:00:00+01:00. A time without an offset is a wall-clock time in
 // zone. If daylight saving skips or repeats it, the result is the moment of the switch or the first occurrence, and warning says so.
-func ReadInstant(text string, zone *time.Location) (at time.Time, warning string, err error) {
+func ParseInstant(text string, zone *time.Location) (at time.Time, warning string, err error) {
 	written := strings.Replace(strings.TrimSpace(text), " ", "T", 1)
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04Z07:00"} {
 		if at, err = time.Parse(layout, written); err == nil {

@@ -21,7 +21,7 @@ func TestTimesAreReadWithAndWithoutAnOffset(t *testing.T) {
 		{"2026-10-25T03:00", "2026-10-25T02:00:00Z", ""},
 		{"2026-10-25T02:30+01:00", "2026-10-25T01:30:00Z", ""},
 	} {
-		at, doubt, err := sla.ReadInstant(c.text, berlin)
+		at, doubt, err := sla.ParseInstant(c.text, berlin)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,7 +30,7 @@ func TestTimesAreReadWithAndWithoutAnOffset(t *testing.T) {
 		}
 	}
 	for _, text := range []string{"", "yesterday", "2026-02-30T10:00", "2026-03-10", "10:00", "2026-03-10T25:00", "9999-12-31T10:00"} {
-		if at, _, err := sla.ReadInstant(text, berlin); err == nil {
+		if at, _, err := sla.ParseInstant(text, berlin); err == nil {
 			t.Errorf("%q was read as %s", text, at)
 		}
 	}

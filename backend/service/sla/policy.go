@@ -21,7 +21,7 @@ func ChangeRules() []string {
 }
 
 // TargetSet holds a policy's SLA targets for one priority.
-type Promise struct {
+type TargetSet struct {
 	Priority      string
 	Calendar      *Calendar // nil means always open
 	FirstResponse Target
@@ -29,7 +29,7 @@ type Promise struct {
 	Resolution    Target
 	Approval      Target
 	Agreements    []PartyTarget
-	Manner        Manner
+	Options       ClockOptions
 }
 
 // PartyTarget is how long a team or supplier may hold a ticket under its OLA or underpinning contract.
@@ -41,18 +41,18 @@ type PartyTarget struct {
 }
 
 // ClockOptions define how a policy's clocks run.
-type Manner struct {
+type ClockOptions struct {
 	// KeepInformed restarts the next update clock with each answer, not only when the customer writes.
 	KeepInformed bool
 	// RestartOnReopen gives a reopened ticket the full time again instead of what was left.
-	AnewWhenReopened bool
+	RestartOnReopen bool
 	// ApprovalState is the state in which the Approval clock runs.
 	ApprovalState string
 	Steps         []Reminder
 }
 
 // TargetFor returns the target for one metric, and its calendar. party selects the agreement.
-func (p *Promise) For(m Metric, party string) (Target, *Calendar) {
+func (p *TargetSet) TargetFor(m Metric, party string) (Target, *Calendar) {
 	switch m {
 	case FirstResponse:
 		return p.FirstResponse, p.Calendar
@@ -73,27 +73,27 @@ func (p *Promise) For(m Metric, party string) (Target, *Calendar) {
 
 // Policy is an SLA: the targets for tickets of one kind.
 type Policy struct {
-	Key      string
-	Label    string
-	Kind     string // the kind of ticket that it applies to
-	Default  bool   // applies to tickets whose service names no policy
-	OnChange ChangeRule
-	Promises []Promise
+	Key        string
+	Label      string
+	Kind       string // the kind of ticket that it applies to
+	Default    bool   // applies to tickets whose service names no policy
+	OnChange   ChangeRule
+	TargetSets []TargetSet
 }
 
 // Policies are the SLAs of a configuration, sorted by key.
 type Policies []Policy
 
 // HasReminders reports whether any policy has reminder steps.
-func (ps Policies) Remind() bool {
+func (ps Policies) HasReminders() bool {
 	return slices.ContainsFunc(ps, func(p Policy) bool {
-		return slices.ContainsFunc(p.Promises, func(targets Promise) bool { return len(targets.Manner.Steps) > 0 })
+		return slices.ContainsFunc(p.TargetSets, func(targets TargetSet) bool { return len(targets.Options.Steps) > 0 })
 	})
 }
 
 // Choose returns the policy and targets for a ticket: the policy that its service names, if that is for this kind, or else the kind's
 // default. It returns false if there are no targets for the priority.
-func (ps Policies) Choose(kind, named, priority string) (*Policy, *Promise, bool) {
+func (ps Policies) Choose(kind, named, priority string) (*Policy, *TargetSet, bool) {
 	at := slices.IndexFunc(ps, func(p Policy) bool { return p.Kind == kind && p.Key == named })
 	if at < 0 {
 		at = slices.IndexFunc(ps, func(p Policy) bool { return p.Kind == kind && p.Default })
@@ -101,7 +101,7 @@ func (ps Policies) Choose(kind, named, priority string) (*Policy, *Promise, bool
 	if at < 0 {
 		return nil, nil, false
 	}
-	sets := ps[at].Promises
+	sets := ps[at].TargetSets
 	for i := range sets {
 		if sets[i].Priority == priority {
 			return &ps[at], &sets[i], true

@@ -132,24 +132,24 @@ func TestTheOrderOfArrivalChangesNothing(t *testing.T) {
 // drawEvents generates a ticket's history: its creation and up to a dozen further events.
 func drawEvents(cal *sla.Calendar, first time.Time) *rapid.Generator[[]sla.Event] {
 	return rapid.Custom(func(t *rapid.T) []sla.Event {
-		happenings := []sla.Happening{sla.Retargeted, sla.Held, sla.Resumed, sla.Asked, sla.Answered, sla.Done, sla.Reopened,
-			sla.Submitted, sla.Judged, sla.Handed, sla.Fixed}
-		manner := sla.Manner{KeepInformed: rapid.Bool().Draw(t, "informed"), AnewWhenReopened: rapid.Bool().Draw(t, "anew")}
-		events := []sla.Event{{At: first, What: sla.Created, Promise: &sla.Promise{
+		happenings := []sla.EventType{sla.Retargeted, sla.Held, sla.Resumed, sla.CustomerWrote, sla.Answered, sla.Done, sla.Reopened,
+			sla.Submitted, sla.Decided, sla.Assigned, sla.DueOverridden}
+		manner := sla.ClockOptions{KeepInformed: rapid.Bool().Draw(t, "informed"), RestartOnReopen: rapid.Bool().Draw(t, "anew")}
+		events := []sla.Event{{At: first, Type: sla.Created, Targets: &sla.TargetSet{
 			Calendar: cal, FirstResponse: hours(1), NextUpdate: hours(4), Resolution: sla.Target{Amount: 1, Unit: sla.WorkingDays}, Approval: hours(2),
-			Agreements: []sla.PartyTarget{{Party: "network", Calendar: cal, Target: hours(3)}}, Manner: manner,
+			Agreements: []sla.PartyTarget{{Party: "network", Calendar: cal, Target: hours(3)}}, Options: manner,
 		}}}
 		for i := range rapid.IntRange(0, 12).Draw(t, "events") {
 			e := sla.Event{At: first.Add(time.Duration(rapid.IntRange(0, 4000).Draw(t, "minute")) * time.Minute), Tie: string(rune('a' + i))}
-			e.What = rapid.SampledFrom(happenings).Draw(t, "what")
-			if e.What == sla.Retargeted {
+			e.Type = rapid.SampledFrom(happenings).Draw(t, "what")
+			if e.Type == sla.Retargeted {
 				e.OnChange = rapid.SampledFrom([]sla.ChangeRule{sla.Retroactive, sla.RetroactiveIgnoringPauses, sla.Restart}).Draw(t, "rule")
-				e.Promise = &sla.Promise{Calendar: cal, Resolution: drawTarget().Draw(t, "target")}
+				e.Targets = &sla.TargetSet{Calendar: cal, Resolution: drawTarget().Draw(t, "target")}
 			}
-			if e.What == sla.Handed {
+			if e.Type == sla.Assigned {
 				e.Party = rapid.SampledFrom([]string{"", "network", "helpdesk"}).Draw(t, "party")
 			}
-			if e.What == sla.Fixed && rapid.Bool().Draw(t, "set") {
+			if e.Type == sla.DueOverridden && rapid.Bool().Draw(t, "set") {
 				e.Due = e.At.Add(time.Duration(rapid.IntRange(-500, 5000).Draw(t, "due")) * time.Minute)
 			}
 			events = append(events, e)
@@ -158,7 +158,7 @@ func drawEvents(cal *sla.Calendar, first time.Time) *rapid.Generator[[]sla.Event
 	})
 }
 
-func TestNextDueIsWhatTheClocksSay(t *testing.T) {
+func TestNextDueMatchesEvaluate(t *testing.T) {
 	cal := calendars(t)["A"]
 	first := at(t, cal, "2026-03-09 09:00")
 	rapid.Check(t, func(t *rapid.T) {

@@ -16,7 +16,7 @@ type Reminder struct {
 }
 
 // DefaultReminders returns the steps for a policy that defines none.
-func UsualReminders() []Reminder {
+func DefaultReminders() []Reminder {
 	var defaults []Reminder
 	for _, percent := range []int{50, 75, 90, 100} {
 		defaults = append(defaults, Reminder{Metric: Resolution, Percent: percent})
@@ -109,7 +109,7 @@ func (s *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) 
 		return clock.Start.Add(whole * time.Duration(step.Percent) / 100), nil
 	}
 	t := s.terms[len(s.terms)-1]
-	target, calendar := t.event.Promise.For(clock.Metric, clock.Party)
+	target, calendar := t.event.Targets.TargetFor(clock.Metric, clock.Party)
 	start, pauses := s.startAndPauses(clock.Start, t)
 	reached, err := DueAtPercent(calendar, start, target, pauses, step.Percent)
 	return reached.Due, err

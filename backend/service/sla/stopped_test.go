@@ -14,16 +14,16 @@ func TestAPauseIsCountedOnlyUpToNowOrTheStopOfItsClock(t *testing.T) {
 	nextWeek := held.AddDate(0, 0, 7)
 	for _, resolution := range []string{"4 hours", "5 working days", "5 working days, end of day"} {
 		start := []sla.Event{
-			{At: created, What: sla.Created, Promise: targetSet(t, cal, "2 hours", "", resolution)}, {At: held, What: sla.Held},
+			{At: created, Type: sla.Created, Targets: targetSet(t, cal, "2 hours", "", resolution)}, {At: held, Type: sla.Held},
 		}
 		for name, c := range map[string]struct {
 			then    []sla.Event
 			now, to time.Time
 		}{
 			"still on hold": {now: later},
-			"resumed":       {[]sla.Event{{At: later, What: sla.Resumed}}, later, later},
-			"resolved":      {[]sla.Event{{At: later, What: sla.Done}}, nextWeek, later},
-			"cancelled":     {[]sla.Event{{At: later, What: sla.Withdrawn}}, nextWeek, later},
+			"resumed":       {[]sla.Event{{At: later, Type: sla.Resumed}}, later, later},
+			"resolved":      {[]sla.Event{{At: later, Type: sla.Done}}, nextWeek, later},
+			"cancelled":     {[]sla.Event{{At: later, Type: sla.Withdrawn}}, nextWeek, later},
 		} {
 			for metric, clock := range clocks(t, append(c.then, start...), c.now) {
 				pauses := clock.Deadline.Explanation.Pauses
@@ -37,14 +37,14 @@ func TestAPauseIsCountedOnlyUpToNowOrTheStopOfItsClock(t *testing.T) {
 
 func TestCancellingMeetsNoTargetAndKeepsEarlierResults(t *testing.T) {
 	cal := calendars(t)["A"]
-	event := func(wall string, what sla.Happening) sla.Event {
-		return sla.Event{At: at(t, cal, "2026-03-09 "+wall), What: what}
+	event := func(wall string, what sla.EventType) sla.Event {
+		return sla.Event{At: at(t, cal, "2026-03-09 "+wall), Type: what}
 	}
 	created := event("09:00", sla.Created)
-	created.Promise = targetSet(t, cal, "1 hour", "", "4 hours")
+	created.Targets = targetSet(t, cal, "1 hour", "", "4 hours")
 	for name, c := range map[string]struct {
 		events               []sla.Event
-		response, resolution sla.Condition
+		response, resolution sla.ClockStatus
 		breaches             int
 	}{
 		"at once":        {[]sla.Event{event("09:10", sla.Withdrawn)}, sla.Cancelled, sla.Cancelled, 0},
@@ -55,8 +55,8 @@ func TestCancellingMeetsNoTargetAndKeepsEarlierResults(t *testing.T) {
 	} {
 		got := clocks(t, append(c.events, created), at(t, cal, "2026-03-09 15:00"))
 		response, resolution := got[sla.FirstResponse], got[sla.Resolution]
-		if response.Condition != c.response || resolution.Condition != c.resolution || len(resolution.Breaches) != c.breaches {
-			t.Errorf("%s: response %s, resolution %s with %d breaches", name, response.Condition, resolution.Condition, len(resolution.Breaches))
+		if response.Status != c.response || resolution.Status != c.resolution || len(resolution.Breaches) != c.breaches {
+			t.Errorf("%s: response %s, resolution %s with %d breaches", name, response.Status, resolution.Status, len(resolution.Breaches))
 		}
 	}
 }

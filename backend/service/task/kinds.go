@@ -13,10 +13,10 @@ const Task = "task"
 
 // Field names, in addition to those of the traits.
 const (
-	FieldFor   = "task_for"   // the parent record, of any kind
-	FieldPlace = "task_place" // the manually set sort key among the parent's tasks; see Position
-	FieldAfter = "task_after" // the prerequisite tasks
-	FieldPart  = "task_part"  // the phase that it belongs to, such as "Test" or "Training"
+	FieldFor      = "task_for"   // the parent record, of any kind
+	FieldPosition = "task_place" // the manually set sort key among the parent's tasks; see Position
+	FieldAfter    = "task_after" // the prerequisite tasks
+	FieldPhase    = "task_part"  // the phase that it belongs to, such as "Test" or "Training"
 	// FieldCompulsory marks a task that must be done before the parent enters a state that requires it; see workflow.State.
 	FieldCompulsory = "task_compulsory"
 )
@@ -36,16 +36,16 @@ func Kinds() []record.Kind {
 		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket",
 		Fields: append([]record.Definition{
 			{Name: FieldFor, Label: "Belongs to", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-			{Name: FieldPlace, Label: "Place in the order", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldPosition, Label: "Place in the order", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldAfter, Label: "After", Rule: record.RuleSet, Type: record.TypeRef, Target: Task},
-			{Name: FieldPart, Label: "Part of the work", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldPhase, Label: "Part of the work", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCompulsory, Label: "Compulsory", Rule: record.RuleRegister, Type: record.TypeFlag},
-		}, sitemove.MovingFields()...),
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Staffed, trait.Dated, trait.Discussed, trait.Linked, trait.Movable)}
+		}, sitemove.Fields()...),
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Assignable, trait.Dated, trait.HasComments, trait.Linked, trait.Movable)}
 }
 
 // Workflows returns the workflow of a task.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Task,
 		States: []workflow.State{

@@ -10,22 +10,22 @@ import (
 
 // Position is a task's sort key among its siblings. It is the creation time in microseconds until somebody moves the task between two
 // others. New tasks therefore come last, and tasks that two people add or move offline have the same order everywhere.
-type Place struct {
+type Position struct {
 	Task record.ID
 	At   int64
 }
 
 // PositionOf returns the position of a task.
-func PlaceOf(state *record.State) Place {
-	at := state.Shown(FieldPlace).AsInteger()
+func PositionOf(state *record.State) Position {
+	at := state.Shown(FieldPosition).AsInteger()
 	if at == 0 {
 		at = state.Created.At.Time().UnixMicro()
 	}
-	return Place{state.ID, at}
+	return Position{state.ID, at}
 }
 
 // Compare orders positions, breaking ties by task id.
-func Compare(a, b Place) int {
+func Compare(a, b Position) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.Task[:], b.Task[:]))
 }
 
@@ -34,9 +34,9 @@ const positionGap = 1_000_000
 
 // Move returns the positions that change when a task is moved before another one, or to the end if there is no such task. positions
 // must be sorted. Only the moved task changes, unless there is no room between its new neighbours.
-func Move(positions []Place, moved, before record.ID) []Place {
-	others := slices.DeleteFunc(slices.Clone(positions), func(p Place) bool { return p.Task == moved })
-	to := slices.IndexFunc(others, func(p Place) bool { return p.Task == before })
+func Move(positions []Position, moved, before record.ID) []Position {
+	others := slices.DeleteFunc(slices.Clone(positions), func(p Position) bool { return p.Task == moved })
+	to := slices.IndexFunc(others, func(p Position) bool { return p.Task == before })
 	if to < 0 {
 		to = len(others)
 	}
@@ -44,22 +44,22 @@ func Move(positions []Place, moved, before record.ID) []Place {
 	case len(others) == 0:
 		return nil
 	case to == len(others):
-		return []Place{{moved, others[to-1].At + positionGap}}
+		return []Position{{moved, others[to-1].At + positionGap}}
 	case to == 0:
-		return []Place{{moved, others[0].At - positionGap}}
+		return []Position{{moved, others[0].At - positionGap}}
 	}
 	left := others[to-1].At
 	if room := others[to].At - left; room > 1 {
-		return []Place{{moved, left + room/2}}
+		return []Position{{moved, left + room/2}}
 	}
-	changed := []Place{{moved, left + positionGap}}
+	changed := []Position{{moved, left + positionGap}}
 	last := left + positionGap
 	for _, other := range others[to:] {
 		if other.At > last {
 			break
 		}
 		last += positionGap
-		changed = append(changed, Place{other.Task, last})
+		changed = append(changed, Position{other.Task, last})
 	}
 	return changed
 }

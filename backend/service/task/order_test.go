@@ -13,12 +13,12 @@ import (
 func id(n int) record.ID { return record.ID{15: byte(n)} }
 
 // After any move, the task is at its new position and all others keep their order.
-func TestAMovedTaskStandsWhereItWasPut(t *testing.T) {
+func TestMovePlacesTheTaskAndKeepsTheOthersInOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		count := rapid.IntRange(1, 6).Draw(t, "tasks")
-		var places []task.Place
+		var places []task.Position
 		for i := range count {
-			places = append(places, task.Place{Task: id(i + 1), At: 1_000_000 + rapid.Int64Range(0, 3).Draw(t, "at")})
+			places = append(places, task.Position{Task: id(i + 1), At: 1_000_000 + rapid.Int64Range(0, 3).Draw(t, "at")})
 		}
 		slices.SortFunc(places, task.Compare)
 		for range rapid.IntRange(1, 30).Draw(t, "moves") {
@@ -33,7 +33,7 @@ func TestAMovedTaskStandsWhereItWasPut(t *testing.T) {
 			}
 			want = slices.Insert(want, at, moved)
 			for _, change := range task.Move(places, moved, before) {
-				places[slices.IndexFunc(places, func(p task.Place) bool { return p.Task == change.Task })] = change
+				places[slices.IndexFunc(places, func(p task.Position) bool { return p.Task == change.Task })] = change
 			}
 			slices.SortFunc(places, task.Compare)
 			if got := order(places); !slices.Equal(got, want) {
@@ -43,7 +43,7 @@ func TestAMovedTaskStandsWhereItWasPut(t *testing.T) {
 	})
 }
 
-func order(places []task.Place) []record.ID {
+func order(places []task.Position) []record.ID {
 	ids := make([]record.ID, len(places))
 	for i, place := range places {
 		ids[i] = place.Task

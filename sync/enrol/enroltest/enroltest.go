@@ -45,7 +45,7 @@ func (c *Cluster) Desktop(t testing.TB, name, site string) *enrol.Credentials {
 }
 
 // Member creates a device with any identity. statusOf is its view of other devices; nil means that all are active.
-func (c *Cluster) Member(t testing.TB, identity enrol.Identity, statusOf func(record.DeviceID) enrol.Standing) *enrol.Credentials {
+func (c *Cluster) Member(t testing.TB, identity enrol.Identity, statusOf func(record.DeviceID) enrol.DeviceStatus) *enrol.Credentials {
 	t.Helper()
 	device, err := enrol.NewDevice(rand.Reader)
 	if err != nil {
@@ -72,11 +72,11 @@ func (c *Cluster) Membership(t testing.TB, device *enrol.Device, identity enrol.
 }
 
 // Revoking returns a status function under which the devices that isRevoked selects are revoked and all others are active.
-func ShuttingOut(isRevoked func(record.DeviceID) bool) func(record.DeviceID) enrol.Standing {
-	return func(d record.DeviceID) enrol.Standing {
+func Revoking(isRevoked func(record.DeviceID) bool) func(record.DeviceID) enrol.DeviceStatus {
+	return func(d record.DeviceID) enrol.DeviceStatus {
 		if isRevoked(d) {
-			return enrol.ShutOut
+			return enrol.Revoked
 		}
-		return enrol.Welcome
+		return enrol.Active
 	}
 }

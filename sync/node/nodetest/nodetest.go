@@ -61,8 +61,8 @@ const (
 
 // Actions that make the decider misbehave.
 const (
-	Explode = "explode" // deciding on it panics
-	Stumble = "stumble" // deciding on it fails, as when the disk does
+	ActionPanic = "explode" // deciding on it panics
+	ActionFail  = "stumble" // deciding on it fails, as when the disk does
 )
 
 // Kinds is the catalogue of the tests.
@@ -87,7 +87,7 @@ func Retitle(id record.ID, title string) record.Draft {
 }
 
 // Claim is the draft by which somebody claims a ticket that nobody owns.
-func Take(id record.ID, owner string) record.Draft {
+func Claim(id record.ID, owner string) record.Draft {
 	return draft("take", record.Mutation{Op: record.OpClaim, Record: id, Field: Owner, Value: record.Text(owner)})
 }
 
@@ -104,9 +104,9 @@ type Decider struct{}
 // Decide implements node.Decider.
 func (Decider) Decide(_ context.Context, committed record.Reader, e *record.Edit, received clock.Stamp) (*record.Outcome, map[record.ID]*record.State, error) {
 	switch e.Action {
-	case Explode:
+	case ActionPanic:
 		panic("out of order")
-	case Stumble:
+	case ActionFail:
 		return nil, nil, fault.New(fault.Unavailable, "nodetest.Decide", "The disk is away.")
 	}
 	return record.Evaluate(committed, rules{}, Kinds(), e, received)

@@ -116,7 +116,7 @@ func killAfter(t *testing.T, path string, acknowledgements int) (last uint64) {
 // A flipped bit anywhere in the file never crashes the program, and no entry is ever read incorrectly.
 //
 //holdfast:slow
-func TestFlippedBitsAreFoundOut(t *testing.T) {
+func TestFlippedBitsAreDetected(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "log")
 	s := openAt(t, path)
 	if err := s.StoreLogs(entries(1, 300)); err != nil {

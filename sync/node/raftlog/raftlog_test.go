@@ -221,7 +221,7 @@ func TestStableValues(t *testing.T) {
 	}
 }
 
-func TestStableKeysAndEntriesDoNotMeet(t *testing.T) {
+func TestStableKeysAndEntriesDoNotCollide(t *testing.T) {
 	s := openAt(t, filepath.Join(t.TempDir(), "log"))
 	if err := s.SetUint64(keyOf(3), 99); err != nil {
 		t.Fatal(err)

@@ -42,7 +42,7 @@ func Run(ctx context.Context, conn FrameConn, s *session.Session, changes <-chan
 		err = l.run(ctx, changes)
 	}
 	if err != nil {
-		_, _ = s.Refuse(err) // no effect on an ended session; a disconnected one ends here, with nobody left to tell
+		_, _ = s.Abort(err) // no effect on an ended session; a disconnected one ends here, with nobody left to tell
 	}
 	l.flush()
 	l.stop()
@@ -112,7 +112,7 @@ func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
 	defer beat.Stop()
 	lastReceived := time.Now()
 	stall := stallTimer{since: lastReceived}
-	for !l.session.Over() {
+	for !l.session.IsOver() {
 		in, out, next := l.in, chan<- []byte(nil), []byte(nil)
 		if l.backlogBytes > backlogBytesMax {
 			in = nil
@@ -135,10 +135,10 @@ func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
 		case <-changes:
 			err = l.sendResult(l.session.Poll(ctx))
 		case <-beat.C:
-			if time.Since(lastReceived) > silenceMax || stall.stalledFor(l.session.Owed()) > stallMax {
+			if time.Since(lastReceived) > silenceMax || stall.stalledFor(l.session.AwaitingPeer()) > stallMax {
 				return connectionLostError(context.DeadlineExceeded)
 			}
-			err = l.send(l.session.Beat())
+			err = l.send(l.session.Heartbeat())
 		}
 		if err != nil {
 			return err
@@ -167,7 +167,7 @@ func (l *loop) handleFrame(ctx context.Context, got readResult) error {
 	}
 	m, err := session.Decode(got.frame)
 	if err != nil {
-		return l.sendResult(l.session.Refuse(err))
+		return l.sendResult(l.session.Abort(err))
 	}
 	return l.sendResult(l.session.Step(ctx, m))
 }

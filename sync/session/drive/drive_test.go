@@ -94,7 +94,7 @@ func (p *testDevice) save(t *testing.T, note string) {
 	p.changes <- struct{}{}
 }
 
-func TestWhatOneSavesTheOtherHolds(t *testing.T) {
+func TestSavedEditReachesPeer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		a, n := newTestDevice("A"), newTestDevice("N")
@@ -154,7 +154,7 @@ func TestBothSidesWriteAtOnce(t *testing.T) {
 	})
 }
 
-func TestASilentConnectionIsGivenUp(t *testing.T) {
+func TestSilentConnectionTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newTestDevice("A")
 		left, right := newConnPair()
@@ -182,7 +182,7 @@ func TestASilentConnectionIsGivenUp(t *testing.T) {
 }
 
 // A peer that keeps sending heartbeats but never acknowledges would keep this side busy forever.
-func TestAPeerThatTakesNothingIsGivenUp(t *testing.T) {
+func TestPeerThatNeverAcknowledgesTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a, b := newTestDevice("A"), newTestDevice("B")
 		if err := a.replica.Append(record.Organisation, "Never taken"); err != nil {
@@ -236,7 +236,7 @@ func TestAQuietConnectionStaysOpen(t *testing.T) {
 	})
 }
 
-func TestNonsenseEndsTheSession(t *testing.T) {
+func TestInvalidFrameEndsSession(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newTestDevice("A")
 		left, right := newConnPair()

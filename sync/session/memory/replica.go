@@ -24,7 +24,7 @@ type Replica struct {
 	own    map[record.Space]uint64 // the incarnation that Append continues
 	spaces map[record.Space]*space
 	// Quarantined counts the edits that were set aside because another edit has their ID.
-	Aside int
+	Quarantined int
 }
 
 type space struct {

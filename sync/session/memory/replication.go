@@ -136,5 +136,5 @@ func (r *Replica) receiveEdit(s *space, id record.EditID, sealed record.Sealed, 
 		}
 	}
 	received.Quarantined = append(received.Quarantined, id)
-	r.Aside++
+	r.Quarantined++
 }

@@ -12,7 +12,7 @@ import (
 
 // FilesContaining returns the paths of the files below folder that contain an ASCII text, ignoring case. Files deleted during the
 // search are skipped; any other read error fails the test.
-func Holding(t testing.TB, folder, text string) (found []string) {
+func FilesContaining(t testing.TB, folder, text string) (found []string) {
 	t.Helper()
 	wanted := bytes.ToLower([]byte(text))
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {

@@ -263,7 +263,7 @@ func (f *File) Cut(size int64) error {
 
 // RepairTail removes a torn write: it checks the last tail bytes of content and truncates the file at the first piece that fails to
 // decrypt.
-func (f *File) Mend(tail int64) error {
+func (f *File) RepairTail(tail int64) error {
 	for number := max(0, f.size-tail) / PieceBytes; number*PieceBytes < f.size; number++ {
 		if _, err := f.readPiece(number); errors.Is(err, ErrDamaged) {
 			return f.Cut(number * PieceBytes)

@@ -71,7 +71,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 				must(t, f.Close())
 				f, err = box.Extend(path)
 				must(t, err)
-				must(t, f.Mend(PieceBytes))
+				must(t, f.RepairTail(PieceBytes))
 			},
 			"read": func(t *rapid.T) {
 				at := rapid.IntRange(0, len(want)).Draw(t, "at")
@@ -163,7 +163,7 @@ func TestATornEndIsCutOff(t *testing.T) {
 			}
 			f, err := box.Extend(path)
 			must(t, err)
-			must(t, f.Mend(int64(len(content))))
+			must(t, f.RepairTail(int64(len(content))))
 			at := f.Size()
 			must(t, f.Append(content[at:]))
 			must(t, f.Close())

@@ -145,7 +145,7 @@ func checkParent(d *config.Document, classes []asset.Class, class asset.Class) {
 	if class.Parent == "" {
 		return
 	}
-	if d.CheckAllowed("parent", class.Parent, keysOf(classes), "class") && slices.Contains(asset.Sorts(classes, class.Key), class.Parent) {
+	if d.CheckAllowed("parent", class.Parent, keysOf(classes), "class") && slices.Contains(asset.WithSubclasses(classes, class.Key), class.Parent) {
 		d.AddProblem("parent", fmt.Sprintf("%q is itself a sort of %q.", class.Parent, class.Key), nil)
 	}
 }
@@ -157,7 +157,7 @@ func addAttribute(l *config.Loader, d *config.Document, classes []asset.Class, p
 	if !ok {
 		return
 	}
-	subclasses := asset.Sorts(classes, class)
+	subclasses := asset.WithSubclasses(classes, class)
 	shownWhen := []record.Condition{{Field: asset.FieldClass, Values: subclasses}}
 	fields := l.Configuration().Fields
 	at := slices.IndexFunc(fields[asset.Asset], func(f record.Definition) bool { return f.Name == definition.Name })

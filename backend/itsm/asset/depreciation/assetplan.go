@@ -12,23 +12,23 @@ import (
 // life of a class.
 func PlanOf(state *record.State, monthsOf func(class string) int, zone *time.Location) (Plan, []string) {
 	plan := Plan{
-		Price: state.Shown(asset.FieldPrice).AsInteger(), ResidualValue: state.Shown(asset.FieldRestValue).AsInteger(),
-		Months: int(min(max(state.Shown(asset.FieldLifeMonths).AsInteger(), 0), maxUsefulLifeMonths)),
-		Bought: sla.FieldDate(state, asset.FieldPurchasedAt, zone), Left: sla.FieldDate(state, asset.FieldLeftOn, zone),
+		Price: state.Shown(asset.FieldPrice).AsInteger(), ResidualValue: state.Shown(asset.FieldResidualValue).AsInteger(),
+		Months: int(min(max(state.Shown(asset.FieldUsefulLifeMonths).AsInteger(), 0), maxUsefulLifeMonths)),
+		Bought: sla.FieldDate(state, asset.FieldPurchasedAt, zone), Disposed: sla.FieldDate(state, asset.FieldDisposedOn, zone),
 	}
-	if len(state.Shown(asset.FieldLifeMonths)) == 0 {
+	if len(state.Shown(asset.FieldUsefulLifeMonths)) == 0 {
 		plan.Months = monthsOf(state.Shown(asset.FieldClass).AsText())
 	}
-	if status := state.Fields[asset.FieldStatus]; plan.Left.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
-		plan.Left = sla.DateOf(status.Values[0].Origin.When().Time().In(zone))
+	if status := state.Fields[asset.FieldStatus]; plan.Disposed.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
+		plan.Disposed = sla.DateOf(status.Values[0].Origin.When().Time().In(zone))
 	}
 	missing := []string{}
 	for _, check := range []struct {
 		field string
 		there bool
 	}{
-		{asset.FieldPrice, plan.Price > 0}, {asset.FieldPurchasedAt, !plan.Bought.IsZero()}, {asset.FieldLifeMonths, plan.Months > 0},
-		{asset.FieldRestValue, plan.ResidualValue >= 0 && plan.ResidualValue <= max(plan.Price, 0)},
+		{asset.FieldPrice, plan.Price > 0}, {asset.FieldPurchasedAt, !plan.Bought.IsZero()}, {asset.FieldUsefulLifeMonths, plan.Months > 0},
+		{asset.FieldResidualValue, plan.ResidualValue >= 0 && plan.ResidualValue <= max(plan.Price, 0)},
 	} {
 		if !check.there {
 			missing = append(missing, check.field)

@@ -11,7 +11,7 @@ type Plan struct {
 	ResidualValue int64 // the value after full depreciation
 	Months        int   // the useful life; 0 means that the asset is not depreciated
 	Bought        sla.Date
-	Left          sla.Date // the date of sale or disposal; zero if the asset is still owned
+	Disposed      sla.Date // the date of sale or disposal; zero if the asset is still owned
 }
 
 // IsValid reports whether the plan is complete and consistent enough to compute with.
@@ -26,14 +26,14 @@ func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
 		return 0
 	}
 	months := monthsBetween(p.Bought, day) + 1
-	if !p.Left.IsZero() {
-		months = min(months, monthsBetween(p.Bought, p.Left))
+	if !p.Disposed.IsZero() {
+		months = min(months, monthsBetween(p.Bought, p.Disposed))
 	}
 	return prorate(p.Price-p.ResidualValue, int64(max(0, min(months, p.Months))), int64(p.Months))
 }
 
 // BookValue returns the value at the end of the month that contains day, even if the asset has been disposed of.
-func (p Plan) Value(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
+func (p Plan) BookValue(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
 
 // prorate returns sum × months / all, rounded half up. Because it always starts from the whole sum, the monthly amounts add up
 // exactly.
@@ -44,73 +44,73 @@ func monthsBetween(from, to sla.Date) int {
 }
 
 // FiscalYear is a fiscal year. It is named after the calendar year in which it starts.
-type Year struct {
+type FiscalYear struct {
 	First sla.Date
 	Last  sla.Date
 }
 
 // FiscalYearOf returns the fiscal year that contains day. startMonth is 1 to 12.
-func YearOf(day sla.Date, startMonth int) Year {
+func FiscalYearOf(day sla.Date, startMonth int) FiscalYear {
 	year := day.Year
 	if int(day.Month) < startMonth {
 		year--
 	}
-	return YearCalled(year, startMonth)
+	return FiscalYearStarting(year, startMonth)
 }
 
 // FiscalYearStarting returns the fiscal year that starts in the given calendar year.
-func YearCalled(year, startMonth int) Year {
+func FiscalYearStarting(year, startMonth int) FiscalYear {
 	first := sla.Date{Year: year, Month: 1, Day: 1}.AddMonths(startMonth - 1)
-	return Year{first, first.AddMonths(monthsPerYear).Add(-1)}
+	return FiscalYear{first, first.AddMonths(monthsPerYear).Add(-1)}
 }
 
 // Next returns the following fiscal year.
-func (y Year) Next() Year {
+func (y FiscalYear) Next() FiscalYear {
 	first := y.Last.Add(1)
-	return Year{first, first.AddMonths(monthsPerYear).Add(-1)}
+	return FiscalYear{first, first.AddMonths(monthsPerYear).Add(-1)}
 }
 
 // Entry is one fiscal year of a depreciation schedule.
 type Entry struct {
-	Year          Year
-	Before        int64 // the opening book value, or the price if the asset was bought in this year
-	WrittenOff    int64 // the depreciation in this year
-	After         int64 // the closing book value; 0 after disposal
+	Year          FiscalYear
+	OpeningValue  int64 // the opening book value, or the price if the asset was bought in this year
+	Depreciation  int64 // the depreciation in this year
+	ClosingValue  int64 // the closing book value; 0 after disposal
 	DisposalValue int64 // the book value at disposal, if that was in this year
 }
 
 // EntryFor returns the schedule entry of a fiscal year. It returns false if the plan is invalid or the asset was not owned in that
 // year.
-func (p Plan) In(year Year) (Entry, bool) {
-	gone := !p.Left.IsZero() && p.Left.Before(year.First)
+func (p Plan) EntryFor(year FiscalYear) (Entry, bool) {
+	gone := !p.Disposed.IsZero() && p.Disposed.Before(year.First)
 	if !p.IsValid() || gone || year.Last.Before(p.Bought) {
 		return Entry{}, false
 	}
 	written := p.AccumulatedDepreciation(year.Last)
 	before := p.Price
 	if p.Bought.Before(year.First) {
-		before = p.Value(year.First.Add(-1))
+		before = p.BookValue(year.First.Add(-1))
 	}
-	entry := Entry{Year: year, Before: before, After: p.Price - written}
-	entry.WrittenOff = entry.Before - entry.After
-	if !p.Left.IsZero() && !year.Last.Before(p.Left) {
-		entry.DisposalValue, entry.After = entry.After, 0
+	entry := Entry{Year: year, OpeningValue: before, ClosingValue: p.Price - written}
+	entry.Depreciation = entry.OpeningValue - entry.ClosingValue
+	if !p.Disposed.IsZero() && !year.Last.Before(p.Disposed) {
+		entry.DisposalValue, entry.ClosingValue = entry.ClosingValue, 0
 	}
 	return entry, true
 }
 
 // Schedule returns the entries from the year of purchase to the year of disposal or, without a disposal, of full depreciation.
-func (p Plan) Years(startMonth int) []Entry {
+func (p Plan) Schedule(startMonth int) []Entry {
 	if !p.IsValid() {
 		return nil
 	}
 	last := p.Bought.AddMonths(p.Months - 1)
-	if !p.Left.IsZero() {
-		last = p.Left
+	if !p.Disposed.IsZero() {
+		last = p.Disposed
 	}
 	var entries []Entry
-	for year := YearOf(p.Bought, startMonth); !last.Before(year.First); year = year.Next() {
-		if entry, owned := p.In(year); owned {
+	for year := FiscalYearOf(p.Bought, startMonth); !last.Before(year.First); year = year.Next() {
+		if entry, owned := p.EntryFor(year); owned {
 			entries = append(entries, entry)
 		}
 	}

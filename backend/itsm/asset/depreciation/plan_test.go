@@ -19,10 +19,10 @@ func day(t *testing.T, text string) sla.Date {
 	return date
 }
 
-func TestElevenOfThirtySixMonths(t *testing.T) {
+func TestDepreciationAfterElevenOfThirtySixMonths(t *testing.T) {
 	plan := depreciation.Plan{Price: 120000, Months: 36, Bought: day(t, "2026-02-10")}
 	end := day(t, "2026-12-31")
-	if written, value := plan.AccumulatedDepreciation(end), plan.Value(end); written != 36667 || value != 83333 {
+	if written, value := plan.AccumulatedDepreciation(end), plan.BookValue(end); written != 36667 || value != 83333 {
 		t.Errorf("written off %d, value %d, want 366.67 and 833.33", written, value)
 	}
 }
@@ -44,36 +44,36 @@ func TestTheMonthsAddUpToThePrice(t *testing.T) {
 	}
 }
 
-func TestWhatIsSoldForLessThanItsValueIsALoss(t *testing.T) {
+func TestSaleBelowBookValueIsALoss(t *testing.T) {
 	sold := day(t, "2026-12-17")
-	plan := depreciation.Plan{Price: 800000, ResidualValue: 80000, Months: 48, Bought: day(t, "2024-07-15"), Left: sold}
-	if value := plan.Value(sold); value != 365000 || value-300000 != 65000 {
+	plan := depreciation.Plan{Price: 800000, ResidualValue: 80000, Months: 48, Bought: day(t, "2024-07-15"), Disposed: sold}
+	if value := plan.BookValue(sold); value != 365000 || value-300000 != 65000 {
 		t.Errorf("it was worth %d, want 3650.00 and a loss of 650.00", value)
 	}
-	entry, here := plan.In(depreciation.YearOf(sold, 1))
-	if !here || entry.After != 0 || entry.DisposalValue != 365000 || entry.WrittenOff != 11*15000 {
+	entry, here := plan.EntryFor(depreciation.FiscalYearOf(sold, 1))
+	if !here || entry.ClosingValue != 0 || entry.DisposalValue != 365000 || entry.Depreciation != 11*15000 {
 		t.Errorf("its last year is %+v", entry)
 	}
-	if _, here := plan.In(depreciation.YearOf(sold, 1).Next()); here {
+	if _, here := plan.EntryFor(depreciation.FiscalYearOf(sold, 1).Next()); here {
 		t.Error("it is still in the books a year after it was sold")
 	}
 }
 
-func TestAFiscalYearBeginsWhereTheOrganisationSays(t *testing.T) {
+func TestFiscalYearStartIsConfigurable(t *testing.T) {
 	plan := depreciation.Plan{Price: 120000, Months: 24, Bought: day(t, "2026-02-10")}
 	var got []int64
-	for _, entry := range plan.Years(4) {
-		got = append(got, entry.WrittenOff)
+	for _, entry := range plan.Schedule(4) {
+		got = append(got, entry.Depreciation)
 	}
 	if want := []int64{10000, 60000, 50000}; !slices.Equal(got, want) {
 		t.Errorf("from April on the years write off %v, want %v", got, want)
 	}
-	if year := depreciation.YearOf(day(t, "2026-03-31"), 4); year.First != day(t, "2025-04-01") || year.Last != day(t, "2026-03-31") {
+	if year := depreciation.FiscalYearOf(day(t, "2026-03-31"), 4); year.First != day(t, "2025-04-01") || year.Last != day(t, "2026-03-31") {
 		t.Errorf("the year of 31 March is %v", year)
 	}
 }
 
-func TestNothingIsReckonedFromHalfOfIt(t *testing.T) {
+func TestIncompletePlanIsNotDepreciated(t *testing.T) {
 	bought := day(t, "2026-02-10")
 	for name, plan := range map[string]depreciation.Plan{
 		"no day":                      {Price: 100, Months: 3},
@@ -81,7 +81,7 @@ func TestNothingIsReckonedFromHalfOfIt(t *testing.T) {
 		"no price":                    {Months: 3, Bought: bought},
 		"worth more than it had cost": {Price: 100, ResidualValue: 200, Months: 3, Bought: bought},
 	} {
-		if plan.IsValid() || plan.AccumulatedDepreciation(bought) != 0 || len(plan.Years(1)) > 0 {
+		if plan.IsValid() || plan.AccumulatedDepreciation(bought) != 0 || len(plan.Schedule(1)) > 0 {
 			t.Errorf("%s: it is written off", name)
 		}
 	}
@@ -97,12 +97,12 @@ func TestTheYearsAddUp(t *testing.T) {
 		}
 		var sum int64
 		value := price
-		for _, entry := range plan.Years(rapid.IntRange(1, 12).Draw(t, "begins")) {
-			sum += entry.WrittenOff
-			if entry.Before != value || entry.After > entry.Before {
+		for _, entry := range plan.Schedule(rapid.IntRange(1, 12).Draw(t, "begins")) {
+			sum += entry.Depreciation
+			if entry.OpeningValue != value || entry.ClosingValue > entry.OpeningValue {
 				t.Fatalf("the value was %d, then %+v", value, entry)
 			}
-			value = entry.After
+			value = entry.ClosingValue
 		}
 		if sum != price-plan.ResidualValue {
 			t.Fatalf("%d of %d were written off", sum, price-plan.ResidualValue)

@@ -25,18 +25,18 @@ import (
 )
 
 // DataQualityIssue is an asset whose data is inconsistent.
-type Untidy struct {
-	What     string          `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase"`
-	Asset    CountedAsset    `json:"asset"`
-	Other    *api.LinkedView `json:"other" doc:"for duplicate: the older asset with the same tag or serial number; for left: the user"`
-	Bought   *time.Time      `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
-	Warranty *time.Time      `json:"warranty,omitempty" doc:"warranty: its last day"`
+type DataQualityIssue struct {
+	What     string             `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase"`
+	Asset    CountedAsset       `json:"asset"`
+	Other    *api.RecordSummary `json:"other" doc:"for duplicate: the older asset with the same tag or serial number; for left: the user"`
+	Bought   *time.Time         `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
+	Warranty *time.Time         `json:"warranty,omitempty" doc:"warranty: its last day"`
 }
 
 // DataQualityIssues lists the assets whose data needs correcting.
-type UntidyList struct {
-	Total int      `json:"total"`
-	Found []Untidy `json:"found" doc:"the first issues"`
+type DataQualityIssues struct {
+	Total int                `json:"total"`
+	Found []DataQualityIssue `json:"found" doc:"the first issues"`
 }
 
 type mergeAssetInput struct {
@@ -69,7 +69,7 @@ func (s routes) registerDataQuality(router huma.API) {
 // maxIssuesShown limits the issues in a response.
 const maxIssuesShown = 200
 
-func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body[UntidyList], error) {
+func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body[DataQualityIssues], error) {
 	v, err := s.Services("api.untidyAssets")
 	if err != nil {
 		return nil, err
@@ -82,29 +82,29 @@ func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body
 	}
 	found = append(found, again...)
 	table := v.Tables.For(asset.Asset)
-	for _, id := range table.Misdated(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
+	for _, id := range table.DatesOutOfOrder(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
 		row, _ := table.Row(id)
 		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
-		found = append(found, Untidy{What: "warranty", Asset: countedAssetView(v, id, nil), Bought: &bought, Warranty: &warranty})
+		found = append(found, DataQualityIssue{What: "warranty", Asset: countedAssetView(v, id, nil), Bought: &bought, Warranty: &warranty})
 	}
-	slices.SortStableFunc(found, func(a, b Untidy) int {
+	slices.SortStableFunc(found, func(a, b DataQualityIssue) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return api.Respond(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), maxIssuesShown)]...)}, nil)
+	return api.Respond(DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil)
 }
 
 // findDuplicates returns the assets with the same tag or serial number as an older one, at any site.
-func findDuplicates(v *api.Services) []Untidy {
-	var found []Untidy
+func findDuplicates(v *api.Services) []DataQualityIssue {
+	var found []DataQualityIssue
 	known := map[record.ID]bool{}
 	table := v.Tables.For(asset.Asset)
-	for _, ids := range append(table.Shared(asset.FieldSerial), table.Shared(asset.FieldTag)...) {
+	for _, ids := range append(table.Duplicates(asset.FieldSerial), table.Duplicates(asset.FieldTag)...) {
 		oldest := slices.MinFunc(ids, v.CompareCreated)
 		for _, id := range ids {
 			if id != oldest && !known[id] {
 				known[id] = true
-				other := v.LinkedView(oldest)
-				found = append(found, Untidy{What: "duplicate", Asset: countedAssetView(v, id, nil), Other: &other})
+				other := v.RecordSummary(oldest)
+				found = append(found, DataQualityIssue{What: "duplicate", Asset: countedAssetView(v, id, nil), Other: &other})
 			}
 		}
 	}
@@ -112,9 +112,9 @@ func findDuplicates(v *api.Services) []Untidy {
 }
 
 // findAssignedToLeavers returns the assets in use whose user is inactive or archived.
-func findAssignedToLeavers(v *api.Services) []Untidy {
-	var found []Untidy
-	left := v.Tables.For(identity.Person).Having(map[string][]string{identity.FieldActive: {query.No}})
+func findAssignedToLeavers(v *api.Services) []DataQualityIssue {
+	var found []DataQualityIssue
+	left := v.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldActive: {query.No}})
 	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
 		person, err := api.ParseID(key)
 		if err != nil || v.HasRecord(key) {
@@ -125,25 +125,25 @@ func findAssignedToLeavers(v *api.Services) []Untidy {
 		}
 	}
 	for _, person := range left {
-		for _, id := range v.Tables.For(asset.Asset).Having(map[string][]string{
+		for _, id := range v.Tables.For(asset.Asset).Matching(map[string][]string{
 			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 		}) {
-			who := v.LinkedView(person)
-			found = append(found, Untidy{What: "left", Asset: countedAssetView(v, id, nil), Other: &who})
+			who := v.RecordSummary(person)
+			found = append(found, DataQualityIssue{What: "left", Asset: countedAssetView(v, id, nil), Other: &who})
 		}
 	}
 	return found
 }
 
 // findSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
-func findSeenAfterRetirement(v *api.Services) ([]Untidy, error) {
-	var found []Untidy
+func findSeenAfterRetirement(v *api.Services) ([]DataQualityIssue, error) {
+	var found []DataQualityIssue
 	table := v.Tables.For(asset.Asset)
 	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
 	closed := []string{string(workflow.Closed)}
-	ids := table.Dated(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
+	ids := table.WithDate(asset.FieldReportedAt, map[string][]string{query.FacetPhase: closed})
 	if len(rounds) > 0 {
-		ids = append(ids, table.Having(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
+		ids = append(ids, table.Matching(map[string][]string{asset.FieldSeenIn: rounds, query.FacetPhase: closed})...)
 	}
 	slices.SortFunc(ids, v.CompareCreated)
 	for _, id := range slices.Compact(ids) {
@@ -152,7 +152,7 @@ func findSeenAfterRetirement(v *api.Services) ([]Untidy, error) {
 			return nil, err
 		}
 		if state != nil && max(lastStocktakeTime(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
-			found = append(found, Untidy{What: "retired", Asset: countedAssetView(v, id, nil)})
+			found = append(found, DataQualityIssue{What: "retired", Asset: countedAssetView(v, id, nil)})
 		}
 	}
 	return found, nil

@@ -21,7 +21,7 @@ import (
 )
 
 // DepreciationYear is an asset's depreciation in one fiscal year. Amounts are in minor currency units.
-type BookYear struct {
+type DepreciationYear struct {
 	Year         string `json:"year" doc:"such as 2026, or 2026/27 where it does not begin in January"`
 	First        string `json:"first" doc:"its first day"`
 	Last         string `json:"last"`
@@ -31,32 +31,32 @@ type BookYear struct {
 }
 
 // DepreciationSchedule is an asset's book value and its depreciation by year.
-type ValueView struct {
-	MissingFields []string   `json:"lacking" doc:"empty fields that the calculation needs"`
-	Currency      string     `json:"currency"`
-	Price         int64      `json:"price"`
-	Months        int        `json:"months" doc:"the depreciation period"`
-	Value         int64      `json:"value" doc:"the book value today, or on disposal"`
-	DisposedOn    string     `json:"left,omitempty" doc:"when it was sold or disposed of"`
-	SoldFor       *int64     `json:"soldFor,omitempty"`
-	Gain          *int64     `json:"gain,omitempty" doc:"the sale price minus the book value; negative for a loss"`
-	Years         []BookYear `json:"years"`
+type DepreciationSchedule struct {
+	MissingFields []string           `json:"lacking" doc:"empty fields that the calculation needs"`
+	Currency      string             `json:"currency"`
+	Price         int64              `json:"price"`
+	Months        int                `json:"months" doc:"the depreciation period"`
+	Value         int64              `json:"value" doc:"the book value today, or on disposal"`
+	DisposedOn    string             `json:"left,omitempty" doc:"when it was sold or disposed of"`
+	SoldFor       *int64             `json:"soldFor,omitempty"`
+	Gain          *int64             `json:"gain,omitempty" doc:"the sale price minus the book value; negative for a loss"`
+	Years         []DepreciationYear `json:"years"`
 }
 
 // BookValueLine is one asset in the report of a fiscal year.
-type ValueLine struct {
-	Asset        api.LinkedView `json:"asset"`
-	Class        string         `json:"class"`
-	Bought       string         `json:"bought"`
-	Price        int64          `json:"price"`
-	Opening      int64          `json:"before"`
-	Depreciation int64          `json:"writtenOff"`
-	Closing      int64          `json:"after"`
-	Disposed     bool           `json:"left" doc:"it was sold or disposed of in the year"`
+type BookValueLine struct {
+	Asset        api.RecordSummary `json:"asset"`
+	Class        string            `json:"class"`
+	Bought       string            `json:"bought"`
+	Price        int64             `json:"price"`
+	Opening      int64             `json:"before"`
+	Depreciation int64             `json:"writtenOff"`
+	Closing      int64             `json:"after"`
+	Disposed     bool              `json:"left" doc:"it was sold or disposed of in the year"`
 }
 
 // BookValueTotal is the sum for one asset class, or for all assets.
-type ValueSum struct {
+type BookValueTotal struct {
 	Class        string `json:"class" doc:"empty for the total of all classes"`
 	Label        string `json:"label"`
 	Count        int    `json:"count"`
@@ -67,20 +67,20 @@ type ValueSum struct {
 }
 
 // BookValueReport lists the book values of all assets in a fiscal year.
-type ValueList struct {
-	Year     string      `json:"year"`
-	Begins   int         `json:"begins" doc:"the calendar year in which the fiscal year begins; use it as the year parameter"`
-	First    string      `json:"first"`
-	Last     string      `json:"last"`
-	Currency string      `json:"currency"`
-	Total    ValueSum    `json:"total"`
-	Classes  []ValueSum  `json:"classes" doc:"highest value first"`
-	Assets   []ValueLine `json:"assets" doc:"highest value first, at most 500; the export has all"`
+type BookValueReport struct {
+	Year     string           `json:"year"`
+	Begins   int              `json:"begins" doc:"the calendar year in which the fiscal year begins; use it as the year parameter"`
+	First    string           `json:"first"`
+	Last     string           `json:"last"`
+	Currency string           `json:"currency"`
+	Total    BookValueTotal   `json:"total"`
+	Classes  []BookValueTotal `json:"classes" doc:"highest value first"`
+	Assets   []BookValueLine  `json:"assets" doc:"highest value first, at most 500; the export has all"`
 }
 
 // BookValuesInput is exported because the router ignores the parameters of an unexported embedded struct.
 type BookValuesInput struct {
-	api.Zoned
+	api.ZoneParam
 	Year  int    `query:"year" doc:"the calendar year in which the fiscal year begins; left out: the present one" minimum:"0" maximum:"9999"`
 	Class string `query:"class" doc:"only assets of this class"`
 }
@@ -92,7 +92,7 @@ type bookValuesExportInput struct {
 
 type depreciationInput struct {
 	api.ByID
-	api.Zoned
+	api.ZoneParam
 }
 
 func (s routes) registerDepreciation(router huma.API) {
@@ -101,15 +101,15 @@ func (s routes) registerDepreciation(router huma.API) {
 	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.getDepreciationSchedule)
 }
 
-func depreciationYearView(entry depreciation.Entry) BookYear {
-	return BookYear{
+func depreciationYearView(entry depreciation.Entry) DepreciationYear {
+	return DepreciationYear{
 		Year: fiscalYearLabel(entry.Year), First: api.FormatDate(entry.Year.First), Last: api.FormatDate(entry.Year.Last),
-		Opening: entry.Before, Depreciation: entry.WrittenOff, Closing: entry.After,
+		Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue,
 	}
 }
 
 // fiscalYearLabel returns a label such as "2026" or "2026/27".
-func fiscalYearLabel(year depreciation.Year) string {
+func fiscalYearLabel(year depreciation.FiscalYear) string {
 	name := strconv.Itoa(year.First.Year)
 	if year.Last.Year != year.First.Year {
 		name += "/" + year.Last.String()[2:4]
@@ -117,26 +117,26 @@ func fiscalYearLabel(year depreciation.Year) string {
 	return name
 }
 
-func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInput) (*api.Body[ValueView], error) {
+func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInput) (*api.Body[DepreciationSchedule], error) {
 	v, state, err := s.LoadRecord(ctx, "api.value", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	today, zone, err := v.Today(in.Zoned)
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
 		return nil, err
 	}
-	books := financeconfig.BooksOf(v.Config.Words().Configuration())
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
 	plan, missingFields := depreciation.PlanOf(state, books.DepreciationMonths, zone)
-	view := ValueView{
-		MissingFields: missingFields, Currency: books.Currency, Price: plan.Price, Months: plan.Months, DisposedOn: api.FormatDate(plan.Left), Years: []BookYear{}, Value: plan.Value(today),
+	view := DepreciationSchedule{
+		MissingFields: missingFields, Currency: books.Currency, Price: plan.Price, Months: plan.Months, DisposedOn: api.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
 	}
-	for _, entry := range plan.Years(books.YearBegins) {
+	for _, entry := range plan.Schedule(books.YearBegins) {
 		view.Years = append(view.Years, depreciationYearView(entry))
 	}
-	if sold := state.Shown(asset.FieldSoldFor); len(sold) > 0 && !plan.Left.IsZero() && len(missingFields) == 0 {
+	if sold := state.Shown(asset.FieldSoldFor); len(sold) > 0 && !plan.Disposed.IsZero() && len(missingFields) == 0 {
 		price := sold.AsInteger()
-		gain := price - plan.Value(plan.Left)
+		gain := price - plan.BookValue(plan.Disposed)
 		view.SoldFor, view.Gain = &price, &gain
 	}
 	return api.Respond(view, nil)
@@ -145,7 +145,7 @@ func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInp
 // maxBookValueLines limits the assets in a response. The totals cover all assets.
 const maxBookValueLines = 500
 
-func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.Body[ValueList], error) {
+func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.Body[BookValueReport], error) {
 	v, err := s.Services("api.values")
 	if err != nil {
 		return nil, err
@@ -186,19 +186,19 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 }
 
 // computeBookValues computes the depreciation of all assets that were owned during a fiscal year.
-func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput) (ValueList, error) {
-	today, zone, err := v.Today(in.Zoned)
+func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput) (BookValueReport, error) {
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
-		return ValueList{}, err
+		return BookValueReport{}, err
 	}
-	books := financeconfig.BooksOf(v.Config.Words().Configuration())
-	year := depreciation.YearOf(today, books.YearBegins)
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
+	year := depreciation.FiscalYearOf(today, books.YearBegins)
 	if in.Year != 0 {
-		year = depreciation.YearCalled(in.Year, books.YearBegins)
+		year = depreciation.FiscalYearStarting(in.Year, books.YearBegins)
 	}
-	list := ValueList{
+	list := BookValueReport{
 		Year: fiscalYearLabel(year), Begins: year.First.Year, First: api.FormatDate(year.First), Last: api.FormatDate(year.Last), Currency: books.Currency,
-		Classes: []ValueSum{}, Assets: []ValueLine{},
+		Classes: []BookValueTotal{}, Assets: []BookValueLine{},
 	}
 	table := v.Tables.For(asset.Asset)
 	bought := query.Request{
@@ -213,7 +213,7 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 	if err != nil {
 		return list, err
 	}
-	classes := map[string]*ValueSum{}
+	classes := map[string]*BookValueTotal{}
 	for _, id := range ids {
 		if err := ctx.Err(); err != nil {
 			return list, err
@@ -226,17 +226,17 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 			continue
 		}
 		plan, _ := depreciation.PlanOf(state, books.DepreciationMonths, zone)
-		entry, here := plan.In(year)
+		entry, here := plan.EntryFor(year)
 		if !here {
 			continue
 		}
-		line := ValueLine{
-			Asset: v.LinkedView(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: api.FormatDate(plan.Bought), Price: plan.Price,
-			Opening: entry.Before, Depreciation: entry.WrittenOff, Closing: entry.After, Disposed: !plan.Left.IsZero() && !year.Last.Before(plan.Left),
+		line := BookValueLine{
+			Asset: v.RecordSummary(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: api.FormatDate(plan.Bought), Price: plan.Price,
+			Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue, Disposed: !plan.Disposed.IsZero() && !year.Last.Before(plan.Disposed),
 		}
 		list.Assets = append(list.Assets, line)
 		if classes[line.Class] == nil {
-			classes[line.Class] = &ValueSum{Class: line.Class, Label: v.Label(asset.Asset, asset.FieldClass, line.Class)}
+			classes[line.Class] = &BookValueTotal{Class: line.Class, Label: v.Label(asset.Asset, asset.FieldClass, line.Class)}
 		}
 		classes[line.Class].add(&line)
 		list.Total.add(&line)
@@ -244,14 +244,14 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 	for _, sum := range classes {
 		list.Classes = append(list.Classes, *sum)
 	}
-	slices.SortFunc(list.Classes, func(a, b ValueSum) int {
+	slices.SortFunc(list.Classes, func(a, b BookValueTotal) int {
 		return cmp.Or(cmp.Compare(b.Closing, a.Closing), cmp.Compare(a.Label, b.Label))
 	})
-	slices.SortStableFunc(list.Assets, func(a, b ValueLine) int { return cmp.Compare(b.Closing, a.Closing) })
+	slices.SortStableFunc(list.Assets, func(a, b BookValueLine) int { return cmp.Compare(b.Closing, a.Closing) })
 	return list, nil
 }
 
-func (s *ValueSum) add(line *ValueLine) {
+func (s *BookValueTotal) add(line *BookValueLine) {
 	s.Count++
 	s.Price += line.Price
 	s.Opening += line.Opening

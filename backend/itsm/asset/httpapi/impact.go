@@ -23,9 +23,9 @@ import (
 
 // ImpactView is the dependency graph of a record: what depends on it, or what it depends on.
 type ImpactView struct {
-	Record    api.LinkedView `json:"record" doc:"the requested record"`
-	Direction string         `json:"direction" enum:"breaks,needs"`
-	Depth     int            `json:"depth"`
+	Record    api.RecordSummary `json:"record" doc:"the requested record"`
+	Direction string            `json:"direction" enum:"breaks,needs"`
+	Depth     int               `json:"depth"`
 	// Nodes start with the record itself, or with the assets and services that a ticket refers to.
 	Nodes     []ImpactNode     `json:"nodes" doc:"the roots, then the records reached: hard dependencies before loose ones, nearest first"`
 	Edges     []ImpactEdge     `json:"edges" doc:"the edges between the returned nodes"`
@@ -40,22 +40,22 @@ type ImpactView struct {
 
 // ImpactNode is an asset or a service, with the open work on it.
 type ImpactNode struct {
-	Record    api.LinkedView   `json:"record"`
-	Class     string           `json:"class,omitempty" doc:"for an asset: the key of its class"`
-	Steps     int              `json:"steps" doc:"the distance from the roots"`
-	Loose     bool             `json:"loose" doc:"it keeps working, and only loses a backup or a connection"`
-	Work      []api.LinkedView `json:"work" doc:"open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest"`
-	WorkCount int              `json:"workCount"`
+	Record    api.RecordSummary   `json:"record"`
+	Class     string              `json:"class,omitempty" doc:"for an asset: the key of its class"`
+	Steps     int                 `json:"steps" doc:"the distance from the roots"`
+	Loose     bool                `json:"loose" doc:"it keeps working, and only loses a backup or a connection"`
+	Work      []api.RecordSummary `json:"work" doc:"open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest"`
+	WorkCount int                 `json:"workCount"`
 }
 
 // ImpactEdge leads from a record to a dependant or a dependency.
 type ImpactEdge struct {
-	From   string `json:"from"`
-	To     string `json:"to"`
-	As     string `json:"as" doc:"the link type, from the first record's point of view"`
-	Label  string `json:"label" doc:"completes “the first …”"`
-	Loose  bool   `json:"loose"`
-	Circle bool   `json:"circle" doc:"the edge closes a cycle"`
+	From  string `json:"from"`
+	To    string `json:"to"`
+	As    string `json:"as" doc:"the link type, from the first record's point of view"`
+	Label string `json:"label" doc:"completes “the first …”"`
+	Loose bool   `json:"loose"`
+	Cycle bool   `json:"circle" doc:"the edge closes a cycle"`
 }
 
 type impactInput struct {
@@ -82,8 +82,8 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 	direction := impact.Direction(in.Direction)
 	graph := impact.Walk(from, direction, v.Tables.Relations, impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
 	view := ImpactView{
-		Record: v.LinkedView(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{}, Kinds: []api.FacetCount{},
-		Further: graph.Further, Truncated: graph.Cut,
+		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{}, Kinds: []api.FacetCount{},
+		Further: graph.DepthExceeded, Truncated: graph.Truncated,
 	}
 	affected := map[string]bool{}
 	counts := map[string]int{}
@@ -108,14 +108,14 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 	}
 	for _, kind := range v.Kinds {
 		if counts[kind.Name] > 0 {
-			view.Kinds = append(view.Kinds, api.FacetCount{Key: kind.Name, Label: kind.Several(), Count: counts[kind.Name]})
+			view.Kinds = append(view.Kinds, api.FacetCount{Key: kind.Name, Label: kind.PluralLabel(), Count: counts[kind.Name]})
 		}
 	}
 	for _, edge := range graph.Edges {
 		if included[edge.From] && included[edge.To] && len(in.Kind) == 0 {
 			meaning, _ := link.Of(edge.As)
 			view.Edges = append(view.Edges, ImpactEdge{
-				From: edge.From.String(), To: edge.To.String(), As: edge.As, Label: meaning.Label, Loose: edge.Loose, Circle: edge.Circle,
+				From: edge.From.String(), To: edge.To.String(), As: edge.As, Label: meaning.Label, Loose: edge.Soft, Cycle: edge.Cycle,
 			})
 		}
 	}
@@ -126,12 +126,12 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 // impactRoots returns the start of the graph: the record itself if it can have dependencies, such as an asset or a service, and
 // otherwise all such records that it refers to.
 func impactRoots(v *api.Services, state *record.State) ([]record.ID, error) {
-	if v.Kinds.Has(state.Kind, trait.Related) {
+	if v.Kinds.Has(state.Kind, trait.HasDependencies) {
 		return []record.ID{state.ID}, nil
 	}
 	var about []record.ID
 	add := func(id record.ID) {
-		if row, here := v.Tables.Row(id); here && v.Kinds.Has(row.Kind, trait.Related) && !slices.Contains(about, id) {
+		if row, here := v.Tables.Row(id); here && v.Kinds.Has(row.Kind, trait.HasDependencies) && !slices.Contains(about, id) {
 			about = append(about, id)
 		}
 	}
@@ -141,7 +141,7 @@ func impactRoots(v *api.Services, state *record.State) ([]record.ID, error) {
 	}
 	if kind, known := v.Kinds.Kind(state.Kind); known {
 		for _, field := range kind.Fields {
-			if v.Kinds.Has(field.Target, trait.Related) && field.Rule == record.RuleRegister {
+			if v.Kinds.Has(field.Target, trait.HasDependencies) && field.Rule == record.RuleRegister {
 				add(state.Shown(field.Name).AsRef())
 			}
 		}
@@ -153,13 +153,13 @@ func impactRoots(v *api.Services, state *record.State) ([]record.ID, error) {
 const maxWorkShown = 5
 
 func impactNode(v *api.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
-	view := ImpactNode{Record: v.LinkedView(node.ID), Steps: node.Steps, Loose: node.Loose, Work: []api.LinkedView{}}
+	view := ImpactNode{Record: v.RecordSummary(node.ID), Steps: node.Steps, Loose: node.Degraded, Work: []api.RecordSummary{}}
 	if keys := v.Tables.For(row.Kind).Values(row, asset.FieldClass); len(keys) > 0 && keys[0] != query.None {
 		view.Class = keys[0]
 	}
 	view.WorkCount = len(work)
 	for _, one := range work[:min(len(work), maxWorkShown)] {
-		view.Work = append(view.Work, v.LinkedView(one.ID))
+		view.Work = append(view.Work, v.RecordSummary(one.ID))
 	}
 	return view
 }
@@ -198,14 +198,14 @@ func openWorkOn(v *api.Services, about *query.Row) []query.Row {
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	var ids []record.ID
 	for _, kind := range v.Kinds {
-		if !kind.Has(trait.Staged) || !kind.Has(trait.Linked) {
+		if !kind.Has(trait.HasWorkflow) || !kind.Has(trait.Linked) {
 			continue
 		}
 		for _, field := range kind.Fields {
 			if field.Name != record.FieldLinks && (field.Target != about.Kind || !field.Facet && !field.Filter) {
 				continue
 			}
-			ids = append(ids, v.Tables.For(kind.Name).Having(map[string][]string{
+			ids = append(ids, v.Tables.For(kind.Name).Matching(map[string][]string{
 				field.Name: {about.ID.String()}, query.FacetPhase: underWay, query.FacetKind: {kind.Name},
 			})...)
 		}
@@ -220,7 +220,7 @@ func openWorkOn(v *api.Services, about *query.Row) []query.Row {
 	for _, id := range ids {
 		row, here := v.Tables.Row(id)
 		// an active contract is not open work
-		if !here || seen[id] || !v.Kinds.Has(row.Kind, trait.Staged) || row.Kind == contract.Contract {
+		if !here || seen[id] || !v.Kinds.Has(row.Kind, trait.HasWorkflow) || row.Kind == contract.Contract {
 			continue
 		}
 		seen[id] = true

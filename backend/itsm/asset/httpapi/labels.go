@@ -24,7 +24,7 @@ type labelsInput struct {
 	Q      string   `query:"q"`
 	Sheet  string   `query:"sheet" enum:"L4731,L7159,L7160,3475" default:"L7160" doc:"the manufacturer's code of the label sheet"`
 	First  int      `query:"first" minimum:"1" default:"1" doc:"the position of the first unused label on the sheet"`
-	api.Reader
+	api.LocaleParams
 }
 
 func (s routes) registerLabels(router huma.API) {
@@ -45,9 +45,9 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	if places := sheet.Across * sheet.Down; in.First > places {
 		return nil, api.ProblemFrom(fault.Newf(fault.Invalid, op, "This sheet has %d labels. Begin at one of them.", places))
 	}
-	var list *api.ManyChoice
+	var list *api.BulkSelection
 	if len(in.Record) == 0 {
-		list = &api.ManyChoice{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
+		list = &api.BulkSelection{Kind: []string{asset.Asset}, View: in.View, Filter: in.Filter, Q: in.Q, Zone: in.Zone}
 	}
 	ids, err := v.SelectedIDs(ctx, op, in.Record, list)
 	if err != nil {
@@ -64,7 +64,7 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := localizer.Translate("Labels")
-	p, err := pdf.Labels(pdf.Letter{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels)
+	p, err := pdf.Labels(pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels)
 	if err != nil {
 		return nil, api.ProblemFrom(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
 	}

@@ -92,7 +92,7 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 	receipt.Fields[trait.FieldTitle] = record.Text(strings.Join(names, ", "))
 	receipt.Fields[supply.FieldPerson] = record.Ref(person.ID)
 	if in.Body.Until != nil {
-		receipt.Fields[supply.FieldBackOn] = v.DateValueFrom(*in.Body.Until)
+		receipt.Fields[supply.FieldReturnBy] = v.DateValueFrom(*in.Body.Until)
 	}
 	created, err := v.Desk.Create(ctx, v.Actor, receipt)
 	if err != nil {
@@ -108,7 +108,7 @@ func handOverMutations(v *api.Services, in *handOverInput, person record.ID) []r
 	}
 	status, user := asset.InStock, record.Value(nil)
 	var until, by record.Value
-	if in.Body.Direction == supply.Out {
+	if in.Body.Direction == supply.Issued {
 		status, user = asset.InUse, record.Ref(person)
 		if in.Body.Until != nil {
 			until, by = v.DateValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
@@ -133,7 +133,7 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		return nil, api.ProblemFrom(fault.New(fault.Invalid, "api.receiptPaper", "This record is no receipt."))
 	}
 	what, confirmed := "Handed out", "I have received these devices."
-	if state.Shown(supply.FieldDirection).AsText() == supply.Back {
+	if state.Shown(supply.FieldDirection).AsText() == supply.Returned {
 		what, confirmed = "Given back", "I have given back these devices."
 	}
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
@@ -141,7 +141,7 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	facts := []pdf.Field{
 		{Name: localizer.Translate("Date"), Value: localizer.Date(api.OriginTime(state.Created))}, {Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
-	if until := state.Shown(supply.FieldBackOn).AsInstant(); until != 0 {
+	if until := state.Shown(supply.FieldReturnBy).AsInstant(); until != 0 {
 		facts = append(facts, pdf.Field{Name: localizer.Translate("Back on"), Value: localizer.StoredDate(until.Time())})
 	}
 	p.Fields(facts)

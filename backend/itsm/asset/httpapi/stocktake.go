@@ -32,7 +32,7 @@ type RoundView struct {
 
 // CountedAsset is an asset in a stock-take.
 type CountedAsset struct {
-	api.LinkedView
+	api.RecordSummary
 	Tag      string   `json:"tag"`
 	Location string   `json:"location" doc:"where it should be"`
 	User     string   `json:"user"`
@@ -67,7 +67,7 @@ type Stocktake struct {
 }
 
 // ScanResult is the result of one scan.
-type Scanned struct {
+type ScanResult struct {
 	Outcome string        `json:"outcome" enum:"found,elsewhere,retired,unknown"`
 	Again   bool          `json:"again" doc:"it was already seen in this stock-take"`
 	Code    string        `json:"code"`
@@ -122,19 +122,19 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 	if of.Kind != stocktake.Round {
 		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
 	}
-	c := &stocktakeTally{Services: v, place: of.Shown(stocktake.FieldPlace).AsText(), counterByRound: map[record.ID]string{}, found: map[record.ID][]string{}}
+	c := &stocktakeTally{Services: v, place: of.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{}, found: map[record.ID][]string{}}
 	states := map[record.ID]*record.State{of.ID: of}
-	walks := []stocktake.Walk{stocktake.WalkOf(of)}
-	for _, id := range v.Tables.For(stocktake.Round).Having(nil) {
+	walks := []stocktake.RoundInfo{stocktake.RoundInfoOf(of)}
+	for _, id := range v.Tables.For(stocktake.Round).Matching(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
 		if state != nil && !state.Archived && id != of.ID {
-			states[id], walks = state, append(walks, stocktake.WalkOf(state))
+			states[id], walks = state, append(walks, stocktake.RoundInfoOf(state))
 		}
 	}
-	for _, walk := range stocktake.Together(of.ID, walks) {
+	for _, walk := range stocktake.RelatedRounds(of.ID, walks) {
 		state := states[walk.ID]
 		c.rounds = append(c.rounds, state)
 		if who := v.Ref(state.Created.Author); who != nil {
@@ -147,7 +147,7 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 
 // resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime.
 func (c *stocktakeTally) resolveUnknownCodes(round *record.State) {
-	for _, element := range round.Fields[stocktake.FieldUnknown].Elements {
+	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
 		code := element.Value.AsText()
 		if id := findAssetByCode(c.Services, code); id != (record.ID{}) {
 			c.found[id] = append(c.found[id], c.counterByRound[round.ID])
@@ -166,13 +166,13 @@ func findAssetByCode(v *api.Services, code string) record.ID {
 			return id
 		}
 	}
-	for _, spelling := range stocktake.Spellings(code) {
+	for _, spelling := range stocktake.CodeCandidates(code) {
 		for _, field := range []string{asset.FieldTag, asset.FieldSerial} {
-			found := table.Having(map[string][]string{field: {spelling}})
+			found := table.Matching(map[string][]string{field: {spelling}})
 			if len(found) == 0 {
 				same := slices.DeleteFunc(table.Keys(field), func(key string) bool { return !strings.EqualFold(key, spelling) })
 				if len(same) > 0 {
-					found = table.Having(map[string][]string{field: same})
+					found = table.Matching(map[string][]string{field: same})
 				}
 			}
 			if len(found) > 0 {
@@ -190,7 +190,7 @@ func findAssetByCode(v *api.Services, code string) record.ID {
 
 // retiredRank returns 1 for a retired or disposed asset and 0 otherwise, for sorting.
 func retiredRank(v *api.Services, id record.ID) int {
-	if v.LinkedView(id).StatusPhase == string(workflow.Closed) {
+	if v.RecordSummary(id).StatusPhase == string(workflow.Closed) {
 		return 1
 	}
 	return 0
@@ -213,18 +213,18 @@ func (c *stocktakeTally) seenAssets() map[record.ID][]string {
 }
 
 func (c *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
-	return c.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldSeenIn: {round.String()}})
+	return c.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
 }
 
 // expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
 func (c *stocktakeTally) expectedAssets() []record.ID {
 	table := c.Tables.For(asset.Asset)
-	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !stocktake.Within(location, c.place) })
+	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !stocktake.IsWithin(location, c.place) })
 	if len(places) == 0 {
 		return nil
 	}
-	here := table.Having(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
-	return slices.DeleteFunc(here, func(id record.ID) bool { return c.LinkedView(id).Status == asset.Ordered })
+	here := table.Matching(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
+	return slices.DeleteFunc(here, func(id record.ID) bool { return c.RecordSummary(id).Status == asset.Ordered })
 }
 
 // outcome classifies a seen asset as retired, found or elsewhere.
@@ -232,7 +232,7 @@ func (c *stocktakeTally) outcome(one *CountedAsset) string {
 	switch {
 	case one.StatusPhase == string(workflow.Closed):
 		return "retired"
-	case stocktake.Within(one.Location, c.place):
+	case stocktake.IsWithin(one.Location, c.place):
 		return "found"
 	}
 	return "elsewhere"
@@ -240,7 +240,7 @@ func (c *stocktakeTally) outcome(one *CountedAsset) string {
 
 // countedAssetView builds a CountedAsset from the asset's list row.
 func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
-	one := CountedAsset{LinkedView: v.LinkedView(id), By: append([]string{}, by...)}
+	one := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
 	row, listed := v.Tables.Row(id)
 	if !listed {
 		return one
@@ -324,15 +324,15 @@ func isOpen(v *api.Services, round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
 
-func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[Scanned], error) {
+func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanResult], error) {
 	const op = "api.scanAsset"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	code := stocktake.Code(in.Body.Code)
-	if len([]rune(code)) > stocktake.CodeMax || (code == "") == (in.Body.Asset == "") {
-		return nil, fault.Newf(fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.CodeMax)
+	code := stocktake.CleanCode(in.Body.Code)
+	if len([]rune(code)) > stocktake.MaxCodeLength || (code == "") == (in.Body.Asset == "") {
+		return nil, fault.Newf(fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.MaxCodeLength)
 	}
 	c, err := loadTally(v, state)
 	if err != nil {
@@ -362,7 +362,7 @@ func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 		return record.ID{}, fault.New(fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.")
 	}
 	begun, err := c.Desk.Create(ctx, c.Actor, desk.Creation{
-		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldPlace: record.Text(c.place)},
+		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(c.place)},
 	})
 	if err != nil {
 		return record.ID{}, err
@@ -374,9 +374,9 @@ func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 }
 
 // recordScan records an asset or an unknown code in a round, unless the stock-take has it already.
-func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (Scanned, error) {
-	scanned := Scanned{Outcome: "unknown", Code: code, Round: round.String()}
-	intent := desk.Intent{Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknown, Value: record.Text(code)}}}
+func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
+	scanned := ScanResult{Outcome: "unknown", Code: code, Round: round.String()}
+	intent := desk.Intent{Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknownCodes, Value: record.Text(code)}}}
 	if seen == (record.ID{}) {
 		scanned.Again = slices.ContainsFunc(c.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
 	} else {
@@ -398,6 +398,6 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 	if scanned.Again {
 		return scanned, nil
 	}
-	_, err := c.Desk.Change(ctx, c.Actor, intent)
+	_, err := c.Desk.Edit(ctx, c.Actor, intent)
 	return scanned, err
 }

@@ -28,14 +28,14 @@ func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[Stockt
 	if err != nil {
 		return nil, err
 	}
-	var walks []stocktake.Walk
+	var walks []stocktake.RoundInfo
 	table := v.Tables.For(stocktake.Round)
-	for _, id := range table.Having(nil) {
+	for _, id := range table.Matching(nil) {
 		if row, there := table.Row(id); there {
-			walks = append(walks, stocktake.Walk{ID: id, Place: row.Title, Begun: row.Created.Time()})
+			walks = append(walks, stocktake.RoundInfo{ID: id, Place: row.Title, Begun: row.Created.Time()})
 		}
 	}
-	slices.SortFunc(walks, func(a, b stocktake.Walk) int { return a.Begun.Compare(b.Begun) })
+	slices.SortFunc(walks, func(a, b stocktake.RoundInfo) int { return a.Begun.Compare(b.Begun) })
 	list := StocktakeList{Stocktakes: []ListedStocktake{}}
 	listed := map[record.ID]bool{}
 	for _, first := range walks {
@@ -43,9 +43,9 @@ func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[Stockt
 			continue
 		}
 		one := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
-		for _, round := range stocktake.Together(first.ID, walks) {
+		for _, round := range stocktake.RelatedRounds(first.ID, walks) {
 			listed[round.ID] = true
-			if v.LinkedView(round.ID).Status != stocktake.Finished {
+			if v.RecordSummary(round.ID).Status != stocktake.Finished {
 				one.ID, one.Open = round.ID.String(), true
 			}
 		}

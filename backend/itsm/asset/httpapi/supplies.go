@@ -21,7 +21,7 @@ import (
 
 // SupplyView is a consumable that is stocked by quantity.
 type SupplyView struct {
-	api.LinkedView
+	api.RecordSummary
 	Store    string `json:"store"`
 	Quantity int64  `json:"quantity"`
 	Minimum  int64  `json:"minimum" doc:"the reorder level; 0 if none is set"`
@@ -60,7 +60,7 @@ func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyLi
 		return nil, err
 	}
 	list := SupplyList{Supplies: []SupplyView{}}
-	for _, id := range v.Tables.For(supply.Supply).Having(nil) {
+	for _, id := range v.Tables.For(supply.Supply).Matching(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -84,10 +84,10 @@ func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyLi
 func supplyView(v *api.Services, state *record.State) SupplyView {
 	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
 	return SupplyView{
-		LinkedView: api.LinkedView{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
-		Store: state.Shown(supply.FieldStore).
+		RecordSummary: api.RecordSummary{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
+		Store: state.Shown(supply.FieldLocation).
 			AsText(),
-		Quantity: quantity, Minimum: minimum, Low: supply.Low(quantity, minimum), Pending: state.Pending > 0,
+		Quantity: quantity, Minimum: minimum, Low: supply.NeedsReorder(quantity, minimum), Pending: state.Pending > 0,
 	}
 }
 
@@ -125,11 +125,11 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (desk.Intent, error) {
 	intent, name := desk.Intent{Record: usedFor.ID}, from.Shown(trait.FieldTitle).AsText()
 	if usedFor.Kind != visit.Visit {
-		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.Discussed) {
+		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
 			return intent, fault.New(fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.")
 		}
 		text := fmt.Sprintf("%+d × %s", amount, name)
-		if store := from.Shown(supply.FieldStore).AsText(); store != "" {
+		if store := from.Shown(supply.FieldLocation).AsText(); store != "" {
 			text += " (" + store + ")"
 		}
 		intent.Action = "note"
@@ -138,7 +138,7 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 		}
 		return intent, nil
 	}
-	gone, now := visit.Using(visit.Read(usedFor).Parts, name, amount)
+	gone, now := visit.AdjustPart(visit.Read(usedFor).Parts, name, amount)
 	for _, part := range gone {
 		if part != now {
 			intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part)})

@@ -37,13 +37,13 @@ func listAssets(t *testing.T, p *apptest.App, filter string) map[string]map[stri
 		if all[row.Title] != nil {
 			t.Errorf("%s is there twice", row.Title)
 		}
-		all[row.Title] = row.Words
+		all[row.Title] = row.Display
 	}
 	return all
 }
 
 // Exports from Snipe-IT and GLPI are imported without a mapping, and the second updates the assets of the first.
-func TestAssetsComeInFromOtherTools(t *testing.T) {
+func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 	p := apptest.New(t)
 	snipe, glpi := readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv")
 
@@ -140,7 +140,7 @@ func assetNotes(t *testing.T, p *apptest.App, names ...string) []string {
 	return texts
 }
 
-func TestAListOfSnipeITWithoutSerialNumbersComesIn(t *testing.T) {
+func TestSnipeITListWithoutSerialNumbersIsImported(t *testing.T) {
 	p := apptest.New(t)
 	imported := p.ImportDetected(t, readTestdata(t, "snipe-it-list.csv"))
 	if imported.Result == nil || imported.Result.Create["asset"] != 10 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
@@ -157,7 +157,7 @@ func TestAListOfSnipeITWithoutSerialNumbersComesIn(t *testing.T) {
 }
 
 // An asset's workflow asks for a reason where required, and its class limits which links it can have.
-func TestAnAssetLivesAndHangsTogetherWithOthers(t *testing.T) {
+func TestAssetWorkflowAndLinkRules(t *testing.T) {
 	p := apptest.New(t)
 	post := func(path string, in any) api.RecordView {
 		return apptest.Post[api.RecordView](t, p, path, in)
@@ -204,7 +204,7 @@ func TestAnAssetLivesAndHangsTogetherWithOthers(t *testing.T) {
 		links = apptest.Get[api.LinkList](t, p, "/records/"+host.ID+"/links")
 		return links.Links, len(links.Links) > 0
 	})
-	if len(links.Links) != 1 || links.Links[0].As != "hosts" || slices.ContainsFunc(links.Meanings, func(m api.LinkMeaning) bool { return m.As == "runs_on" }) {
+	if len(links.Links) != 1 || links.Links[0].As != "hosts" || slices.ContainsFunc(links.Meanings, func(m api.LinkType) bool { return m.As == "runs_on" }) {
 		t.Errorf("the server is linked as %+v", links)
 	}
 }

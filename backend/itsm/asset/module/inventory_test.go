@@ -39,7 +39,7 @@ func assetNamed(t *testing.T, p *apptest.App, name string) *record.State {
 	t.Helper()
 	p.WaitCommitted(t)
 	p.AwaitLists(t.Context())
-	ids := p.Tables().For(asset.Asset).KnownAs(func(title string) bool { return title == name })
+	ids := p.Tables().For(asset.Asset).FindByName(func(title string) bool { return title == name })
 	if len(ids) != 1 {
 		t.Fatalf("%d assets are called %s", len(ids), name)
 	}
@@ -50,7 +50,7 @@ func assetNamed(t *testing.T, p *apptest.App, name string) *record.State {
 	return state
 }
 
-func TestPostedInventoriesKeepADeviceUpToDateAndWhatPeopleWrote(t *testing.T) {
+func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 	p := apptest.New(t)
 	addresses := p.ServeGateway(t, map[string]http.Handler{"inventory": gateway.Agents(p.TakeInventories), "other": http.NotFoundHandler()})
 	address := addresses["inventory"]
@@ -104,7 +104,7 @@ func TestPostedInventoriesKeepADeviceUpToDateAndWhatPeopleWrote(t *testing.T) {
 	}
 }
 
-func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
+func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 	p := apptest.New(t)
 	path := t.TempDir()
 	folder, err := gateway.OpenFolder(path, p.TakeInventories)
@@ -114,7 +114,7 @@ func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
 	defer folder.Close()
 	drop := func(name string, raw []byte) {
 		t.Helper()
-		if err := errors.Join(os.WriteFile(filepath.Join(path, name), raw, 0o600), folder.Look(t.Context())); err != nil {
+		if err := errors.Join(os.WriteFile(filepath.Join(path, name), raw, 0o600), folder.Scan(t.Context())); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -140,7 +140,7 @@ func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
 	}
 }
 
-func TestWhatADeviceWasWrittenDownWithStays(t *testing.T) {
+func TestInventoryKeepsManuallyEnteredName(t *testing.T) {
 	p := apptest.New(t)
 	p.Create(t, "asset", map[string]any{"name": "Front desk", "class": "laptop", "serial": "SN-nb-1"})
 	for _, model := range []string{"Book", "Book 2"} {

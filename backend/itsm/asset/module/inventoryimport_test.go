@@ -87,7 +87,7 @@ func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
 	for name, tag := range map[string]string{"old-1": "No Asset Information", "old-2": "Asset-1234567890"} {
 		report(name, "SER-"+name, "")
 		old := assetNamed(t, p, name)
-		stored := old.Setting(asset.FieldTag, record.Text(tag))
+		stored := old.SetMutation(asset.FieldTag, record.Text(tag))
 		stored.On = old.Created.When()
 		item := exchange.Item{Mutations: []record.Mutation{stored}}
 		if _, err := p.Store().Append(t.Context(), item.Draft(old.Space, p.Actor().Person)); err != nil {

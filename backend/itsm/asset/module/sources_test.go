@@ -13,12 +13,12 @@ import (
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
-func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetapi.Untidy {
+func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetapi.DataQualityIssue {
 	t.Helper()
-	return slices.DeleteFunc(apptest.Get[assetapi.UntidyList](t, p, "/assets/untidy").Found, func(one assetapi.Untidy) bool { return one.What != what })
+	return slices.DeleteFunc(apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found, func(one assetapi.DataQualityIssue) bool { return one.What != what })
 }
 
-func TestAssetsOfSeveralSourcesTakeOnlyNews(t *testing.T) {
+func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
 	p := apptest.New(t)
 	files := []string{readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv"), readTestdata(t, "glpi-inventory.json")}
 	importFile := func(file string) *api.ImportPlan { return p.ImportDetected(t, file).Plan }
@@ -61,7 +61,7 @@ func TestAssetsOfSeveralSourcesTakeOnlyNews(t *testing.T) {
 	}
 }
 
-func TestAnAssetThatReportsIsInUseOrSeenAgain(t *testing.T) {
+func TestReportingAssetIsInUseOrFlaggedIfRetired(t *testing.T) {
 	p := apptest.New(t)
 	report := func() int {
 		return p.ImportDetected(t, string(laptopInventory("nb-1", "Book"))).Plan.Change

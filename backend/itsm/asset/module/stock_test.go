@@ -41,7 +41,7 @@ func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 }
 
 // A handover applies to all its devices or to none, and a retry creates no second receipt.
-func TestDevicesAreLentAndComeBack(t *testing.T) {
+func TestDevicesAreLentAndReturned(t *testing.T) {
 	p := apptest.New(t)
 	who := p.Create(t, "person", map[string]any{"title": "Nadia"})
 	laptop, screen := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop"}), p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen"})
@@ -71,7 +71,7 @@ func TestDevicesAreLentAndComeBack(t *testing.T) {
 }
 
 // Merging two records of the same device keeps the values of both.
-func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
+func TestDuplicateAssetsAreMerged(t *testing.T) {
 	p := apptest.New(t)
 	first := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop", "serial": "SN-1"})
 	second := p.Create(t, "asset", map[string]any{"name": "nb-one", "class": "laptop", "serial": "SN-1", "asset_tag": "A-1", "location": "Room 2"})
@@ -79,7 +79,7 @@ func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 	p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z", "warranty_until": "2025-03-01T00:00:00Z"})
 	findings := func() map[string]string {
 		found := map[string]string{}
-		for _, one := range apptest.Get[assetapi.UntidyList](t, p, "/assets/untidy").Found {
+		for _, one := range apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found {
 			found[one.What] = one.Asset.Title
 		}
 		return found
@@ -100,7 +100,7 @@ func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 	}
 }
 
-func TestAnAssetBackInStockIsNobodys(t *testing.T) {
+func TestReturnToStockClearsUserAndLoan(t *testing.T) {
 	p := apptest.New(t)
 	who := p.Create(t, "person", map[string]any{"title": "Nadia"})
 	laptop := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop", "user": who, "lent_until": "2027-01-15T00:00:00Z"})

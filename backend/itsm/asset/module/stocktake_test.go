@@ -21,7 +21,7 @@ func titles(list assetapi.CountedAssets) []string {
 }
 
 // Two stock-take rounds at one location form one list, in which each device appears once under its outcome.
-func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
+func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 	p := apptest.New(t)
 	ids := map[string]string{}
 	for name, fields := range map[string]map[string]any{
@@ -53,7 +53,7 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 		{first, "A-1", "found"}, {second, " a-1\r\n", "found"}, {second, "sn-3", "elsewhere"}, {first, "Aß4", "elsewhere"}, {first, "A-5", "retired"},
 		{first, "X-9", "unknown"}, {second, "x-9", "unknown"},
 	} {
-		if got := apptest.Post[assetapi.Scanned](t, p, "/records/"+scan.round+"/scans", map[string]any{"code": scan.code}); got.Outcome != scan.outcome {
+		if got := apptest.Post[assetapi.ScanResult](t, p, "/records/"+scan.round+"/scans", map[string]any{"code": scan.code}); got.Outcome != scan.outcome {
 			t.Errorf("%q is %s, want %s", scan.code, got.Outcome, scan.outcome)
 		}
 		waittest.For(t, "a found asset", func() (any, bool) {
@@ -79,7 +79,7 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 
 	// The unknown device is added at another desk, and a missing one is seen without its label.
 	p.Create(t, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X-9", "location": "Building 1"})
-	apptest.Post[assetapi.Scanned](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
+	apptest.Post[assetapi.ScanResult](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
 	waittest.For(t, "all three assets to be found", func() (any, bool) {
 		view := current()
 		return view, len(view.Unknown) == 0 && view.Missing.Total == 0 && slices.Equal(titles(view.Found), []string{"new", "unseen", "here"})
@@ -89,7 +89,7 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 	}
 }
 
-func TestAStockTakeMissesNeitherLoansNorSecondRecords(t *testing.T) {
+func TestStocktakeReportsNeitherLoansNorDuplicatesAsMissing(t *testing.T) {
 	p := apptest.New(t)
 	var round string
 	for range 2 {

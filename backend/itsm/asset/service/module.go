@@ -15,9 +15,9 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(asset.Kinds(), stocktake.Kinds(), supply.Kinds()),
-		Workflows: slices.Concat(asset.Lifecycles(), stocktake.Lifecycles()),
+		Workflows: slices.Concat(asset.Workflows(), stocktake.Workflows()),
 		Rules: map[string]desk.KindRules{asset.Asset: {
-			Cleared: asset.Emptied, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
+			Cleared: asset.FieldsToClear, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
 		}},
 		Fields: desk.FieldRules{StateReasons: []string{asset.FieldReason}},
 	}

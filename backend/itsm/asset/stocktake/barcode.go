@@ -6,10 +6,10 @@ import (
 )
 
 // MaxCodeLength is the maximum length of a scanned code. Anything longer is not an asset label.
-const CodeMax = 200
+const MaxCodeLength = 200
 
 // CleanCode removes the control characters and surrounding spaces that a scanner adds.
-func Code(typed string) string {
+func CleanCode(typed string) string {
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
 			return -1
@@ -50,7 +50,7 @@ var germanToUSLayout = strings.NewReplacer(
 
 // CodeCandidates returns what a scanned code may originally have been, most likely first. Unconfigured hand scanners emulate a US
 // keyboard.
-func Spellings(code string) []string {
+func CodeCandidates(code string) []string {
 	if other := germanToUSLayout.Replace(code); other != code {
 		return []string{code, other}
 	}

@@ -14,8 +14,8 @@ const Round = "stocktake"
 
 // Field names. The creator of a round is the person who takes stock.
 const (
-	FieldPlace   = "location"
-	FieldUnknown = "unknown_codes" // scanned codes that match no known device
+	FieldLocation     = "location"
+	FieldUnknownCodes = "unknown_codes" // scanned codes that match no known device
 )
 
 // States of a round.
@@ -27,20 +27,20 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
-		Name: Round, Label: "Stock-take", Title: FieldPlace, Like: "ticket",
+		Name: Round, Label: "Stock-take", Title: FieldLocation, Like: "ticket",
 		Fields: []record.Definition{
-			{Name: FieldPlace, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
-			{Name: FieldUnknown, Label: "Unknown codes", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldLocation, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
+			{Name: FieldUnknownCodes, Label: "Unknown codes", Rule: record.RuleSet, Type: record.TypeText},
 		},
-	}, trait.Staged)}
+	}, trait.HasWorkflow)}
 }
 
 // Workflows returns the workflow of a round.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Round,
 		States: []workflow.State{
-			{Key: InProgress, Label: "Going on", Phase: workflow.Open, Initial: true, Required: []string{FieldPlace}},
+			{Key: InProgress, Label: "Going on", Phase: workflow.Open, Initial: true, Required: []string{FieldLocation}},
 			{Key: Finished, Label: "Finished", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{

@@ -8,7 +8,7 @@ import (
 
 // IsWithin reports whether a location equals or lies inside a place: "Building 1, room 14" is within "Building 1", but "Building 12" is
 // not. Nothing is within the empty place.
-func Within(location, place string) bool {
+func IsWithin(location, place string) bool {
 	location, place = normalizeLocation(location), normalizeLocation(place)
 	rest, begins := strings.CutPrefix(location, place)
 	if !begins || place == "" {

@@ -13,7 +13,7 @@ import (
 const MaxRoundGap = 7 * 24 * time.Hour
 
 // RoundInfo is the part of a round that decides which stock-take it belongs to.
-type Walk struct {
+type RoundInfo struct {
 	ID    record.ID
 	Place string
 	Begun time.Time
@@ -22,18 +22,18 @@ type Walk struct {
 // RelatedRounds returns the rounds of the stock-take that includes the given round, earliest first. They are at the same location, and
 // each started within MaxRoundGap of the previous one. People therefore need no prior coordination, and every device computes the same
 // list.
-func Together(id record.ID, rounds []Walk) []Walk {
-	at := slices.IndexFunc(rounds, func(w Walk) bool { return w.ID == id })
+func RelatedRounds(id record.ID, rounds []RoundInfo) []RoundInfo {
+	at := slices.IndexFunc(rounds, func(w RoundInfo) bool { return w.ID == id })
 	if at < 0 {
 		return nil
 	}
 	place := normalizeLocation(rounds[at].Place)
-	here := slices.DeleteFunc(slices.Clone(rounds), func(w Walk) bool { return normalizeLocation(w.Place) != place })
-	slices.SortFunc(here, func(a, b Walk) int { return cmp.Or(a.Begun.Compare(b.Begun), bytes.Compare(a.ID[:], b.ID[:])) })
+	here := slices.DeleteFunc(slices.Clone(rounds), func(w RoundInfo) bool { return normalizeLocation(w.Place) != place })
+	slices.SortFunc(here, func(a, b RoundInfo) int { return cmp.Or(a.Begun.Compare(b.Begun), bytes.Compare(a.ID[:], b.ID[:])) })
 	from := 0
 	for i := range here {
 		if i > 0 && here[i].Begun.Sub(here[i-1].Begun) > MaxRoundGap {
-			if slices.ContainsFunc(here[from:i], func(w Walk) bool { return w.ID == id }) {
+			if slices.ContainsFunc(here[from:i], func(w RoundInfo) bool { return w.ID == id }) {
 				return here[from:i]
 			}
 			from = i
@@ -43,6 +43,6 @@ func Together(id record.ID, rounds []Walk) []Walk {
 }
 
 // RoundInfoOf reads a stock-take round from its record.
-func WalkOf(state *record.State) Walk {
-	return Walk{ID: state.ID, Place: state.Shown(FieldPlace).AsText(), Begun: state.Created.When().Time()}
+func RoundInfoOf(state *record.State) RoundInfo {
+	return RoundInfo{ID: state.ID, Place: state.Shown(FieldLocation).AsText(), Begun: state.Created.When().Time()}
 }

@@ -22,7 +22,7 @@ func TestARoomLiesInItsBuilding(t *testing.T) {
 		{"", "Building 1", false},
 		{"Building 1", "", false},
 	} {
-		if got := stocktake.Within(c.location, c.place); got != c.want {
+		if got := stocktake.IsWithin(c.location, c.place); got != c.want {
 			t.Errorf("%q in %q: %v", c.location, c.place, got)
 		}
 	}
@@ -32,7 +32,7 @@ func TestARoomLiesInItsBuilding(t *testing.T) {
 func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
 	day := func(n int) time.Time { return time.Date(2026, 12, n, 9, 0, 0, 0, time.UTC) }
 	id := func(n byte) record.ID { return record.ID{15: n} }
-	walks := []stocktake.Walk{
+	walks := []stocktake.RoundInfo{
 		{ID: id(4), Place: "Building 1", Begun: day(20)},
 		{ID: id(2), Place: "building 1", Begun: day(3)},
 		{ID: id(1), Place: "Building 1", Begun: day(1)},
@@ -40,7 +40,7 @@ func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
 		{ID: id(5), Place: "Building 1", Begun: day(9)},
 	}
 	for of, want := range map[byte][]byte{1: {1, 2, 5}, 2: {1, 2, 5}, 5: {1, 2, 5}, 3: {3}, 4: {4}, 9: nil} {
-		got := stocktake.Together(id(of), walks)
+		got := stocktake.RelatedRounds(id(of), walks)
 		if len(got) != len(want) {
 			t.Errorf("with %d belong %v", of, got)
 			continue
@@ -55,13 +55,13 @@ func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
 
 // A scanner that was never set up types A-00131Z as Aß00131Y on a German keyboard.
 func TestAScannerForAnotherKeyboardIsUnderstood(t *testing.T) {
-	if got := stocktake.Spellings("Aß00131Y"); !slices.Equal(got, []string{"Aß00131Y", "A-00131Z"}) {
+	if got := stocktake.CodeCandidates("Aß00131Y"); !slices.Equal(got, []string{"Aß00131Y", "A-00131Z"}) {
 		t.Errorf("it may have been %q", got)
 	}
-	if got := stocktake.Spellings("A00131"); !slices.Equal(got, []string{"A00131"}) {
+	if got := stocktake.CodeCandidates("A00131"); !slices.Equal(got, []string{"A00131"}) {
 		t.Errorf("it may have been %q", got)
 	}
-	if got := stocktake.Code("\x02 A-00131\r\n"); got != "A-00131" {
+	if got := stocktake.CleanCode("\x02 A-00131\r\n"); got != "A-00131" {
 		t.Errorf("it reads %q", got)
 	}
 }

@@ -15,19 +15,19 @@ const (
 
 // Field names.
 const (
-	FieldStore     = "location"
+	FieldLocation  = "location"
 	FieldQuantity  = "quantity" // a counter, so that concurrent withdrawals add up
 	FieldMinimum   = "minimum"
 	FieldPerson    = "person"
 	FieldDevices   = "devices"
 	FieldDirection = "direction"
-	FieldBackOn    = "lent_until"
+	FieldReturnBy  = "lent_until"
 )
 
 // Directions of a receipt.
 const (
-	Out  = "out"
-	Back = "back"
+	Issued   = "out"
+	Returned = "back"
 )
 
 // Kinds returns the record kinds of this package.
@@ -38,14 +38,14 @@ func Kinds() []record.Kind {
 			Name: Supply, Label: "Supply", Title: trait.FieldTitle, Like: "ticket",
 			Fields: append([]record.Definition{
 				{Name: trait.FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
-				{Name: FieldStore, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
+				{Name: FieldLocation, Label: "Location", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
 				{Name: FieldQuantity, Label: "In stock", Rule: record.RuleCounter, Type: record.TypeInteger},
 				{Name: FieldMinimum, Label: "Minimum in stock", Rule: register, Type: record.TypeInteger},
 				{Name: "price", Label: "Price", Rule: register, Type: record.TypeMoney},
 				{Name: "order_number", Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 				{Name: "supplier", Label: "Supplier", Rule: register, Type: record.TypeText, Searchable: true},
 			}, trait.EffectiveDated(trait.FieldPriceFrom)...),
-		}, trait.Discussed),
+		}, trait.HasComments),
 		trait.Extend(record.Kind{
 			Name: Receipt, Label: "Receipt", Title: trait.FieldTitle, Like: "ticket",
 			Fields: []record.Definition{
@@ -53,13 +53,13 @@ func Kinds() []record.Kind {
 				{Name: FieldPerson, Label: "Person", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 				{Name: FieldDevices, Label: "Devices", Rule: record.RuleSet, Type: record.TypeRef, Target: "asset", Filter: true},
 				{Name: FieldDirection, Label: "Direction", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-					{Key: Out, Label: "Handed out"}, {Key: Back, Label: "Given back"},
+					{Key: Issued, Label: "Handed out"}, {Key: Returned, Label: "Given back"},
 				}},
-				{Name: FieldBackOn, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
+				{Name: FieldReturnBy, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
 			},
-		}, trait.Discussed),
+		}, trait.HasComments),
 	}
 }
 
 // NeedsReorder reports whether the stock has fallen to its minimum. It is false if no minimum is set.
-func Low(quantity, minimum int64) bool { return minimum > 0 && quantity <= minimum }
+func NeedsReorder(quantity, minimum int64) bool { return minimum > 0 && quantity <= minimum }

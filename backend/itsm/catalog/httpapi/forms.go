@@ -104,7 +104,7 @@ func FormsOf(v *api.Services, service *record.State) []RequestForm {
 	if !catalog.IsOrderable(service) {
 		return all
 	}
-	forms := v.Config.Words().Forms()
+	forms := v.Config.Published().Forms()
 	for i := range forms {
 		if offersForm(v, service, &forms[i]) {
 			all = append(all, formView(&forms[i]))
@@ -121,10 +121,10 @@ func offersForm(v *api.Services, service *record.State, f *form.Form) bool {
 func formView(f *form.Form) RequestForm {
 	view := RequestForm{Key: f.Key, Label: f.Label, Description: f.Description, Questions: []FormQuestion{}}
 	for _, q := range f.Questions {
-		question := FormQuestion{Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.Total(q.Price)}
+		question := FormQuestion{Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.FormatPrice(q.Price)}
 		question.Min, question.Max = q.Min, q.Max
 		for _, option := range q.Options {
-			question.Choices = append(question.Choices, FormChoice{option.Key, option.Label, f.Total(option.Price)})
+			question.Choices = append(question.Choices, FormChoice{option.Key, option.Label, f.FormatPrice(option.Price)})
 		}
 		view.Questions = append(view.Questions, question)
 	}
@@ -144,7 +144,7 @@ func approverLabels(policy *approval.Policy) []string {
 }
 
 func findForm(v *api.Services, op, key string) (*form.Form, error) {
-	forms := v.Config.Words().Forms()
+	forms := v.Config.Published().Forms()
 	for i := range forms {
 		if forms[i].Key == key {
 			return &forms[i], nil
@@ -169,9 +169,9 @@ func CheckForm(v *api.Services, key string, answers map[string]string) (FormStat
 		return FormState{}, err
 	}
 	filled := f.Fill(answers)
-	state := FormState{Asked: append([]string{}, filled.Asked...), Wrong: map[string]string{}, Price: f.Total(filled.Price)}
+	state := FormState{Asked: append([]string{}, filled.Asked...), Wrong: map[string]string{}, Price: f.FormatPrice(filled.Price)}
 	state.Approvers = approverLabels(filled.ApproversSoFar())
-	for key, wrong := range filled.Wrong {
+	for key, wrong := range filled.Errors {
 		state.Wrong[key] = string(wrong)
 	}
 	return state, nil
@@ -192,7 +192,7 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 			return nil, err
 		}
 	}
-	c, err := Order(v, service, in.Key, requester, in.Body.Answers)
+	c, err := BuildRequest(v, service, in.Key, requester, in.Body.Answers)
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +210,7 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 
 // BuildRequest returns the request record for a completed form, without saving it. It fails with fault.NotFound for an unknown form,
 // fault.Conflict if the service does not offer it, and workflow.FieldMissing for an invalid answer.
-func Order(v *api.Services, service *record.State, key string, requester record.ID, typed map[string]string) (desk.Creation, error) {
+func BuildRequest(v *api.Services, service *record.State, key string, requester record.ID, typed map[string]string) (desk.Creation, error) {
 	const op = "api.Order"
 	f, err := findForm(v, op, key)
 	if err != nil {
@@ -220,13 +220,13 @@ func Order(v *api.Services, service *record.State, key string, requester record.
 		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
 	}
 	given := maps.Clone(typed)
-	if person := v.Ref(requester); person != nil && given != nil && given[form.Caller] == "" {
-		given[form.Caller] = person.Title
+	if person := v.Ref(requester); person != nil && given != nil && given[form.RequesterKey] == "" {
+		given[form.RequesterKey] = person.Title
 	}
 	filled := f.Fill(given)
 	for _, q := range f.Questions {
-		if filled.Wrong[q.Key] != "" {
-			return desk.Creation{}, fault.Newf(workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Wrong[q.Key])
+		if filled.Errors[q.Key] != "" {
+			return desk.Creation{}, fault.Newf(workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Errors[q.Key])
 		}
 	}
 	c := desk.Creation{Kind: ticket.Request, Fields: map[string]record.Value{
@@ -235,7 +235,7 @@ func Order(v *api.Services, service *record.State, key string, requester record.
 		ticket.FieldSubcategory: record.Text(f.Subcategory), trait.FieldTeam: service.Shown(catalog.FieldTeam),
 	}}
 	answers := map[string]record.Value{}
-	for question, given := range filled.Given {
+	for question, given := range filled.Answers {
 		answers[question] = record.Text(given)
 	}
 	c.Fields[trait.FieldAnswers] = record.Named(answers)

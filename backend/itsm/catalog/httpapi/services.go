@@ -14,12 +14,12 @@ import (
 type ServiceView struct {
 	api.RecordView
 	HTML map[string]string `json:"html" doc:"rendered fields, sanitised"`
-	Gate Gate              `json:"gate"`
-	Next []api.Step        `json:"next"`
+	Gate GoLiveGate        `json:"gate"`
+	Next []api.Transition  `json:"next"`
 }
 
 // GoLiveGate says whether a service can go live, and which fields are missing.
-type Gate struct {
+type GoLiveGate struct {
 	Ready   bool          `json:"ready"`
 	Missing []api.NamedID `json:"missing" doc:"the missing fields with their labels"`
 }
@@ -34,16 +34,16 @@ func (s routes) getService(ctx context.Context, in *api.ByID) (*api.Body[Service
 	if err != nil {
 		return nil, err
 	}
-	view := ServiceView{RecordView: v.RecordView(state), Gate: Gate{Missing: []api.NamedID{}}, HTML: map[string]string{
+	view := ServiceView{RecordView: v.RecordView(state), Gate: GoLiveGate{Missing: []api.NamedID{}}, HTML: map[string]string{
 		"description": v.RenderMarkdown(state.Shown(catalog.FieldDescription).AsText()), "features": v.RenderMarkdown(state.Shown("features").AsText()),
 	}}
 	kind, _ := v.Kinds.Kind(catalog.Service)
-	for _, name := range catalog.Missing(func(field string) bool { return len(state.Shown(field)) > 0 }) {
+	for _, name := range catalog.MissingForGoLive(func(field string) bool { return len(state.Shown(field)) > 0 }) {
 		definition, _ := kind.Field(name)
 		view.Gate.Missing = append(view.Gate.Missing, api.NamedID{ID: name, Name: definition.Label})
 	}
 	view.Gate.Ready = len(view.Gate.Missing) == 0
-	steps, err := v.Desk.Steps(state, catalog.FieldStage, v.Actor.Person)
-	view.Next = v.StepViews(state.Kind, steps)
+	steps, err := v.Desk.OfferedTransitions(state, catalog.FieldStage, v.Actor.Person)
+	view.Next = v.TransitionViews(state.Kind, steps)
 	return api.Respond(view, err)
 }

@@ -64,7 +64,7 @@ func statusOf(t *testing.T, p *apptest.App, id record.ID) string {
 }
 
 // One person approves a request for 900 offline while another raises the price to 9,000.
-func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
+func TestEditedRequestNeedsNewApproval(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	q := p.AddDesktop(t, "Ben")
 	p.Promote(t, q)
@@ -107,7 +107,7 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	path := "/records/" + id.String() + "/changes"
 	reprice(t, p, id, "9,000")
 	if answer := p.Request(t, http.MethodPost, path, approve(page.Sight)); answer.Code != http.StatusConflict ||
-		!strings.Contains(answer.Body.String(), string(desk.JudgedChanged)) || statusOf(t, p, id) != "awaiting_approval" {
+		!strings.Contains(answer.Body.String(), string(desk.SubjectChanged)) || statusOf(t, p, id) != "awaiting_approval" {
 		t.Errorf("an approval of what it said before gave %d %s, and it is %s", answer.Code, answer.Body, statusOf(t, p, id))
 	}
 	if answer := p.Request(t, http.MethodPost, path, approve("nonsense")); answer.Code != http.StatusUnprocessableEntity {

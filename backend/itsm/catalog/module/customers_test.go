@@ -10,7 +10,7 @@ import (
 )
 
 // On a Friday at 14:00, priority 3 needs a response within one hour under the critical SLA and within four under the standard one.
-func TestATicketGoesByTheServiceLevelOfItsCustomer(t *testing.T) {
+func TestTicketUsesTheSLAOfItsCustomer(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@clinic.example"})
 	tom := p.Create(t, "person", apptest.Fields{"title": "Tom", "email": "tom@bakery.example"})

@@ -97,11 +97,11 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 	for _, request := range []apptest.Fields{{"macro": "escalate"}, {"reply": "passed-on"}} {
 		id := p.CreateIncident(t, apptest.Fields{})
 		request["records"] = []string{id}
-		if done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request); p.Record(t, id).Ref("team").String() != team {
+		if done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); p.Record(t, id).Ref("team").String() != team {
 			t.Fatalf("%v did not reach the renamed team: %+v", request, done)
 		}
 	}
-	template, err := p.Services().Templated("incident", "ap")
+	template, err := p.Services().CreationFromTemplate("incident", "ap")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,18 +109,18 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 	id := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.Fields{"template": "ap", "fields": fields}).ID
 	waittest.Equal(t, "the ticket's team", team, func() string { return p.Record(t, id).Ref("team").String() })
 	p.AwaitLists(t.Context())
-	if tasks := p.Desk().Shelf().All("task", nil); len(tasks) != 1 || tasks[0].Ref("team").String() != team {
+	if tasks := p.Desk().Records().Find("task", nil); len(tasks) != 1 || tasks[0].Ref("team").String() != team {
 		t.Errorf("the template's task is not with the renamed team")
 	}
 	for ticket, want := range map[string]bool{id: true, p.CreateIncident(t, apptest.Fields{"team": otherTeam}): false} {
 		clocks := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+ticket).Clocks
-		at := slices.IndexFunc(clocks, func(c ticketapi.Clock) bool { return c.Name == "agreement Network" })
+		at := slices.IndexFunc(clocks, func(c ticketapi.SLAClock) bool { return c.Name == "agreement Network" })
 		if want != (at >= 0) || want && clocks[at].Label != "Connectivity" {
 			t.Errorf("want an agreement: %t; the clocks are %+v", want, clocks)
 		}
 	}
-	freeze := changeservice.WindowsOf(p.Desk(), p.Tables(), changeconfig.Rules(p.Services().Config.Words().Configuration()))[0]
-	if !freeze.Fits(p.Record(t, router).ID) || freeze.Fits(p.Record(t, otherRouter).ID) {
+	freeze := changeservice.WindowsOf(p.Desk(), p.Tables(), changeconfig.Rules(p.Services().Config.Published().Configuration()))[0]
+	if !freeze.AssetFilter(p.Record(t, router).ID) || freeze.AssetFilter(p.Record(t, otherRouter).ID) {
 		t.Error("the blackout did not stay with the renamed asset")
 	}
 }

@@ -15,27 +15,27 @@ func applyCustomerSLA(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given
 	_, setsRequester := given[trait.FieldCaller]
 	_, setsSLA := given[ticket.FieldAgreedLevel]
-	if !setsRequester || setsSLA || e.Action == desk.ActionImport || !ticket.Is(state.Kind) {
+	if !setsRequester || setsSLA || e.Action == desk.ActionImport || !ticket.IsTicket(state.Kind) {
 		return nil
 	}
-	records := d.ShelfOn(r)
+	records := d.RecordsFrom(r)
 	level, former := customerSLAOf(records, state.Ref(trait.FieldCaller)), ""
-	if before := records.One(state.ID); before != nil {
+	if before := records.Get(state.ID); before != nil {
 		former = customerSLAOf(records, before.Ref(trait.FieldCaller))
 	}
 	if level == former {
 		return nil
 	}
-	return []record.Mutation{state.Setting(ticket.FieldAgreedLevel, record.Text(level))}
+	return []record.Mutation{state.SetMutation(ticket.FieldAgreedLevel, record.Text(level))}
 }
 
 // customerSLAOf returns the name of the SLA of a person's customer, or "".
-func customerSLAOf(s *desk.Shelf, person record.ID) string {
-	customers := s.All(customer.Customer, nil)
-	if len(customers) == 0 || s.One(person) == nil {
+func customerSLAOf(s *desk.RecordCache, person record.ID) string {
+	customers := s.Find(customer.Customer, nil)
+	if len(customers) == 0 || s.Get(person) == nil {
 		return ""
 	}
-	of := customer.CustomersOf(customers, []*record.State{s.One(person)})[person.String()]
+	of := customer.CustomersOf(customers, []*record.State{s.Get(person)})[person.String()]
 	for _, customer := range customers {
 		if customer.ID.String() == of {
 			return customer.Text(catalog.FieldSLA)

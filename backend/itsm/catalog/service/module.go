@@ -13,7 +13,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(catalog.Kinds(), customer.Kinds()),
-		Workflows: slices.Concat(catalog.Lifecycles(), customer.Lifecycles()),
+		Workflows: slices.Concat(catalog.Workflows(), customer.Workflows()),
 		Effects:   []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: applyCustomerSLA}},
 	}
 }

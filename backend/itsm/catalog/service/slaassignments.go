@@ -12,7 +12,7 @@ import (
 func SLAAssignments(tables *query.Tables) []string {
 	var assignments []string
 	services := tables.For(catalog.Service)
-	for _, id := range services.Having(nil) {
+	for _, id := range services.Matching(nil) {
 		if row, listed := services.Row(id); listed && !slices.Contains(services.Values(&row, catalog.FieldSLA), query.None) {
 			assignments = append(assignments, fmt.Sprint(id, services.Values(&row, catalog.FieldSLA)))
 		}

@@ -67,7 +67,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		d.AddProblem("label", "Say when it is in one way: with every, with single times, or with a calendar.", nil)
 		return change.Period{}, false
 	case content.Every != "":
-		period.Times = parseRecurrence(d, automation.Repetition{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone))
+		period.Times = parseRecurrence(d, automation.Recurrence{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone))
 	case content.Calendar != "":
 		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 		if calendar == nil {
@@ -92,13 +92,13 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 			}
 			spans = append(spans, sla.Span{From: from, To: to})
 		}
-		period.Times = change.Joined(spans)
+		period.Times = change.MergeSpans(spans)
 	}
 	return period, true
 }
 
 // parseRecurrence parses the times of a recurring period. It recurs on public holidays too.
-func parseRecurrence(d *config.Document, when automation.Repetition, hours string, zone *time.Location) change.Times {
+func parseRecurrence(d *config.Document, when automation.Recurrence, hours string, zone *time.Location) change.Times {
 	opens, closes, _ := strings.Cut(cmp.Or(hours, "00:00-24:00"), "-")
 	from, begins := config.ParseTimeOfDay(strings.TrimSpace(opens))
 	until, ends := config.ParseTimeOfDay(strings.TrimSpace(closes))
@@ -112,9 +112,9 @@ func parseRecurrence(d *config.Document, when automation.Repetition, hours strin
 		until += config.SecondsPerDay
 	}
 	when.Seconds = from
-	plan, err := automation.NewPlan(when, sla.Always(zone))
+	plan, err := automation.NewSchedule(when, sla.AlwaysOpen(zone))
 	d.AddError("days", err)
-	return change.Repeated{Starts: plan.Between, Until: until}
+	return change.Recurring{Starts: plan.Between, Until: until}
 }
 
 // resolveZone returns the named time zone. The default is the zone of the office calendar, or UTC if there is none.

@@ -97,7 +97,7 @@ func rulesShape() config.Shape {
 
 // loadRules loads the risk questions and conditions. Whatever the file leaves out keeps its default.
 func loadRules(l *config.Loader) *change.Rules {
-	rules := &change.Rules{Scale: change.Usual(), Office: l.Configuration().Calendars["office"]}
+	rules := &change.Rules{RiskModel: change.DefaultRiskModel(), Office: l.Configuration().Calendars["office"]}
 	var content struct {
 		Questions  []change.Question  `yaml:"questions"`
 		Conditions []change.Condition `yaml:"conditions"`
@@ -111,7 +111,7 @@ func loadRules(l *config.Loader) *change.Rules {
 	for i, question := range content.Questions {
 		keys[i] = question.Key
 		path := fmt.Sprintf("questions[%d]", i)
-		if len(question.Answers) != change.AnswersEach {
+		if len(question.Answers) != change.AnswersPerQuestion {
 			d.AddProblem(path+".answers", "A question has four answers, from the most harmless to the gravest.", nil)
 		}
 		if question.Weight < 1 || question.Weight > maxQuestionWeight {
@@ -120,10 +120,10 @@ func loadRules(l *config.Loader) *change.Rules {
 	}
 	d.CheckUniqueKeys("questions", keys)
 	if content.Questions != nil {
-		rules.Scale.Questions = content.Questions
+		rules.RiskModel.Questions = content.Questions
 	}
 	if content.Conditions != nil {
-		rules.Scale.Conditions = content.Conditions
+		rules.RiskModel.Conditions = content.Conditions
 	}
 	return rules
 }

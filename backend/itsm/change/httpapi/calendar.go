@@ -69,7 +69,7 @@ func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResp
 	for row, planned := range changesBetween(v, from, to) {
 		events = append(events, calendarEvent(v, row, planned))
 	}
-	for _, period := range changeconfig.Rules(v.Config.Words().Configuration()).Periods {
+	for _, period := range changeconfig.Rules(v.Config.Published().Configuration()).Periods {
 		for _, span := range period.Times.SpansBetween(from, to) {
 			events = append(events, icalendar.Event{
 				UID: fmt.Sprintf("%s-%d@holdfast", period.Key, span.From.Unix()), Summary: period.Label, Status: icalendar.Confirmed,
@@ -84,14 +84,14 @@ func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResp
 
 // calendarEvent converts a change to a calendar event. It uses only list data, so that plans do not leave Holdfast.
 func calendarEvent(v *api.Services, row *query.Row, planned *change.Planned) icalendar.Event {
-	shown := v.LinkedView(row.ID)
+	shown := v.RecordSummary(row.ID)
 	lines := []string{shown.StatusLabel}
 	for _, touched := range v.Refs(planned.Assets) {
 		lines = append(lines, touched.Title)
 	}
 	certainty := icalendar.Confirmed
 	switch {
-	case change.Unapproved(shown.Status):
+	case change.IsBeforeApproval(shown.Status):
 		certainty = icalendar.Tentative
 	case shown.Status == change.Cancelled:
 		certainty = icalendar.Cancelled
@@ -108,13 +108,13 @@ func (s routes) readPeriodTimes(_ context.Context, in *periodTimesInput) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, changeconfig.Rules(v.Config.Words().Configuration()).Office.Zone().String()))
+	zone, err := v.ZoneByName(cmp.Or(in.Body.Zone, changeconfig.Rules(v.Config.Published().Configuration()).Office.Zone().String()))
 	if err != nil {
 		return nil, err
 	}
 	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, importDaysAhead))
 	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
-	kept, omitted := icalendar.Nearest(change.Joined(times), v.Now(), maxPeriodTimes)
+	kept, omitted := icalendar.Nearest(change.MergeSpans(times), v.Now(), maxPeriodTimes)
 	for _, span := range kept {
 		view.Times = append(view.Times, periodTimeOf(span, zone))
 	}

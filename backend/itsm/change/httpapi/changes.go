@@ -23,32 +23,32 @@ import (
 )
 
 // ScheduleConflict is a conflict between a change and another change, a maintenance window or a blackout.
-type ClashView struct {
-	Kind    string          `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: the same person implements both; window: the change is outside the maintenance window"`
-	Other   *api.LinkedView `json:"other" doc:"the other change; null for a maintenance window or a blackout"`
-	Minutes int             `json:"minutes" doc:"the duration, rounded up"`
-	Reason  string          `json:"reason" doc:"a description in one sentence"`
-	Asset   *api.Ref        `json:"asset" doc:"the asset of this change"`
-	Touches *api.Ref        `json:"touches" doc:"the asset of the other change, if it differs"`
-	Label   string          `json:"label,omitempty" doc:"the name of the maintenance window or blackout"`
-	Blocks  bool            `json:"blocks" doc:"only an emergency change with a reason can be scheduled at this time"`
+type ScheduleConflict struct {
+	Kind    string             `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: the same person implements both; window: the change is outside the maintenance window"`
+	Other   *api.RecordSummary `json:"other" doc:"the other change; null for a maintenance window or a blackout"`
+	Minutes int                `json:"minutes" doc:"the duration, rounded up"`
+	Reason  string             `json:"reason" doc:"a description in one sentence"`
+	Asset   *api.Ref           `json:"asset" doc:"the asset of this change"`
+	Touches *api.Ref           `json:"touches" doc:"the asset of the other change, if it differs"`
+	Label   string             `json:"label,omitempty" doc:"the name of the maintenance window or blackout"`
+	Blocks  bool               `json:"blocks" doc:"only an emergency change with a reason can be scheduled at this time"`
 }
 
 // ScheduleConflicts lists all schedule conflicts of a change.
-type ClashList struct {
-	Clashes []ClashView `json:"clashes" doc:"the longest first"`
-	Free    *time.Time  `json:"free" doc:"the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates"`
+type ScheduleConflicts struct {
+	Clashes []ScheduleConflict `json:"clashes" doc:"the longest first"`
+	Free    *time.Time         `json:"free" doc:"the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates"`
 }
 
 // ConflictingChange is a change with its schedule conflicts.
-type ClashingChange struct {
-	Change  api.LinkedView `json:"change"`
-	Clashes []ClashView    `json:"clashes"`
+type ConflictingChange struct {
+	Change  api.RecordSummary  `json:"change"`
+	Clashes []ScheduleConflict `json:"clashes"`
 }
 
 // ConflictingChanges lists the user's changes that have schedule conflicts.
-type ClashingChanges struct {
-	Changes []ClashingChange `json:"changes"`
+type ConflictingChanges struct {
+	Changes []ConflictingChange `json:"changes"`
 }
 
 // RiskView is the risk assessment of a change.
@@ -63,16 +63,16 @@ type RiskView struct {
 
 // RiskQuestion is a question about a change, with the answer to it.
 type RiskQuestion struct {
-	Key     string    `json:"key"`
-	Label   string    `json:"label"`
-	Weight  int       `json:"weight"`
-	Answers []string  `json:"answers" doc:"from lowest to highest risk"`
-	Answer  *int      `json:"answer" doc:"the zero-based index of the chosen answer; null if unanswered"`
-	Past    *RiskPast `json:"past,omitempty" doc:"the track record of earlier changes"`
+	Key     string       `json:"key"`
+	Label   string       `json:"label"`
+	Weight  int          `json:"weight"`
+	Answers []string     `json:"answers" doc:"from lowest to highest risk"`
+	Answer  *int         `json:"answer" doc:"the zero-based index of the chosen answer; null if unanswered"`
+	Past    *RiskHistory `json:"past,omitempty" doc:"the track record of earlier changes"`
 }
 
 // RiskHistory is the track record of recent changes with the same procedure or team.
-type RiskPast struct {
+type RiskHistory struct {
 	TrackRecordView
 	By    string `json:"by" enum:"procedure,team"`
 	Least int    `json:"least" doc:"the lowest answer that the track record allows"`
@@ -109,44 +109,44 @@ func (s routes) loadChange(ctx context.Context, op, id string) (*api.Services, *
 	return v, state, err
 }
 
-func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Body[ClashList], error) {
+func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Body[ScheduleConflicts], error) {
 	v, state, err := s.loadChange(ctx, "api.clashes", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	planned := change.PlannedAs(state, state.Shown)
+	planned := change.ScheduleOf(state, state.Shown)
 	if !in.Start.IsZero() {
 		planned.Start = in.Start
 	}
 	if !in.End.IsZero() {
 		planned.End = in.End
 	}
-	list := ClashList{Clashes: []ClashView{}}
+	list := ScheduleConflicts{Clashes: []ScheduleConflict{}}
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return api.Respond(list, nil)
 	}
-	schedule := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
-	for _, conflict := range schedule.Clashes(planned) {
+	schedule := changeservice.ScheduleContextOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Published().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	for _, conflict := range schedule.Conflicts(planned) {
 		list.Clashes = append(list.Clashes, conflictView(v, &conflict))
 	}
 	if len(list.Clashes) > 0 {
-		if free, found := schedule.NextFree(planned, slices.MaxFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare)); found {
+		if free, found := schedule.NextFreeSlot(planned, slices.MaxFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare)); found {
 			list.Free = &free
 		}
 	}
 	return api.Respond(list, nil)
 }
 
-func conflictView(v *api.Services, c *change.Clash) ClashView {
-	view := ClashView{Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset)}
+func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
+	view := ScheduleConflict{Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset)}
 	if c.Other != (record.ID{}) {
-		other := v.LinkedView(c.Other)
+		other := v.RecordSummary(c.Other)
 		view.Other = &other
 	}
-	if c.Touches != c.Asset {
-		view.Touches = v.Ref(c.Touches)
+	if c.OtherAsset != c.Asset {
+		view.Touches = v.Ref(c.OtherAsset)
 	}
-	view.Blocks = c.Reason == change.InBlackout && !c.Overrides
+	view.Blocks = c.Reason == change.InBlackout && !c.Overridable
 	title := func(ref *api.Ref) string {
 		if ref == nil {
 			return "something"
@@ -177,23 +177,23 @@ func conflictView(v *api.Services, c *change.Clash) ClashView {
 }
 
 // listConflictingChanges returns the schedule conflicts of the planned changes that the user owns or implements.
-func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Body[ClashingChanges], error) {
+func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Body[ConflictingChanges], error) {
 	v, err := s.Services("api.clashingChanges")
 	if err != nil {
 		return nil, err
 	}
-	all := ClashingChanges{Changes: []ClashingChange{}}
+	all := ConflictingChanges{Changes: []ConflictingChange{}}
 	table := v.Tables.For(change.Change)
-	schedule := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), v.Now())
+	schedule := changeservice.ScheduleContextOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Published().Configuration()), v.Now())
 	me := v.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {
-		for _, id := range table.Having(map[string][]string{field: {me}, query.FacetPhase: {string(workflow.Open)}}) {
+		for _, id := range table.Matching(map[string][]string{field: {me}, query.FacetPhase: {string(workflow.Open)}}) {
 			mine[id] = true
 		}
 	}
-	for planned, clashes := range schedule.Clashing(func(planned *change.Planned) bool { return mine[planned.ID] }) {
-		one := ClashingChange{Change: v.LinkedView(planned.ID)}
+	for planned, clashes := range schedule.AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
+		one := ConflictingChange{Change: v.RecordSummary(planned.ID)}
 		for _, conflict := range clashes {
 			one.Clashes = append(one.Clashes, conflictView(v, &conflict))
 		}
@@ -211,12 +211,12 @@ func (s routes) getRisk(ctx context.Context, in *api.ByID) (*api.Body[RiskView],
 }
 
 func assessRisk(v *api.Services, state *record.State) RiskView {
-	scale := &changeconfig.Rules(v.Config.Words().Configuration()).Scale
-	answers := change.Answers(state.Shown(change.FieldRiskAnswers))
-	values := v.Desk.SaidOn(state)
-	facts := change.FactsOf(values.Value, values.Elements, values.Of, values.Written)
+	scale := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
+	answers := change.ParseAnswers(state.Shown(change.FieldRiskAnswers))
+	values := v.Desk.DerivationInputOf(state)
+	facts := change.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
 	found := scale.Assess(answers, facts)
-	view := RiskView{Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.Most, Condition: found.Condition}
+	view := RiskView{Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum, Condition: found.Condition}
 	if found.Score >= 0 {
 		view.Score = &found.Score
 	}
@@ -227,8 +227,8 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 		}
 		if question.Key == change.QuestionHistory {
 			past, by := worstTrackRecord(v, state)
-			if least, known := past.Answer(); known {
-				one.Past = &RiskPast{TrackRecordView(past), by, least}
+			if least, known := past.SuggestedAnswer(); known {
+				one.Past = &RiskHistory{TrackRecordView(past), by, least}
 			}
 		}
 		view.Questions = append(view.Questions, one)
@@ -248,19 +248,19 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 		all[key] = value
 	}
 	for key, place := range in.Body.Answers {
-		if place < 0 || place >= change.AnswersEach {
-			return nil, fault.Newf(fault.Invalid, op, "An answer is a number from 0 to %d.", change.AnswersEach-1)
+		if place < 0 || place >= change.AnswersPerQuestion {
+			return nil, fault.Newf(fault.Invalid, op, "An answer is a number from 0 to %d.", change.AnswersPerQuestion-1)
 		}
 		all[key] = record.Text(strconv.Itoa(place))
 	}
 	// The track record is stored as an answer. If it were looked up on every edit, another change's failure would invalidate this one's
 	// approval.
 	past, _ := worstTrackRecord(v, state)
-	if least, known := past.Answer(); known {
-		given := change.Answers(record.Named(all))[change.QuestionHistory]
+	if least, known := past.SuggestedAnswer(); known {
+		given := change.ParseAnswers(record.Named(all))[change.QuestionHistory]
 		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))
 	}
-	state, err = v.Desk.Change(ctx, v.Actor, desk.Intent{
+	state, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{
 		Record: state.ID,
 		Mutations: []record.Mutation{
 			{Op: record.OpSet, Field: change.FieldRiskAnswers, Value: record.Named(all), Seen: state.SeenIn(change.FieldRiskAnswers)},

@@ -29,9 +29,9 @@ type Agenda struct {
 
 // AgendaItem is a change on an agenda.
 type AgendaItem struct {
-	Part   string         `json:"part" enum:"decide,review,preapproved,discussed"`
-	Change api.LinkedView `json:"change"`
-	api.ChangeBrief
+	Part   string            `json:"part" enum:"decide,review,preapproved,discussed"`
+	Change api.RecordSummary `json:"change"`
+	api.ChangeSummary
 	ReviewBy *time.Time        `json:"reviewBy,omitempty" doc:"the review deadline of an emergency change"`
 	Approval *api.ApprovalView `json:"approval,omitempty"`
 	SpeakFor []api.Ref         `json:"speakFor" doc:"the approvers for whom your vote also counts"`
@@ -73,7 +73,7 @@ func (s routes) getAgenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda],
 		return nil, err
 	}
 	chair := cab.Shown(meeting.FieldChair).AsRef()
-	present := meeting.Present(cab, chair)
+	present := meeting.Attendees(cab, chair)
 	agenda := Agenda{
 		Present: v.Refs(present), InSession: cab.Shown(trait.FieldStatus).AsText() == meeting.InSession,
 		Chairing: chair == v.Actor.Person, Attending: slices.Contains(present, v.Actor.Person),
@@ -88,13 +88,13 @@ func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 		return nil, err
 	}
 	linked := map[record.ID]bool{}
-	for _, id := range v.Tables.For(change.Change).Having(map[string][]string{trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review}}) {
+	for _, id := range v.Tables.For(change.Change).Matching(map[string][]string{trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review}}) {
 		linked[id] = false
 	}
 	for _, one := range links {
 		linked[one.To] = true
 	}
-	r := v.NewReading()
+	r := v.NewReadContext()
 	items := []AgendaItem{}
 	for id, pinned := range linked {
 		state, err := v.Store.View(id)
@@ -104,16 +104,16 @@ func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 		if state == nil || state.Kind != change.Change {
 			continue
 		}
-		part := meeting.PartFor(cab, meeting.TopicOf(state), pinned)
+		part := meeting.AgendaSection(cab, meeting.TopicOf(state), pinned)
 		if part == "" {
 			continue
 		}
 		item := AgendaItem{
-			Part: part, Change: v.LinkedView(id), ChangeBrief: *changeSummary(r, state),
+			Part: part, Change: v.RecordSummary(id), ChangeSummary: *changeSummary(r, state),
 			ReviewBy: reviewDeadline(v, state), Approval: v.ApprovalView(state), SpeakFor: []api.Ref{}, Minutes: meeting.Minutes(cab, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = v.Refs(v.Desk.Approvals().SpeaksFor(state, cab.ID, v.Actor.Person))
+			item.SpeakFor = v.Refs(v.Desk.Approvals().RepresentedApprovers(state, cab.ID, v.Actor.Person))
 		}
 		items = append(items, item)
 	}
@@ -149,5 +149,5 @@ func (s routes) attend(ctx context.Context, in *attendInput) (*api.Body[api.Reco
 	if in.Body.Present {
 		chair, action = cab.Shown(meeting.FieldChair).AsRef(), "attend"
 	}
-	return v.Edit(ctx, cab.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
+	return v.Edit(ctx, cab.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.AttendanceEntry(chair)})
 }

@@ -18,7 +18,7 @@ func Module() api.Module {
 		Kinds: map[string]api.Presenter{
 			change.Change: {
 				TemplateField:     change.FieldProcedure,
-				ApprovalBrief:     changeSummary,
+				ApprovalSummary:   changeSummary,
 				UnroutedApprovals: map[string][]string{change.FieldType: {change.Emergency}, query.FacetPhase: {string(workflow.Open)}},
 			},
 			meeting.Meeting: {HostsVotes: true},

@@ -30,7 +30,7 @@ type ChangeNotice struct {
 
 type noticeInput struct {
 	api.ByID
-	api.Reader
+	api.LocaleParams
 }
 
 type sendNoticeInput struct {
@@ -51,7 +51,7 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 		return nil, err
 	}
 	localizer, err := in.Localizer(v)
-	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{}, Sent: change.Told(state)}
+	view := ChangeNotice{When: change.NoticePhase(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{}, Sent: change.IsNoticeCurrent(state)}
 	if err != nil || view.When == "" {
 		return api.Respond(view, err)
 	}
@@ -72,23 +72,23 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 		return localizer.DateTimeWithZone(instant)
 	}
 	notice := &change.Notice{
-		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
+		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldClosureCode).AsText(),
 		Title: state.Shown(trait.FieldTitle).AsText(), Reason: state.Shown(change.FieldReason).AsText(),
 		Start: at(trait.FieldStart), End: at(trait.FieldEnd), Outage: state.Shown(change.FieldOutage).AsFlag(),
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
 	named := state.Refs(change.FieldServices)
 	touched := v.Refs(slices.DeleteFunc(impactedRecords(v, state), func(id record.ID) bool {
-		hit := v.LinkedView(id)
+		hit := v.RecordSummary(id)
 		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
 	if len(touched) == 0 {
 		touched = v.Refs(state.Refs(change.FieldAssets))
 	}
 	for _, one := range touched {
-		notice.Touched = append(notice.Touched, one.Title)
+		notice.Affected = append(notice.Affected, one.Title)
 	}
-	slices.Sort(notice.Touched)
+	slices.Sort(notice.Affected)
 	return notice
 }
 
@@ -115,7 +115,7 @@ func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, er
 		if err != nil {
 			return nil, err
 		}
-		if person != nil && identity.Works(person) {
+		if person != nil && identity.IsActive(person) {
 			affected = append(affected, person)
 		}
 	}
@@ -135,7 +135,7 @@ func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[
 	if len(affected) >= limit.MutationsMax {
 		return nil, fault.New(fault.Invalid, op, "Too many people are affected to tell each of them here. Copy the text into a mail.")
 	}
-	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.Telling(state, in.Body.Text)}}
+	mutations := []record.Mutation{{Op: record.OpAppend, Field: trait.FieldReplies, Value: change.NoticeReply(state, in.Body.Text)}}
 	for _, person := range affected {
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldMentioned, Value: record.Ref(person.ID)})
 	}

@@ -23,22 +23,22 @@ import (
 )
 
 // ChangeOutcome lists the incidents that followed a change, and its review deadline.
-type Aftermath struct {
-	Suspects []api.LinkedView `json:"suspects" doc:"the first 20 incidents on impacted records, from its start until three days after its end"`
-	More     int              `json:"more" doc:"how many further ones there are"`
-	Caused   int              `json:"caused" doc:"incidents that are linked as caused by it"`
-	ReviewBy *time.Time       `json:"reviewBy,omitempty" doc:"the deadline, for an emergency change that awaits review"`
+type ChangeOutcome struct {
+	Suspects []api.RecordSummary `json:"suspects" doc:"the first 20 incidents on impacted records, from its start until three days after its end"`
+	More     int                 `json:"more" doc:"how many further ones there are"`
+	Caused   int                 `json:"caused" doc:"incidents that are linked as caused by it"`
+	ReviewBy *time.Time          `json:"reviewBy,omitempty" doc:"the deadline, for an emergency change that awaits review"`
 }
 
 // RecentChanges lists the changes that may have caused a ticket.
 type RecentChanges struct {
-	Changes []api.LinkedView `json:"changes"`
+	Changes []api.RecordSummary `json:"changes"`
 }
 
 // DueReview is an emergency change that needs a post-implementation review.
 type DueReview struct {
-	Change api.LinkedView `json:"change"`
-	By     *time.Time     `json:"by"`
+	Change api.RecordSummary `json:"change"`
+	By     *time.Time        `json:"by"`
 }
 
 // DueReviews lists the reviews for which the user is responsible.
@@ -77,7 +77,7 @@ func implementationPeriod(ctx context.Context, v *api.Services, state *record.St
 		}
 	}
 	start := state.Shown(trait.FieldStart).AsInstant()
-	if began == 0 && len(state.Shown(change.FieldCloseCode)) > 0 {
+	if began == 0 && len(state.Shown(change.FieldClosureCode)) > 0 {
 		return start, max(start, state.Shown(trait.FieldEnd).AsInstant()), err
 	}
 	if began != 0 && start != 0 {
@@ -100,7 +100,7 @@ func affectedItems(v *api.Services, state *record.State) ([]record.ID, error) {
 		if row.Kind == change.Change && one.As == link.CausedBy {
 			return nil, err
 		}
-		if v.Kinds.Has(row.Kind, trait.Related) {
+		if v.Kinds.Has(row.Kind, trait.HasDependencies) {
 			about = append(about, one.To)
 		}
 	}
@@ -110,18 +110,18 @@ func affectedItems(v *api.Services, state *record.State) ([]record.ID, error) {
 // maxSuspects limits the incidents suggested as caused by a change.
 const maxSuspects = 20
 
-func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[Aftermath], error) {
+func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[ChangeOutcome], error) {
 	v, state, err := s.loadChange(ctx, "api.aftermath", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	view := Aftermath{Suspects: []api.LinkedView{}, Caused: incidentsCausedBy(v, state.ID), ReviewBy: reviewDeadline(v, state)}
+	view := ChangeOutcome{Suspects: []api.RecordSummary{}, Caused: incidentsCausedBy(v, state.ID), ReviewBy: reviewDeadline(v, state)}
 	began, ended, err := implementationPeriod(ctx, v, state)
 	if err != nil || began == 0 {
 		return api.Respond(view, err)
 	}
 	incidents, err := api.AllIDs(v.Tables.For(ticket.Incident), query.Request{
-		Order: query.OrderCreated, Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.Aftermath)}}},
+		Order: query.OrderCreated, Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.IncidentAttributionWindow)}}},
 	})
 	if err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[A
 			return nil, err
 		case !slices.ContainsFunc(about, func(thing record.ID) bool { return impacted[thing] }):
 		case len(view.Suspects) < maxSuspects:
-			view.Suspects = append(view.Suspects, v.LinkedView(id))
+			view.Suspects = append(view.Suspects, v.RecordSummary(id))
 		default:
 			view.More++
 		}
@@ -154,7 +154,7 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	found := RecentChanges{Changes: []api.LinkedView{}}
+	found := RecentChanges{Changes: []api.RecordSummary{}}
 	about, err := affectedItems(v, state)
 	if err != nil || len(about) == 0 {
 		return api.Respond(found, err)
@@ -166,7 +166,7 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 	reported, table := state.Created.When(), v.Tables.For(change.Change)
 	for _, id := range changesReferencing(v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices) {
 		row, _ := table.Row(id)
-		if row.Edited.Add(change.Aftermath) < reported && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
+		if row.Edited.Add(change.IncidentAttributionWindow) < reported && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
 			continue
 		}
 		one, err := v.Store.View(id)
@@ -177,8 +177,8 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 		if err != nil {
 			return nil, err
 		}
-		if began != 0 && began <= reported && reported < ended.Add(change.Aftermath) {
-			found.Changes = append(found.Changes, v.LinkedView(id))
+		if began != 0 && began <= reported && reported < ended.Add(change.IncidentAttributionWindow) {
+			found.Changes = append(found.Changes, v.RecordSummary(id))
 		}
 	}
 	return api.Respond(found, nil)
@@ -189,7 +189,7 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 func changesReferencing(v *api.Services, keys, states []string, fields ...string) []record.ID {
 	var ids []record.ID
 	for _, field := range fields {
-		ids = append(ids, v.Tables.For(change.Change).Having(map[string][]string{field: keys, trait.FieldStatus: states})...)
+		ids = append(ids, v.Tables.For(change.Change).Matching(map[string][]string{field: keys, trait.FieldStatus: states})...)
 	}
 	slices.SortFunc(ids, func(a, b record.ID) int { return v.CompareCreated(b, a) })
 	return slices.Compact(ids)
@@ -201,7 +201,7 @@ func reviewDeadline(v *api.Services, state *record.State) *time.Time {
 	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
 		return nil
 	}
-	return new(changeconfig.Rules(v.Config.Words().Configuration()).ReviewDue(end.Time()))
+	return new(changeconfig.Rules(v.Config.Published().Configuration()).ReviewDue(end.Time()))
 }
 
 func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
@@ -216,7 +216,7 @@ func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueRev
 			return nil, err
 		}
 		if state != nil && change.IsEmergency(state.Shown) {
-			due.Reviews = append(due.Reviews, DueReview{Change: v.LinkedView(id), By: reviewDeadline(v, state)})
+			due.Reviews = append(due.Reviews, DueReview{Change: v.RecordSummary(id), By: reviewDeadline(v, state)})
 		}
 	}
 	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return api.CompareDeadlines(a.By, b.By) })
@@ -224,7 +224,7 @@ func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueRev
 }
 
 func incidentsCausedBy(v *api.Services, id record.ID) int {
-	return v.Tables.For(change.Change).Counted(id, new(change.Incidents()))
+	return v.Tables.For(change.Change).CountLinked(id, new(change.IncidentCount()))
 }
 
 // trackRecord counts the outcomes of the given changes that have a closure code.
@@ -232,8 +232,8 @@ func trackRecord(v *api.Services, ids []record.ID) (past change.TrackRecord) {
 	table := v.Tables.For(change.Change)
 	for _, id := range ids {
 		if row, listed := table.Row(id); listed {
-			if codes := table.Values(&row, change.FieldCloseCode); len(codes) > 0 && codes[0] != query.None {
-				past.Count(codes[0], incidentsCausedBy(v, id))
+			if codes := table.Values(&row, change.FieldClosureCode); len(codes) > 0 && codes[0] != query.None {
+				past.Add(codes[0], incidentsCausedBy(v, id))
 			}
 		}
 	}
@@ -251,8 +251,8 @@ func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRe
 			continue
 		}
 		ids := slices.DeleteFunc(changesReferencing(v, same[1:], []string{change.Review, change.Closed}, same[0]), func(id record.ID) bool { return id == state.ID })
-		one := trackRecord(v, ids[:min(len(ids), change.PastMost)])
-		if answer, known := one.Answer(); known && answer > worst {
+		one := trackRecord(v, ids[:min(len(ids), change.MaxHistory)])
+		if answer, known := one.SuggestedAnswer(); known && answer > worst {
 			past, by, worst = one, same[0], answer
 		}
 	}
@@ -265,7 +265,7 @@ func (s routes) getSuccessRate(_ context.Context, in *successInput) (*api.Body[T
 		return nil, err
 	}
 	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
-	ended := slices.DeleteFunc(table.Having(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
+	ended := slices.DeleteFunc(table.Matching(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
 		row, listed := table.Row(id)
 		return !listed || clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
 	})

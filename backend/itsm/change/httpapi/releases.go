@@ -14,7 +14,7 @@ import (
 )
 
 // ReleaseNotesDraft holds generated release notes.
-type NotesDraft struct {
+type ReleaseNotesDraft struct {
 	Notes string `json:"notes" doc:"in Markdown; empty: the release contains nothing yet"`
 }
 
@@ -27,7 +27,7 @@ func (s routes) registerReleases(router huma.API) {
 	api.Handle(router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes", "Notes written from what a release contains. Nothing is saved", s.draftNotes)
 }
 
-func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[NotesDraft], error) {
+func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[ReleaseNotesDraft], error) {
 	v, state, err := s.LoadRecord(ctx, "api.draftNotes", in.ID)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Notes
 	for _, one := range fixes {
 		content.Fixes = append(content.Fixes, releaseItem(v, one))
 	}
-	return api.Respond(NotesDraft{Notes: release.Notes(content, words)}, nil)
+	return api.Respond(ReleaseNotesDraft{Notes: release.DraftNotes(content, words)}, nil)
 }
 
 // referencedRecords returns the records in a set field, omitting those that are not on this device.

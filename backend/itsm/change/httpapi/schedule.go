@@ -42,7 +42,7 @@ type ScheduleRow struct {
 
 // ScheduledChange is a change with its time.
 type ScheduledChange struct {
-	api.LinkedView
+	api.RecordSummary
 	Start   time.Time `json:"start"`
 	End     time.Time `json:"end"`
 	Outage  bool      `json:"outage" doc:"the change causes an outage"`
@@ -53,7 +53,7 @@ type ScheduledChange struct {
 type SchedulePeriod struct {
 	Label    string         `json:"label"`
 	Blackout bool           `json:"blackout"`
-	Spans    []api.OpenSpan `json:"spans"`
+	Spans    []api.TimeSpan `json:"spans"`
 }
 
 type scheduleInput struct {
@@ -73,8 +73,8 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 	if length := in.To.Sub(in.From); length <= 0 || length > maxScheduleLength {
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
-	rules := changeconfig.Rules(v.Config.Words().Configuration())
-	schedule := Schedule{Rows: scheduleRows(v, in, changeservice.SurroundingsOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	rules := changeconfig.Rules(v.Config.Published().Configuration())
+	schedule := Schedule{Rows: scheduleRows(v, in, changeservice.ScheduleContextOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
 	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
 		day := sla.DateOf(noon.In(zone))
@@ -83,9 +83,9 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 		}
 	}
 	for _, period := range rules.Periods {
-		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []api.OpenSpan{}}
+		shown := SchedulePeriod{Label: period.Label, Blackout: period.Blackout, Spans: []api.TimeSpan{}}
 		for _, span := range period.Times.SpansBetween(in.From, in.To) {
-			shown.Spans = append(shown.Spans, api.OpenSpan{From: span.From, To: span.To})
+			shown.Spans = append(shown.Spans, api.TimeSpan{From: span.From, To: span.To})
 		}
 		schedule.Periods = append(schedule.Periods, shown)
 	}
@@ -96,7 +96,7 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
 	return func(yield func(*query.Row, *change.Planned) bool) {
 		table := v.Tables.For(change.Change)
-		for _, id := range table.Having(nil) {
+		for _, id := range table.Matching(nil) {
 			row, listed := table.Row(id)
 			if !listed {
 				continue
@@ -112,16 +112,16 @@ func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *
 	}
 }
 
-func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surroundings) []ScheduleRow {
+func scheduleRows(v *api.Services, in *scheduleInput, around *change.Schedule) []ScheduleRow {
 	conflictCounts := map[record.ID]int{}
-	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
+	for planned, clashes := range around.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
 		conflictCounts[planned.ID] = len(clashes)
 	}
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
 	for row, planned := range changesBetween(v, in.From, in.To) {
 		scheduled := ScheduledChange{
-			LinkedView: v.LinkedView(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
 			Clashes: conflictCounts[row.ID],
 		}
 		if scheduled.Status == change.Cancelled {
@@ -139,7 +139,7 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surrounding
 			line := byKey[key]
 			line.Changes = append(line.Changes, scheduled)
 			for place, window := range around.Windows {
-				if !slices.Contains(line.Periods, place) && (window.Fits == nil || slices.ContainsFunc(planned.Assets, window.Fits)) {
+				if !slices.Contains(line.Periods, place) && (window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
 					line.Periods = append(line.Periods, place)
 				}
 			}

@@ -11,19 +11,19 @@ import (
 
 // scheduleContext returns the changes, maintenance windows and blackouts against which conflicts are checked from now on. It is loaded
 // once per request, on first use.
-func scheduleContext(r *api.Reading) *change.Surroundings {
-	return api.Memo(r, func() *change.Surroundings {
-		return changeservice.SurroundingsOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Words().Configuration()), r.AsOf)
+func scheduleContext(r *api.ReadContext) *change.Schedule {
+	return api.Memo(r, func() *change.Schedule {
+		return changeservice.ScheduleContextOf(r.Desk, r.Tables, changeconfig.Rules(r.Config.Published().Configuration()), r.AsOf)
 	})
 }
 
 // changeSummary summarises a change for its approvers.
-func changeSummary(r *api.Reading, state *record.State) *api.ChangeBrief {
-	brief := &api.ChangeBrief{
+func changeSummary(r *api.ReadContext, state *record.State) *api.ChangeSummary {
+	brief := &api.ChangeSummary{
 		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown), Start: api.TimeOrNil(state.Shown(trait.FieldStart).AsInstant()),
 	}
 	if state.Shown(trait.FieldStatus).AsText() == change.Authorize {
-		brief.Clashes = len(scheduleContext(r).Clashes(change.PlannedAs(state, state.Shown)))
+		brief.Clashes = len(scheduleContext(r).Conflicts(change.ScheduleOf(state, state.Shown)))
 	}
 	return brief
 }

@@ -28,14 +28,14 @@ type Topic struct {
 // TopicOf returns the topic for a change record.
 func TopicOf(state *record.State) *Topic {
 	return &Topic{
-		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
+		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldClosureCode).AsText(),
 		Risk: change.Risk(state.Shown(change.FieldRisk).AsText()), Services: state.Refs(change.FieldServices), OnHold: state.Shown(change.FieldOnHold).AsFlag(),
 	}
 }
 
 // AgendaSection returns the section of a meeting's agenda in which a change belongs, or "" if it is not on the agenda. linked is true
 // if the change is linked to the meeting, which overrides the meeting's filters.
-func PartFor(meeting *record.State, topic *Topic, linked bool) string {
+func AgendaSection(meeting *record.State, topic *Topic, linked bool) string {
 	state := meeting.Shown(trait.FieldStatus).AsText()
 	services := meeting.Fields[FieldServices].Elements
 	concerned := len(services) == 0 || slices.ContainsFunc(services, func(e record.Element) bool { return slices.Contains(topic.Services, e.Value.AsRef()) })
@@ -70,7 +70,7 @@ func Minute(about record.ID, number, text string) record.Value {
 func Minutes(meeting *record.State, about record.ID) []string {
 	minutes := []string{}
 	notes := meeting.Fields[trait.FieldNotes].Items
-	retracted := trait.TakenBack(notes)
+	retracted := trait.Retracted(notes)
 	for _, note := range notes {
 		if named := note.Value.AsNamed(); named[itemAbout].AsRef() == about && !retracted[note.ID] {
 			_, text, _ := strings.Cut(named[trait.ItemText].AsText(), ": ")
@@ -82,12 +82,12 @@ func Minutes(meeting *record.State, about record.ID) []string {
 
 // AttendanceEntry returns the entry with which a member joins and authorises the chair to record their votes. With the zero id the
 // member leaves.
-func Attending(chair record.ID) record.Value {
+func AttendanceEntry(chair record.ID) record.Value {
 	return record.Named(map[string]record.Value{itemChair: record.Ref(chair)})
 }
 
 // Attendees returns the members who attend a meeting under the given chair, in order of arrival.
-func Present(meeting *record.State, chair record.ID) []record.ID {
+func Attendees(meeting *record.State, chair record.ID) []record.ID {
 	var present []record.ID
 	for _, item := range meeting.Fields[FieldAttendance].Items {
 		present = slices.DeleteFunc(present, func(member record.ID) bool { return member == item.Author })
@@ -99,9 +99,9 @@ func Present(meeting *record.State, chair record.ID) []record.ID {
 }
 
 // RepresentedBy returns the members for whom a chair may record votes. It is nil unless the meeting is in session.
-func ChairedBy(meeting *record.State, chair record.ID) []record.ID {
+func RepresentedBy(meeting *record.State, chair record.ID) []record.ID {
 	if meeting.Kind != Meeting || meeting.Shown(trait.FieldStatus).AsText() != InSession {
 		return nil
 	}
-	return Present(meeting, chair)
+	return Attendees(meeting, chair)
 }

@@ -35,15 +35,15 @@ func Kinds() []record.Kind {
 		Fields: []record.Definition{
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 			{Name: FieldChair, Label: "Chair", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldMinRisk, Label: "From this risk on", Rule: register, Type: record.TypeChoice, Choices: change.Risks()},
+			{Name: FieldMinRisk, Label: "From this risk on", Rule: register, Type: record.TypeChoice, Choices: change.RiskChoices()},
 			{Name: FieldServices, Label: "Only these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: FieldAttendance, Label: "Attendance", Rule: record.RuleList, Type: record.TypeEntry},
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked)}
 }
 
 // Workflows returns the workflow of a CAB meeting.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Meeting,
 		States: []workflow.State{

@@ -40,7 +40,7 @@ func TestAScheduledChangeCannotBeMovedIntoABlackout(t *testing.T) {
 	p.AssertRefused(t, path, apptest.EditBody(apptest.Fields{"op": "add", "field": "assets", "value": server}), "Servers")
 }
 
-func TestABlackoutThatIsPublishedLaterHoldsForOfflineMovesApprovalsAndScheduledChanges(t *testing.T) {
+func TestLaterBlackoutAppliesToOfflineMovesApprovalsAndScheduledChanges(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	service := ana.Create(t, "service", apptest.Fields{"title": "Files"})
 	inside := apptest.Fields{"start": "2026-12-22T10:00:00Z", "end": "2026-12-22T11:00:00Z"}

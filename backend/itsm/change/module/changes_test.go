@@ -34,7 +34,7 @@ func createChange(t *testing.T, p *apptest.App, kind, service string, more map[s
 	return p.Create(t, "change", fields)
 }
 
-func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
+func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ana, Cem], quorum: all}]\n")
 	ana.Publish(t)
@@ -76,7 +76,7 @@ func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
 	}
 }
 
-func TestAnApprovalWhoseTimeIsOverGoesToThoseAbove(t *testing.T) {
+func TestOverdueApprovalIsEscalated(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.PublishFile(t, "approvals/change.yaml", "days: 2\ngroups: [{label: Board, people: [Cem]}]\n")
 	ana.Publish(t)
@@ -86,7 +86,7 @@ func TestAnApprovalWhoseTimeIsOverGoesToThoseAbove(t *testing.T) {
 	ben.Transition(t, id, "assess", "authorize")
 	ben.WaitCommitted(t)
 	ana.WaitForStatus(t, id, "authorize")
-	if early := apptest.Get[api.AskedOfYou](t, ana, "/approvals").Records; len(early) > 0 {
+	if early := apptest.Get[api.PendingApprovals](t, ana, "/approvals").Records; len(early) > 0 {
 		t.Fatalf("she is asked while Cem has time: %+v", early)
 	}
 	ana.Clock.Advance(49 * time.Hour)
@@ -103,7 +103,7 @@ func TestAnApprovalWhoseTimeIsOverGoesToThoseAbove(t *testing.T) {
 	}
 }
 
-func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
+func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.PublishFile(t, "templates/kinds/disk.yaml", "label: Disk\nkind: change\nfields: {type: standard, reason: One has failed}\ntasks: [{title: Swap it}]\n")
 	p.Publish(t)
@@ -140,7 +140,7 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 	if tasks, _ := p.Desk().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
 		t.Errorf("its procedure brought %d tasks", len(tasks))
 	}
-	if found := apptest.Get[changeapi.Aftermath](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {
+	if found := apptest.Get[changeapi.ChangeOutcome](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {
 		t.Errorf("proposed are %+v", found)
 	}
 	for ticket, want := range map[string]int{soon: 1, late: 0} {
@@ -185,7 +185,7 @@ func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 	}
 }
 
-func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
+func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
 	p.PublishFile(t, "changes/periods/freeze.yaml", "label: Freeze\nblackout: true\ntimes: [{from: 2026-10-23, to: 2026-10-23}]\n")
 	p.Publish(t)
@@ -201,7 +201,7 @@ func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
 	}
 	refused("/records/change", apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
 	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
-	if mine := apptest.Get[changeapi.ClashList](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
+	if mine := apptest.Get[changeapi.ScheduleConflicts](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
 		t.Fatalf("it is planned into %+v", mine)
 	}
 	rollout := p.Create(t, "release", map[string]any{"title": "5.2", "changes": []string{id}, "start": p.Clock.Now(), "end": p.Clock.Now(), "backout_plan": "5.1"})
@@ -216,14 +216,14 @@ func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
 	p.Transition(t, id, "implement")
 }
 
-func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
+func TestStaleVoteIsParkedUntilItIsCastAgain(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ben]}]\n")
 	ana.Publish(t)
 	id := createChange(t, ana, "normal", ana.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	ana.Transition(t, id, "assess", "authorize")
 	waittest.Equal(t, "the number of Ben's pending approvals", 1, func() int {
-		return len(apptest.Get[api.AskedOfYou](t, ben, "/approvals").Records)
+		return len(apptest.Get[api.PendingApprovals](t, ben, "/approvals").Records)
 	})
 	ben.GoOffline(t)
 	ben.ApprovePending(t)
@@ -231,7 +231,7 @@ func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
 	ana.WaitCommitted(t)
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := func() []api.Parked { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
+	parked := func() []api.ParkedEdit { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
 	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
 		t.Fatalf("parked is %+v", got)
 	}
@@ -243,7 +243,7 @@ func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
 	}
 }
 
-func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingDays(t *testing.T) {
+func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	dora := ana.AddDesktop(t, "Dora")
 	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Emergency board, people: [Ana, Cem, Dora], quorum: \"2\"}]\n")
@@ -286,7 +286,7 @@ func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingD
 	}
 }
 
-func TestAStepTakesOneMemberOfASetAlong(t *testing.T) {
+func TestTransitionAcceptsOneValueForASetField(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Telephony"})
 	id := createChange(t, p, "normal", service, apptest.Fields{"services": []string{}})

@@ -32,7 +32,7 @@ func TestAReleaseIsNotDeployedWhileAMandatoryTaskIsOpen(t *testing.T) {
 		t.Fatalf("it came with the tasks %v", titles)
 	}
 	step := func(id record.ID, to string) error {
-		_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
+		_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{
 			{Op: record.OpTransition, Field: "status", Value: record.Text(to)},
 		}})
 		if err == nil {

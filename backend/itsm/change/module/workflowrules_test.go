@@ -18,12 +18,12 @@ import (
 func withChangeRules(t *testing.T) *desktest.Harness {
 	t.Helper()
 	h := desktest.New(t)
-	scale := change.Usual()
-	h.Rules.Follows = map[string]func(desk.Said) map[string]record.Value{change.Change: func(said desk.Said) map[string]record.Value {
-		rules := change.Rules{Scale: scale}
-		return rules.Follows(said.Value, change.FactsOf(said.Value, said.Elements, said.Of, said.Written))
+	scale := change.DefaultRiskModel()
+	h.Rules.Derived = map[string]func(desk.DerivationInput) map[string]record.Value{change.Change: func(said desk.DerivationInput) map[string]record.Value {
+		rules := change.Rules{RiskModel: scale}
+		return rules.DeriveRisk(said.Value, change.FactsOf(said.Value, said.Elements, said.Lookup, said.Created))
 	}}
-	h.Rules.Approvals = map[string]*approval.Policy{change.Change: {Groups: []approval.Asked{{Label: "Board", People: []string{"Ana"}, Quorum: approval.All}}}}
+	h.Rules.Approvals = map[string]*approval.Policy{change.Change: {Groups: []approval.GroupRule{{Label: "Board", People: []string{"Ana"}, Quorum: approval.All}}}}
 	return h
 }
 
@@ -50,7 +50,7 @@ func newPlannedChange(h *desktest.Harness, kind string) record.ID {
 
 func offeredStates(h *desktest.Harness, id record.ID) string {
 	h.T.Helper()
-	steps, err := h.Steps(h.States[id], "status", desktest.Ben)
+	steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ben)
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -82,7 +82,7 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 	desktest.Must(t, h.TryTransition(id, change.Assess))
 	h.Expect(record.Applied, "")
 	answers := map[string]record.Value{}
-	for _, question := range change.Usual().Questions {
+	for _, question := range change.DefaultRiskModel().Questions {
 		answers[question.Key] = record.Text("1")
 	}
 	h.MustEdit(desktest.Technician, id, record.Mutation{Op: record.OpSet, Field: "risk_answers", Value: record.Named(answers)})

@@ -38,7 +38,7 @@ func Kinds() []record.Kind {
 	text := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true}
 	}
-	return []record.Kind{trait.Judging(trait.Compose(record.Kind{
+	return []record.Kind{trait.WithApprovedFields(trait.Compose(record.Kind{
 		Name: Release, Label: "Release", Prefix: "REL", Title: trait.FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
 			{Name: change.FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true, Judged: true},
@@ -51,15 +51,15 @@ func Kinds() []record.Kind {
 			text(change.FieldBackoutPlan, "Back-out plan"),
 			text(FieldNotes, "Release notes"),
 			text(change.FieldResult, "Result and lessons"),
-			change.CloseCode(),
+			change.ClosureCodeField(),
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Approved),
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasApprovals),
 		trait.FieldTitle, trait.FieldDescription, change.FieldPlan, change.FieldBackoutPlan)}
 }
 
 // Workflows returns the workflow of a release. It cannot be deployed while a mandatory task is open.
-func Lifecycles() []workflow.Definition {
-	approvers := change.Judges()
+func Workflows() []workflow.Definition {
+	approvers := change.ApproverRoles()
 	return []workflow.Definition{{
 		Kind: Release,
 		States: []workflow.State{
@@ -69,7 +69,7 @@ func Lifecycles() []workflow.Definition {
 			{Key: Approve, Label: "Approval", Phase: workflow.Open, Required: []string{trait.FieldStart, trait.FieldEnd, change.FieldBackoutPlan}},
 			{Key: Ready, Label: "Approved", Phase: workflow.Open},
 			{Key: Deploy, Label: "Being rolled out", Phase: workflow.Open, TasksDone: workflow.CompulsoryTasks},
-			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{change.FieldCloseCode}},
+			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{change.FieldClosureCode}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{change.FieldResult}, TasksDone: workflow.AllTasks},
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
 		},
@@ -95,9 +95,9 @@ func Lifecycles() []workflow.Definition {
 }
 
 // DefaultApproval returns the approval policy that applies if none is configured: one change manager and all service owners.
-func UsualApproval() *approval.Policy {
-	return &approval.Policy{Groups: []approval.Asked{
-		{Label: "Change management", Role: change.Managers, Quorum: approval.Any},
+func DefaultApproval() *approval.Policy {
+	return &approval.Policy{Groups: []approval.GroupRule{
+		{Label: "Change management", Role: change.ManagerRole, Quorum: approval.Any},
 		{Label: "Owners of the services", Owner: true, Quorum: approval.All},
 	}}
 }

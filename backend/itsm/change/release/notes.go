@@ -16,7 +16,7 @@ type Item struct{ Number, Title, Reason string }
 type Headings struct{ New, Solved, Outage string }
 
 // DraftNotes returns release notes in Markdown, for a person to review before they are sent.
-func Notes(content Content, headings Headings) string {
+func DraftNotes(content Content, headings Headings) string {
 	var parts []string
 	add := func(heading string, items []Item) {
 		if len(items) == 0 {

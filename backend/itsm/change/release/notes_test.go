@@ -8,9 +8,9 @@ import (
 
 var headings = release.Headings{New: "New", Solved: "Solved", Outage: "Meanwhile"}
 
-func TestNotesTellWhatAReleaseContains(t *testing.T) {
+func TestNotesListTheContentOfARelease(t *testing.T) {
 	client := release.Item{Number: "CHG-LYO-00001", Title: "VPN client 5.2", Reason: "\n- Older ones lose their tunnel.\n\nMore of it."}
-	got := release.Notes(release.Content{
+	got := release.DraftNotes(release.Content{
 		Changes: []release.Item{client, {Title: "New icons"}},
 		Fixes:   []release.Item{{Number: "PRB-LYO-00001", Title: "The tunnel breaks"}},
 		Outage:  []release.Item{{Title: "VPN client 5.2"}},
@@ -33,7 +33,7 @@ func TestNotesTellWhatAReleaseContains(t *testing.T) {
 }
 
 func TestAnEmptyReleaseHasNoNotes(t *testing.T) {
-	if got := release.Notes(release.Content{}, headings); got != "" {
+	if got := release.DraftNotes(release.Content{}, headings); got != "" {
 		t.Errorf("got %q", got)
 	}
 }

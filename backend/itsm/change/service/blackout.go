@@ -38,7 +38,7 @@ func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) 
 		}
 		own := slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Record != id })
 		if label, blocked := movedIntoBlackout(d, state, own); blocked {
-			return &record.Reason{Code: string(fault.Invalid), Sentence: change.BlackoutRefusal(label), Speaks: true}, nil
+			return &record.Reason{Code: string(fault.Invalid), Sentence: change.BlackoutRefusal(label), KeepComments: true}, nil
 		}
 	}
 	return nil, nil
@@ -49,7 +49,7 @@ func reschedules(m record.Mutation) bool {
 }
 
 func approves(m record.Mutation) bool {
-	return m.Field == trait.FieldVotes && approval.VoteIn(m.Value, record.ID{}, 0).Yes
+	return m.Field == trait.FieldVotes && approval.DecodeVote(m.Value, record.ID{}, 0).Yes
 }
 
 // movedIntoBlackout reports whether mutations leave a planned change in a blackout without reducing the overlap, and returns the
@@ -61,10 +61,10 @@ func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mut
 		with = append(with, record.Pair{Field: field, Value: given[field]})
 	}
 	value := desk.ValuesAfter(state, with)
-	if !change.Planning(value(trait.FieldStatus).AsText()) {
+	if !change.NeedsConflictCheck(value(trait.FieldStatus).AsText()) {
 		return "", false
 	}
-	planned := change.PlannedAs(state, value)
+	planned := change.ScheduleOf(state, value)
 	for _, m := range mutations {
 		switch {
 		case m.Field != change.FieldAssets:
@@ -75,9 +75,9 @@ func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mut
 		}
 	}
 	windows := windowsInForce(d)
-	label, overlap := change.Blocked(planned, windows)
+	label, overlap := change.BlockingBlackout(planned, windows)
 	// Forms save start and end one at a time, so an edit that only shortens an existing overlap is allowed.
-	_, before := change.Blocked(change.PlannedAs(state, state.Shown), windows)
+	_, before := change.BlockingBlackout(change.ScheduleOf(state, state.Shown), windows)
 	return label, overlap > 0 && overlap >= before
 }
 
@@ -87,17 +87,17 @@ func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	if state.Kind != change.Change || state.Archived || state.Text(trait.FieldStatus) != change.Scheduled {
 		return record.Draft{}, false
 	}
-	planned := change.PlannedAs(state, state.Shown)
-	label, overlap := change.Blocked(planned, windowsInForce(d))
-	machine, hasWorkflow := d.MachineOf(state)
+	planned := change.ScheduleOf(state, state.Shown)
+	label, overlap := change.BlockingBlackout(planned, windowsInForce(d))
+	machine, hasWorkflow := d.WorkflowOf(state)
 	if overlap == 0 || !planned.End.After(now) || !hasWorkflow || machine.Allowed(change.Scheduled, machine.Initial()) != nil {
 		return record.Draft{}, false
 	}
 	step := record.Mutation{
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
 	}
-	state.Complete(&step)
-	if d.Transitions().MissingFor(state, []record.Mutation{step}, false) != "" {
+	state.FillSeen(&step)
+	if d.Transitions().TransitionProblem(state, []record.Mutation{step}, false) != "" {
 		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
 	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."

@@ -16,13 +16,13 @@ import (
 // changeFact records when a change was closed and whether it succeeded.
 func changeFact(c *desk.FactContext, f *metrics.Fact) error {
 	state := c.State
-	if state.Archived || state.Text(change.FieldCloseCode) == "" || c.Desk.PhaseOf(state) != string(workflow.Closed) {
+	if state.Archived || state.Text(change.FieldClosureCode) == "" || c.Desk.PhaseOf(state) != string(workflow.Closed) {
 		return nil
 	}
 	f.Keys[metrics.Category] = state.Text(change.FieldType)
 	f.Keys[metrics.Service] = cmp.Or(uuid.UUIDs(state.Refs(change.FieldServices)).Strings()...)
-	succeeded := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldCloseCode))
+	succeeded := slices.Contains([]string{change.Successful, change.WithIssues}, state.Text(change.FieldClosureCode))
 	closed := cmp.Or(state.Time(trait.FieldClosedAt), state.Origin(trait.FieldStatus).When().Time())
-	f.Note(metrics.Changed, closed, metrics.Whether(succeeded))
+	f.AddValue(metrics.ChangeClosed, closed, metrics.BoolValue(succeeded))
 	return nil
 }

@@ -15,18 +15,18 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(change.Kinds(), meeting.Kinds(), release.Kinds()),
-		Workflows: slices.Concat(change.Lifecycles(), meeting.Lifecycles(), release.Lifecycles()),
+		Workflows: slices.Concat(change.Workflows(), meeting.Workflows(), release.Workflows()),
 		Rules: map[string]desk.KindRules{
 			change.Change: {
-				Required:  change.Lacking,
+				Required:  change.MissingFields,
 				Objection: changeObjection,
 				Timer:     &desk.Timer{States: []string{change.Scheduled}, Due: unscheduleWhenDue},
 				Approval: desk.ApprovalRules{
-					Default: change.UsualApproval, OwnerRequests: true, IsUrgent: change.IsEmergency, HoldField: change.FieldOnHold,
-					Represented: meeting.ChairedBy,
+					Default: change.DefaultApproval, OwnerRequests: true, IsUrgent: change.IsEmergency, HoldField: change.FieldOnHold,
+					Represented: meeting.RepresentedBy,
 				},
 			},
-			release.Release: {Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.UsualApproval, OwnerRequests: true}},
+			release.Release: {Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.DefaultApproval, OwnerRequests: true}},
 		},
 		Fields:  desk.FieldRules{SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."}},
 		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},

@@ -16,10 +16,10 @@ import (
 func changeObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
 	switch {
 	case d.Tables() == nil:
-	case change.Planning(to):
-		return scheduleObjection(d, change.PlannedAs(state, value))
+	case change.NeedsConflictCheck(to):
+		return scheduleObjection(d, change.ScheduleOf(state, value))
 	case to == change.Implement:
-		return startObjection(d, change.PlannedAs(state, value))
+		return startObjection(d, change.ScheduleOf(state, value))
 	}
 	return nil, ""
 }
@@ -29,12 +29,12 @@ func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	around := SurroundingsOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
-	for _, conflict := range around.Clashes(planned) {
-		if conflict.Reason == change.InBlackout && !conflict.Overrides {
+	around := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
+	for _, conflict := range around.Conflicts(planned) {
+		if conflict.Reason == change.InBlackout && !conflict.Overridable {
 			return nil, change.BlackoutRefusal(conflict.Label)
 		}
-		required = []string{change.FieldClashReason}
+		required = []string{change.FieldConflictReason}
 	}
 	return required, ""
 }
@@ -63,7 +63,7 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.Field
 	}
 	var titles []string
 	for _, id := range state.Refs(release.FieldChanges) {
-		if one, err := d.Store().View(id); err == nil && one != nil && change.Unapproved(one.Shown(trait.FieldStatus).AsText()) {
+		if one, err := d.Store().View(id); err == nil && one != nil && change.IsBeforeApproval(one.Shown(trait.FieldStatus).AsText()) {
 			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
 		}
 	}

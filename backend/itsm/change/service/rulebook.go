@@ -10,10 +10,10 @@ import (
 
 // ExtendRulebook makes the desk derive a change's computed fields by the configured change rules.
 func ExtendRulebook(c *config.Configuration, rules *desk.Rulebook) {
-	if rules.Follows == nil {
-		rules.Follows = map[string]func(desk.Said) map[string]record.Value{}
+	if rules.Derived == nil {
+		rules.Derived = map[string]func(desk.DerivationInput) map[string]record.Value{}
 	}
-	rules.Follows[change.Change] = func(fields desk.Said) map[string]record.Value {
-		return changeconfig.Rules(c).Follows(fields.Value, change.FactsOf(fields.Value, fields.Elements, fields.Of, fields.Written))
+	rules.Derived[change.Change] = func(fields desk.DerivationInput) map[string]record.Value {
+		return changeconfig.Rules(c).DeriveRisk(fields.Value, change.FactsOf(fields.Value, fields.Elements, fields.Lookup, fields.Created))
 	}
 }

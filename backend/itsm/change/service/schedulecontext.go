@@ -23,11 +23,11 @@ const conflictDistance = 2
 
 // ScheduleContextOf returns what a change is checked against for schedule conflicts: the other planned changes that end after from, the
 // maintenance windows and blackouts, and the relations between assets.
-func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
-	around := &change.Surroundings{Near: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
+func ScheduleContextOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Schedule {
+	around := &change.Schedule{RelatedAssets: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
-	for _, id := range table.Having(map[string][]string{query.FacetPhase: underWay}) {
+	for _, id := range table.Matching(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
 		if listed && clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
 			around.Others = append(around.Others, PlannedRow(table, &row))
@@ -42,8 +42,8 @@ func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows
 	for i := range rules.Periods {
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
-		if !period.ForAll() {
-			window.Fits = impact.MemoizeByID(func(id record.ID) bool { return periodAppliesTo(d, tables, period, id) })
+		if !period.AppliesToAll() {
+			window.AssetFilter = impact.MemoizeByID(func(id record.ID) bool { return periodAppliesTo(d, tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
@@ -96,8 +96,8 @@ func periodAppliesTo(d *desk.Desk, tables *query.Tables, period *change.Period, 
 			return true
 		}
 	}
-	records := d.Shelf()
-	if len(period.Assets) > 0 && d.Refers(records.One(id), period.File, period.Assets...) {
+	records := d.Records()
+	if len(period.Assets) > 0 && d.Refers(records.Get(id), period.File, period.Assets...) {
 		return true
 	}
 	if len(period.Services) == 0 {
@@ -106,6 +106,6 @@ func periodAppliesTo(d *desk.Desk, tables *query.Tables, period *change.Period, 
 	graph := impact.Walk([]record.ID{id}, impact.Breaks, tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
 	return slices.ContainsFunc(graph.Nodes, func(node impact.Node) bool {
 		service, here := tables.Row(node.ID)
-		return here && service.Kind == catalog.Service && d.Refers(records.One(node.ID), period.File, period.Services...)
+		return here && service.Kind == catalog.Service && d.Refers(records.Get(node.ID), period.File, period.Services...)
 	})
 }

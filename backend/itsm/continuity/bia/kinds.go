@@ -42,7 +42,7 @@ var horizons = []record.Choice{
 }
 
 // RTOField defines the field for the recovery time objective.
-func RTO() record.Definition {
+func RTOField() record.Definition {
 	return record.Definition{Name: FieldRTO, Label: "Minutes until back (RTO)", Rule: record.RuleRegister, Type: record.TypeInteger}
 }
 
@@ -53,7 +53,7 @@ func Kinds() []record.Kind {
 		{Name: FieldService, Label: "Service", Rule: register, Type: record.TypeRef, Target: "service", Facet: true},
 		{Name: FieldAsset, Label: "Asset", Rule: register, Type: record.TypeRef, Target: "asset", Filter: true},
 		{Name: FieldNeeds, Label: "Needs these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
-		RTO(),
+		RTOField(),
 		{Name: FieldRPO, Label: "Minutes of data loss (RPO)", Rule: register, Type: record.TypeInteger},
 		{Name: FieldMinimumService, Label: "Least service", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		{Name: FieldHourlyLoss, Label: "Loss per hour", Rule: register, Type: record.TypeMoney},
@@ -66,6 +66,6 @@ func Kinds() []record.Kind {
 	}
 	return []record.Kind{trait.Compose(
 		record.Kind{Name: Kind, Label: "Impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: fields},
-		trait.Numbered, trait.Titled, trait.Owned, trait.Discussed, trait.Linked,
+		trait.Numbered, trait.Titled, trait.Owned, trait.HasComments, trait.Linked,
 	)}
 }

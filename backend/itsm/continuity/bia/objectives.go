@@ -64,7 +64,7 @@ func MaxTolerableDowntime(analysis *record.State) (minutes int) {
 }
 
 // Dependencies returns everything that the subject of an analysis depends on, nearest first.
-func Needs(analysis *record.State, relations impact.Relations) []record.ID {
+func Dependencies(analysis *record.State, relations impact.Relations) []record.ID {
 	from, subject := analysis.Refs(FieldNeeds), Subject(analysis)
 	if subject != (record.ID{}) && !slices.Contains(from, subject) {
 		from = append(from, subject)
@@ -82,24 +82,24 @@ const (
 // Contradiction is an objective that cannot be met.
 type Contradiction struct {
 	Kind             string
-	On               record.ID // the dependency; zero for ExceedsTolerableDowntime
-	Wanted, Promised int       // minutes
+	Dependency       record.ID // the dependency; zero for ExceedsTolerableDowntime
+	Required, Actual int       // minutes
 }
 
 // Contradictions checks an analysis against its own maximum tolerable downtime and against the objectives of its dependencies.
 func Contradictions(analysis *record.State, needs []record.ID, objectives map[record.ID]Objective) (found []Contradiction) {
 	own, tolerable := ObjectiveOf(analysis), MaxTolerableDowntime(analysis)
 	if tolerable > 0 && own.RTO > tolerable {
-		found = append(found, Contradiction{Kind: ExceedsTolerableDowntime, Wanted: tolerable, Promised: own.RTO})
+		found = append(found, Contradiction{Kind: ExceedsTolerableDowntime, Required: tolerable, Actual: own.RTO})
 	}
 	wanted := cmp.Or(own.RTO, tolerable)
 	for _, id := range needs {
 		theirs := objectives[id]
 		if wanted > 0 && theirs.RTO > wanted {
-			found = append(found, Contradiction{Kind: DependencyRTOTooLong, On: id, Wanted: wanted, Promised: theirs.RTO})
+			found = append(found, Contradiction{Kind: DependencyRTOTooLong, Dependency: id, Required: wanted, Actual: theirs.RTO})
 		}
 		if own.HasRPO && theirs.RPO > own.RPO {
-			found = append(found, Contradiction{Kind: DependencyRPOTooLong, On: id, Wanted: own.RPO, Promised: theirs.RPO})
+			found = append(found, Contradiction{Kind: DependencyRPOTooLong, Dependency: id, Required: own.RPO, Actual: theirs.RPO})
 		}
 	}
 	return found

@@ -42,14 +42,14 @@ func rulesShape() config.Shape {
 
 // loadRules loads the rules. Whatever the file leaves out keeps its default.
 func loadRules(l *config.Loader) *major.Rules {
-	rules := major.UsualRules()
+	rules := major.DefaultRules()
 	d := l.Read(majorIncidentsFile, &rules)
 	if d == nil {
 		return &rules
 	}
 	defer l.Collect(d)
-	if rules.UpdateMinutes < 1 || rules.UpdateMinutes > major.UpdateMinutesMax {
-		d.AddProblem("update_minutes", "People are told every 1 to "+strconv.Itoa(major.UpdateMinutesMax)+" minutes.", nil)
+	if rules.UpdateMinutes < 1 || rules.UpdateMinutes > major.MaxUpdateMinutes {
+		d.AddProblem("update_minutes", "People are told every 1 to "+strconv.Itoa(major.MaxUpdateMinutes)+" minutes.", nil)
 	}
 	return &rules
 }

@@ -13,20 +13,20 @@ import (
 )
 
 // ImpactAnalysis is the result of checking a business impact analysis against the dependency graph.
-type Analysis struct {
-	Needs          []Need          `json:"needs" doc:"all its hard dependencies, nearest first"`
-	Contradictions []Contradiction `json:"contradictions"`
+type ImpactAnalysis struct {
+	Needs          []RecoveryDependency `json:"needs" doc:"all its hard dependencies, nearest first"`
+	Contradictions []ObjectiveConflict  `json:"contradictions"`
 }
 
 // RecoveryDependency is a required service or asset with its RTO and RPO in minutes.
-type Need struct {
+type RecoveryDependency struct {
 	Record api.Ref `json:"record"`
 	RTO    int     `json:"rto" doc:"0 if there is none"`
 	RPO    *int    `json:"rpo,omitempty"`
 }
 
 // ObjectiveConflict is a recovery objective that cannot be met. Times are in minutes.
-type Contradiction struct {
+type ObjectiveConflict struct {
 	Kind     string   `json:"kind" enum:"rto,rpo,harm" doc:"rto: a dependency recovers later; rpo: a dependency loses more data; harm: its own RTO exceeds the tolerable downtime"`
 	Analysis api.Ref  `json:"analysis"`
 	On       *api.Ref `json:"on,omitempty"`
@@ -35,19 +35,19 @@ type Contradiction struct {
 }
 
 func (s routes) registerAnalyses(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", api.WithReading(s.Server, getImpactAnalysis))
+	api.Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", api.WithReadContext(s.Server, getImpactAnalysis))
 }
 
-func getImpactAnalysis(ctx context.Context, r *api.Reading, in *api.ByID) (Analysis, error) {
+func getImpactAnalysis(ctx context.Context, r *api.ReadContext, in *api.ByID) (ImpactAnalysis, error) {
 	state, err := r.Find(ctx, bia.Kind, in.ID)
 	if err != nil {
-		return Analysis{}, err
+		return ImpactAnalysis{}, err
 	}
-	needs := bia.Needs(state, r.Tables.Relations)
-	view := Analysis{Needs: []Need{}, Contradictions: objectiveConflicts(r, state, needs)}
+	needs := bia.Dependencies(state, r.Tables.Relations)
+	view := ImpactAnalysis{Needs: []RecoveryDependency{}, Contradictions: objectiveConflicts(r, state, needs)}
 	for _, id := range needs {
-		objective := continuityservice.Objectives(r.Shelf)[id]
-		view.Needs = append(view.Needs, Need{Record: *r.Ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
+		objective := continuityservice.RecoveryObjectives(r.Cache)[id]
+		view.Needs = append(view.Needs, RecoveryDependency{Record: *r.Ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
 	}
 	return view, nil
 }
@@ -59,10 +59,10 @@ func rpoOf(objective bia.Objective) *int {
 	return &objective.RPO
 }
 
-func objectiveConflicts(r *api.Reading, analysis *record.State, needs []record.ID) []Contradiction {
-	views := []Contradiction{}
-	for _, found := range bia.Contradictions(analysis, needs, continuityservice.Objectives(r.Shelf)) {
-		views = append(views, Contradiction{Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.On), Wanted: found.Wanted, Promised: found.Promised})
+func objectiveConflicts(r *api.ReadContext, analysis *record.State, needs []record.ID) []ObjectiveConflict {
+	views := []ObjectiveConflict{}
+	for _, found := range bia.Contradictions(analysis, needs, continuityservice.RecoveryObjectives(r.Cache)) {
+		views = append(views, ObjectiveConflict{Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.Dependency), Wanted: found.Required, Promised: found.Actual})
 	}
 	return views
 }

@@ -21,16 +21,16 @@ import (
 
 // RoleContact is an emergency role with the contact details of its holder and deputy.
 type RoleContact struct {
-	Role     api.Ref  `json:"role"`
-	Holder   *Reach   `json:"holder,omitempty"`
-	Deputy   *Reach   `json:"deputy,omitempty"`
-	Hotline  string   `json:"hotline"`
-	CalledBy *api.Ref `json:"calledBy,omitempty"`
-	Depth    int      `json:"depth" doc:"its depth in the call tree"`
+	Role     api.Ref           `json:"role"`
+	Holder   *EmergencyContact `json:"holder,omitempty"`
+	Deputy   *EmergencyContact `json:"deputy,omitempty"`
+	Hotline  string            `json:"hotline"`
+	CalledBy *api.Ref          `json:"calledBy,omitempty"`
+	Depth    int               `json:"depth" doc:"its depth in the call tree"`
 }
 
 // EmergencyContact is a person's emergency phone number.
-type Reach struct {
+type EmergencyContact struct {
 	Person    api.Ref   `json:"person"`
 	Phone     string    `json:"phone"`
 	Confirmed time.Time `json:"confirmed,omitzero"`
@@ -39,8 +39,8 @@ type Reach struct {
 
 // CallTree lists all roles, each followed by the roles that it calls.
 type CallTree struct {
-	Contacts []RoleContact `json:"contacts"`
-	Own      *Reach        `json:"own,omitempty"`
+	Contacts []RoleContact     `json:"contacts"`
+	Own      *EmergencyContact `json:"own,omitempty"`
 }
 
 type confirmInput struct {
@@ -50,18 +50,18 @@ type confirmInput struct {
 }
 
 func (s routes) registerContacts(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", api.WithReading(s.Server, getCallTree))
-	api.Handle(router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", api.WithReading(s.Server, confirmContact))
+	api.Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", api.WithReadContext(s.Server, getCallTree))
+	api.Handle(router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", api.WithReadContext(s.Server, confirmContact))
 }
 
-func getCallTree(_ context.Context, r *api.Reading, _ *api.None) (CallTree, error) {
+func getCallTree(_ context.Context, r *api.ReadContext, _ *api.None) (CallTree, error) {
 	return CallTree{Contacts: callTreeContacts(r), Own: emergencyContact(r, r.Actor.Person)}, nil
 }
 
-func callTreeContacts(r *api.Reading) []RoleContact {
+func callTreeContacts(r *api.ReadContext) []RoleContact {
 	var roles []plan.Role
-	for _, state := range r.Shelf.All(plan.KindRole, nil) {
-		role, _ := plan.RoleOf(r.Shelf, state.ID)
+	for _, state := range r.Cache.Find(plan.KindRole, nil) {
+		role, _ := plan.RoleOf(r.Cache, state.ID)
 		roles = append(roles, role)
 	}
 	contacts := []RoleContact{}
@@ -74,26 +74,26 @@ func callTreeContacts(r *api.Reading) []RoleContact {
 }
 
 // roleContact returns the contact details of a role, or nil if the role does not exist.
-func roleContact(r *api.Reading, id record.ID) *RoleContact {
-	role, there := plan.RoleOf(r.Shelf, id)
+func roleContact(r *api.ReadContext, id record.ID) *RoleContact {
+	role, there := plan.RoleOf(r.Cache, id)
 	if !there {
 		return nil
 	}
 	return &RoleContact{Role: *r.Ref(id), Holder: emergencyContact(r, role.Holder), Deputy: emergencyContact(r, role.Deputy), Hotline: role.Hotline, CalledBy: r.Ref(role.CalledBy)}
 }
 
-func emergencyContact(r *api.Reading, id record.ID) *Reach {
-	person := r.Shelf.One(id)
+func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
+	person := r.Cache.Get(id)
 	if person == nil {
 		return nil
 	}
-	return &Reach{
+	return &EmergencyContact{
 		Person: *r.Ref(id), Phone: cmp.Or(person.Shown(identity.FieldEmergencyPhone).AsText(), person.Shown(identity.FieldPhone).AsText()),
 		Confirmed: person.Time(identity.FieldConfirmedAt), Stale: identity.ContactStale(person, r.AsOf),
 	}
 }
 
-func confirmContact(ctx context.Context, r *api.Reading, in *confirmInput) (api.RecordView, error) {
+func confirmContact(ctx context.Context, r *api.ReadContext, in *confirmInput) (api.RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return api.RecordView{}, fault.New(fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.")
 	}
@@ -101,8 +101,8 @@ func confirmContact(ctx context.Context, r *api.Reading, in *confirmInput) (api.
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
-		me.Setting(identity.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
-		me.Setting(identity.FieldConfirmedAt, record.Instant(clock.At(r.AsOf))),
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: me.ID, Mutations: []record.Mutation{
+		me.SetMutation(identity.FieldEmergencyPhone, record.Text(strings.TrimSpace(in.Body.Phone))),
+		me.SetMutation(identity.FieldConfirmedAt, record.Instant(clock.At(r.AsOf))),
 	}}))
 }

@@ -19,63 +19,63 @@ import (
 
 // Emergencies lists the running events and major incidents, and the user's open continuity duties.
 type Emergencies struct {
-	Events    []RunningEvent `json:"events"`
-	Majors    []OpenMajor    `json:"majors"`
-	Exercises []DueExercise  `json:"exercises" doc:"exercises of your plans that are due within 30 days"`
-	Confirm   *Reach         `json:"confirm,omitempty" doc:"you hold a role, and have to confirm your number"`
-	Pack      string         `json:"pack,omitempty" doc:"why the emergency pack of this device is not current"`
+	Events    []RunningEvent    `json:"events"`
+	Majors    []OpenMajor       `json:"majors"`
+	Exercises []DueExercise     `json:"exercises" doc:"exercises of your plans that are due within 30 days"`
+	Confirm   *EmergencyContact `json:"confirm,omitempty" doc:"you hold a role, and have to confirm your number"`
+	Pack      string            `json:"pack,omitempty" doc:"why the emergency pack of this device is not current"`
 }
 
 // RunningEvent is a continuity event that has not ended.
 type RunningEvent struct {
-	Event api.LinkedView `json:"event"`
-	Real  bool           `json:"real"`
-	Start time.Time      `json:"start"`
-	Yours []string       `json:"yours" doc:"the titles of the steps that need your action"`
+	Event api.RecordSummary `json:"event"`
+	Real  bool              `json:"real"`
+	Start time.Time         `json:"start"`
+	Yours []string          `json:"yours" doc:"the titles of the steps that need your action"`
 }
 
 // DueExercise is a plan that is due for an exercise.
 type DueExercise struct {
-	Plan api.LinkedView `json:"plan"`
-	Due  time.Time      `json:"due"`
+	Plan api.RecordSummary `json:"plan"`
+	Due  time.Time         `json:"due"`
 }
 
 // exerciseReminderLead is how long before an exercise the plan's owner is reminded.
 const exerciseReminderLead = 30 * 24 * time.Hour
 
 func (s routes) registerEmergencies(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", api.WithReading(s.Server, listEmergencies))
+	api.Handle(router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", api.WithReadContext(s.Server, listEmergencies))
 }
 
-func listEmergencies(_ context.Context, r *api.Reading, _ *api.None) (Emergencies, error) {
+func listEmergencies(_ context.Context, r *api.ReadContext, _ *api.None) (Emergencies, error) {
 	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: packStatus(r.Services).Trouble}
-	for _, state := range r.Shelf.All(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+	for _, state := range r.Cache.Find(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 		view.Majors = append(view.Majors, openMajor(r, state))
 	}
 	me := r.Actor.Person
-	for _, state := range r.Shelf.Naming(plan.KindPlan, trait.FieldOwner, me) {
-		last, _ := plan.Exercised(r.Shelf, state.ID)
+	for _, state := range r.Cache.Referring(plan.KindPlan, trait.FieldOwner, me) {
+		last, _ := plan.LastExercise(r.Cache, state.ID)
 		if due := plan.ExerciseDue(state, last); !due.IsZero() && due.Sub(r.AsOf) < exerciseReminderLead {
-			view.Exercises = append(view.Exercises, DueExercise{Plan: r.LinkedView(state.ID), Due: due})
+			view.Exercises = append(view.Exercises, DueExercise{Plan: r.RecordSummary(state.ID), Due: due})
 		}
 	}
-	roles := slices.Concat(r.Shelf.Naming(plan.KindRole, plan.FieldHolder, me), r.Shelf.Naming(plan.KindRole, plan.FieldDeputy, me))
+	roles := slices.Concat(r.Cache.Referring(plan.KindRole, plan.FieldHolder, me), r.Cache.Referring(plan.KindRole, plan.FieldDeputy, me))
 	if reach := emergencyContact(r, me); len(roles) > 0 && reach != nil && reach.Stale {
 		view.Confirm = reach
 	}
 	return view, nil
 }
 
-func runningEvents(r *api.Reading) []RunningEvent {
+func runningEvents(r *api.ReadContext) []RunningEvent {
 	running, seen := []RunningEvent{}, map[record.ID]bool{}
-	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {
-		records := plan.RecordsOf(r.Shelf, state)
+	for _, state := range r.Cache.Find(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {
+		records := plan.RecordsOf(r.Cache, state)
 		if seen[records[0].ID] {
 			continue
 		}
 		seen[records[0].ID] = true
 		view := eventView(r, plan.EventOf(records))
-		one := RunningEvent{Event: r.LinkedView(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
+		one := RunningEvent{Event: r.RecordSummary(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
 		for _, step := range view.Steps {
 			if len(step.Given) > 1 || step.Mine && (step.Status == string(plan.Ready) || step.Status == string(plan.UnderWay)) {
 				one.Yours = append(one.Yours, step.Title)

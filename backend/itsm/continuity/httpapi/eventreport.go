@@ -24,11 +24,11 @@ var eventLabels = map[string]string{
 }
 
 // eventPDF prints the report of an event in place of its fields.
-func eventPDF(ctx context.Context, r *api.Reading, in *api.PDFInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, Reader: in.Reader}, localizer)
+func eventPDF(ctx context.Context, r *api.ReadContext, in *api.PDFInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, LocaleParams: in.LocaleParams}, localizer)
 }
 
-func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
+func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
 	event, err := findEvent(ctx, r, in.ID)
 	if err != nil {
 		return nil, err
@@ -71,7 +71,9 @@ func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, loc
 	return api.DownloadPDF(letter.Title, p)
 }
 
-func (step *CourseStep) numberedTitle() string { return strconv.Itoa(step.Number) + ". " + step.Title }
+func (step *RecoveryStep) numberedTitle() string {
+	return strconv.Itoa(step.Number) + ". " + step.Title
+}
 
 // compareWithObjective describes whether a duration met its objective. Both are in minutes.
 func compareWithObjective(s api.Localizer, actual, objective int) string {
@@ -88,12 +90,12 @@ func compareWithRTO(s api.Localizer, actual, rto int) string {
 	return compareWithObjective(s, actual, rto)
 }
 
-func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, localizer api.Localizer) {
+func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer api.Localizer) {
 	facts := []pdf.Field{{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)}, {Name: localizer.Translate("End"), Value: localizer.TimeOfDay(&view.Ended, time.Time{})}}
 	switch {
 	case view.Ended.IsZero():
 		p.Text(localizer.Translate("It still runs: what is not done yet is a forecast."))
-	case plan.CalledOff(event.Records):
+	case plan.IsCancelled(event.Records):
 		p.Text(localizer.Translate("It was called off."))
 		p.Fields(facts)
 		return
@@ -104,7 +106,7 @@ func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, localizer ap
 	)
 	if view.DataLost != nil {
 		facts = append(facts, pdf.Field{Name: localizer.Translate("Data lost"), Value: localizer.Minutes(*view.DataLost)})
-		facts = append(facts, pdf.Field{Name: localizer.Translate("Last copy"), Value: localizer.DateTime(event.LastCopy)})
+		facts = append(facts, pdf.Field{Name: localizer.Translate("Last copy"), Value: localizer.DateTime(event.LastBackup)})
 	}
 	p.Fields(facts)
 	services := localizer.NewTable("Service", "Back after", "RTO", "RPO")
@@ -120,7 +122,7 @@ func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, localizer ap
 	}
 }
 
-func printDelays(p *pdf.Paper, view *EventView, localizer api.Localizer) {
+func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 	late := localizer.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
 	for _, step := range view.Steps {
 		if step.Late == 0 {
@@ -141,7 +143,7 @@ func printDelays(p *pdf.Paper, view *EventView, localizer api.Localizer) {
 	}
 }
 
-func printSteps(p *pdf.Paper, view *EventView, localizer api.Localizer) {
+func printSteps(p *pdf.Document, view *EventView, localizer api.Localizer) {
 	steps := localizer.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
 	for _, step := range view.Steps {
 		status := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[step.Status]), strings.Join(step.Given, " / "))

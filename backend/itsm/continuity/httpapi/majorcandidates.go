@@ -22,9 +22,9 @@ import (
 
 // MajorCandidate is an incident with the reasons why it may be a major incident.
 type MajorCandidate struct {
-	Incident api.LinkedView  `json:"incident"`
-	Reasons  []string        `json:"reasons" enum:"priority,service,parts" doc:"the rules that propose it"`
-	Major    *api.LinkedView `json:"major,omitempty" doc:"the major incident, if this incident or its parent was proposed as one"`
+	Incident api.RecordSummary  `json:"incident"`
+	Reasons  []string           `json:"reasons" enum:"priority,service,parts" doc:"the rules that propose it"`
+	Major    *api.RecordSummary `json:"major,omitempty" doc:"the major incident, if this incident or its parent was proposed as one"`
 }
 
 // MajorCandidates lists the candidates that nobody has decided on, newest first.
@@ -40,7 +40,7 @@ const (
 
 var unresolvedPhases = []string{string(workflow.Open), string(workflow.Paused)}
 
-func listMajorCandidates(_ context.Context, r *api.Reading, _ *api.None) (MajorCandidates, error) {
+func listMajorCandidates(_ context.Context, r *api.ReadContext, _ *api.None) (MajorCandidates, error) {
 	found := MajorCandidates{Candidates: []MajorCandidate{}}
 	newest := query.Request{
 		Filters: map[string][]string{query.FacetKind: {ticket.Incident}, query.FacetPhase: unresolvedPhases},
@@ -55,19 +55,19 @@ func listMajorCandidates(_ context.Context, r *api.Reading, _ *api.None) (MajorC
 		among = min(among, page.Total)
 		for i := range page.Rows {
 			if row := &page.Rows[i]; len(majorReasons(r, row)) > 0 && findMajorIncident(r, row.ID) == nil {
-				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.LinkedView(row.ID), Reasons: majorReasons(r, row)})
+				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.RecordSummary(row.ID), Reasons: majorReasons(r, row)})
 			}
 		}
 	}
 	return found, nil
 }
 
-func getMajorCandidate(ctx context.Context, r *api.Reading, in *api.ByID) (MajorCandidate, error) {
+func getMajorCandidate(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorCandidate, error) {
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return MajorCandidate{}, err
 	}
-	view := MajorCandidate{Incident: r.LinkedView(incident.ID), Reasons: []string{}, Major: findMajorIncident(r, incident.ID)}
+	view := MajorCandidate{Incident: r.RecordSummary(incident.ID), Reasons: []string{}, Major: findMajorIncident(r, incident.ID)}
 	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolvedPhases, r.Desk.PhaseOf(incident)) {
 		view.Reasons = majorReasons(r, &row)
 	}
@@ -75,23 +75,23 @@ func getMajorCandidate(ctx context.Context, r *api.Reading, in *api.ByID) (Major
 }
 
 // majorReasons returns the rules by which an incident qualifies as a major incident.
-func majorReasons(r *api.Reading, row *query.Row) []string {
+func majorReasons(r *api.ReadContext, row *query.Row) []string {
 	table, class := r.Tables.For(ticket.Incident), ""
-	if id, err := api.ParseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.Shelf.One(id) != nil {
-		class = r.Shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
+	if id, err := api.ParseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.Cache.Get(id) != nil {
+		class = r.Cache.Get(id).Shown(catalog.FieldContinuityClass).AsText()
 	}
 	// Either record can store a link. Count the links first, since most incidents have too few to be worth reading.
-	rules, parts := continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()), 0
-	if len(table.Values(row, record.FieldLinks))+len(r.Tables.Pointing(row.ID)) >= rules.Parts {
-		parts = len(r.Shelf.LinkedAs(link.HasPart, row.ID))
+	rules, parts := continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()), 0
+	if len(table.Values(row, record.FieldLinks))+len(r.Tables.LinkingTo(row.ID)) >= rules.Parts {
+		parts = len(r.Cache.LinkedAs(link.HasPart, row.ID))
 	}
 	return rules.Reasons(cmp.Or(table.Values(row, trait.FieldPriority)...), class, parts)
 }
 
 // findMajorIncident returns the major incident of a ticket or of its parent, or nil. It prefers one that was not rejected.
-func findMajorIncident(r *api.Reading, id record.ID) (found *api.LinkedView) {
-	for _, incident := range slices.Insert(r.Shelf.LinkedAs(link.PartOf, id), 0, id) {
-		for _, one := range r.LinkedViews(r.Shelf.Naming(major.Kind, major.FieldIncident, incident)) {
+func findMajorIncident(r *api.ReadContext, id record.ID) (found *api.RecordSummary) {
+	for _, incident := range slices.Insert(r.Cache.LinkedAs(link.PartOf, id), 0, id) {
+		for _, one := range r.RecordSummaries(r.Cache.Referring(major.Kind, major.FieldIncident, incident)) {
 			if found == nil || found.Status == major.Rejected {
 				found = &one
 			}

@@ -20,20 +20,20 @@ import (
 
 // OpenMajor is a major incident with its next deadlines.
 type OpenMajor struct {
-	Major     api.LinkedView `json:"major"`
-	UpdateDue time.Time      `json:"updateDue,omitzero"`
-	ReviewDue time.Time      `json:"reviewDue,omitzero"`
-	Yours     bool           `json:"yours" doc:"you lead it, or are responsible for communication while it is active"`
+	Major     api.RecordSummary `json:"major"`
+	UpdateDue time.Time         `json:"updateDue,omitzero"`
+	ReviewDue time.Time         `json:"reviewDue,omitzero"`
+	Yours     bool              `json:"yours" doc:"you lead it, or are responsible for communication while it is active"`
 }
 
 // MajorView is a major incident with its tickets and updates.
 type MajorView struct {
 	OpenMajor
-	Incident api.LinkedView   `json:"incident"`
-	Reports  []api.LinkedView `json:"reports" doc:"the incident and its child tickets"`
-	Others   []api.LinkedView `json:"others" doc:"proposals for the same incident that were made on offline devices"`
-	Public   bool             `json:"public" doc:"the status page shows an ongoing outage for it"`
-	Updates  []MajorUpdate    `json:"updates" doc:"oldest first, including those of the other proposals"`
+	Incident api.RecordSummary   `json:"incident"`
+	Reports  []api.RecordSummary `json:"reports" doc:"the incident and its child tickets"`
+	Others   []api.RecordSummary `json:"others" doc:"proposals for the same incident that were made on offline devices"`
+	Public   bool                `json:"public" doc:"the status page shows an ongoing outage for it"`
+	Updates  []MajorUpdate       `json:"updates" doc:"oldest first, including those of the other proposals"`
 }
 
 // MajorUpdate is a status update that was sent for a major incident.
@@ -47,7 +47,7 @@ type MajorUpdate struct {
 }
 
 // MajorUpdateRequest is a status update to send for a major incident.
-type NewUpdate struct {
+type MajorUpdateRequest struct {
 	Text    string `json:"text"`
 	Callers bool   `json:"callers,omitempty" doc:"send it as a reply on the ticket and all its open child tickets"`
 	Public  bool   `json:"public,omitempty" doc:"publish it on the status page"`
@@ -57,21 +57,21 @@ type NewUpdate struct {
 
 type majorUpdateInput struct {
 	api.ByID
-	Body NewUpdate
+	Body MajorUpdateRequest
 }
 
 func (s routes) registerMajors(router huma.API) {
-	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReading(s.Server, listMajorCandidates))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReading(s.Server, getMajorCandidate))
-	api.Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", api.WithReading(s.Server, proposeMajor))
-	api.Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", api.WithReading(s.Server, getMajor))
-	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReading(s.Server, postMajorUpdate))
+	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReadContext(s.Server, listMajorCandidates))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReadContext(s.Server, getMajorCandidate))
+	api.Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", api.WithReadContext(s.Server, proposeMajor))
+	api.Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", api.WithReadContext(s.Server, getMajor))
+	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReadContext(s.Server, postMajorUpdate))
 }
 
-func openMajor(r *api.Reading, state *record.State) OpenMajor {
-	words := r.Config.Words()
-	view := OpenMajor{Major: r.LinkedView(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state)}
-	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
+func openMajor(r *api.ReadContext, state *record.State) OpenMajor {
+	words := r.Config.Published()
+	view := OpenMajor{Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state)}
+	if resolved := major.InStateSince(state, major.Resolved); !resolved.IsZero() {
 		view.ReviewDue = changeconfig.Rules(words.Configuration()).ReviewDue(resolved)
 	}
 	hasRole := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
@@ -79,15 +79,15 @@ func openMajor(r *api.Reading, state *record.State) OpenMajor {
 	return view
 }
 
-func getMajor(ctx context.Context, r *api.Reading, in *api.ByID) (MajorView, error) {
+func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
 		return MajorView{}, err
 	}
 	incident := state.Shown(major.FieldIncident).AsRef()
-	others := slices.DeleteFunc(r.Shelf.Naming(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
-	view := MajorView{OpenMajor: openMajor(r, state), Incident: r.LinkedView(incident), Others: r.LinkedViews(others), Updates: []MajorUpdate{}}
-	view.Public = slices.ContainsFunc(r.Shelf.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.Of(one).Over(r.AsOf) })
+	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
+	view := MajorView{OpenMajor: openMajor(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{}}
+	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.FromRecord(one).HasEnded(r.AsOf) })
 	for _, one := range append(others, state) {
 		for _, u := range major.Updates(one) {
 			view.Updates = append(view.Updates, MajorUpdate{At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others})
@@ -95,11 +95,11 @@ func getMajor(ctx context.Context, r *api.Reading, in *api.ByID) (MajorView, err
 	}
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
 	reports, err := continuityservice.MajorTickets(r.Desk, state)
-	view.Reports = r.LinkedViews(reports)
+	view.Reports = r.RecordSummaries(reports)
 	return view, err
 }
 
-func proposeMajor(ctx context.Context, r *api.Reading, in *api.ByID) (api.RecordView, error) {
+func proposeMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
@@ -107,14 +107,14 @@ func proposeMajor(ctx context.Context, r *api.Reading, in *api.ByID) (api.Record
 	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
-func postMajorUpdate(ctx context.Context, r *api.Reading, in *majorUpdateInput) (api.RecordView, error) {
+func postMajorUpdate(ctx context.Context, r *api.ReadContext, in *majorUpdateInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
 	}
 	update := continuityservice.MajorUpdate{
-		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()).Interval(state)),
+		Update:       major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
+		ToRequesters: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
 	}
 	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
 		return api.RecordView{}, err

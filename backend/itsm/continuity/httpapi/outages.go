@@ -22,15 +22,15 @@ type knownOutage struct {
 }
 
 // reportedOutages returns the outages that users recorded and that had not ended by from.
-func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
+func reportedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(outage.Kind)
-	for _, id := range table.Having(nil) {
+	for _, id := range table.Matching(nil) {
 		row, listed := table.Row(id)
-		if !listed || (outage.Outage{To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd))}).Over(from) || r.Shelf.One(id) == nil {
+		if !listed || (outage.Outage{To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd))}).HasEnded(from) || r.Cache.Get(id) == nil {
 			continue
 		}
-		state := r.Shelf.One(id)
-		known = append(known, knownOutage{Outage: outage.Of(state), services: state.Refs(outage.FieldServices), view: OutageView{
+		state := r.Cache.Get(id)
+		known = append(known, knownOutage{Outage: outage.FromRecord(state), services: state.Refs(outage.FieldServices), view: OutageView{
 			Outage: *r.Ref(id), Message: state.Shown(outage.FieldMessage).AsText(),
 			Expected: cmp.Or(state.Time(trait.FieldEnd), state.Time(outage.FieldExpected)), NextUpdate: state.Time(outage.FieldNextUpdate),
 		}})
@@ -40,17 +40,17 @@ func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 
 // eventOutages returns an outage for each service that a real continuity event restores. It lasts until the service is back, and is
 // titled with the service's name.
-func eventOutages(r *api.Reading, from time.Time) (known []knownOutage) {
-	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
-		records := plan.RecordsOf(r.Shelf, state)
-		if records[0] != state || plan.CalledOff(records) || (outage.Outage{To: plan.EndOf(records)}).Over(from) {
+func eventOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
+	for _, state := range r.Cache.Find(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
+		records := plan.RecordsOf(r.Cache, state)
+		if records[0] != state || plan.IsCancelled(records) || (outage.Outage{To: plan.EndOf(records)}).HasEnded(from) {
 			continue
 		}
 		event := plan.EventOf(records)
-		forecast := event.Forecast(plan.RolesOf(r.Shelf, event.Steps), cmp.Or(event.Ended, r.AsOf))
-		for _, service := range plan.Services(event.Steps) {
+		forecast := event.Forecast(plan.RolesOf(r.Cache, event.Steps), cmp.Or(event.Ended, r.AsOf))
+		for _, service := range plan.RestoredServices(event.Steps) {
 			one := outage.Outage{Extent: outage.Down, From: event.Start}
-			back := forecast.Back[service]
+			back := forecast.RestoredAt[service]
 			if !event.Ended.IsZero() || back.Before(r.AsOf) {
 				one.To = back
 			}
@@ -63,11 +63,11 @@ func eventOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 
 // alertedOutages derives outages from the critical alerts of each service, merging those that overlap. They are titled with the
 // service's name, because alert texts are not meant for the public.
-func alertedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
+func alertedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(alert.Kind)
 	for _, service := range ServicesInUse(r) {
 		var own []knownOutage
-		for _, id := range table.Having(map[string][]string{alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical}}) {
+		for _, id := range table.Matching(map[string][]string{alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical}}) {
 			row, listed := table.Row(id)
 			if !listed {
 				continue
@@ -76,7 +76,7 @@ func alertedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
 				one.Extent, one.Announced = outage.Maintenance, true
 			}
-			if !one.Over(from) && !one.From.Equal(one.To) {
+			if !one.HasEnded(from) && !one.From.Equal(one.To) {
 				named := api.Ref{ID: id.String(), Kind: alert.Kind, Title: service.Shown(trait.FieldTitle).AsText()}
 				own = append(own, knownOutage{Outage: one, services: []record.ID{service.ID}, view: OutageView{Outage: named}})
 			}

@@ -20,7 +20,7 @@ import (
 
 // packBuilder assembles the chapters of an emergency pack.
 type packBuilder struct {
-	*api.Reading
+	*api.ReadContext
 	order     emergencypack.Order
 	localizer api.Localizer
 	runbooks  []api.Runbook
@@ -37,7 +37,7 @@ const rebuildRunbook = builtInRunbookPrefix + "rebuild-from-a-laptop.md"
 
 // render collects all chapters and writes them to each document.
 func (p *packBuilder) render(ctx context.Context, documents ...api.Document) error {
-	all, err := listPlanRunbooks(ctx, p.Reading, nil)
+	all, err := listPlanRunbooks(ctx, p.ReadContext, nil)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 			one.write(d)
 		}
 	}
-	return p.Shelf.Err()
+	return p.Cache.Err()
 }
 
 func (p *packBuilder) addTable(title string, table pdf.Table) {
@@ -70,7 +70,7 @@ func (p *packBuilder) addTable(title string, table pdf.Table) {
 }
 
 // printable returns the name and phone number, with non-breaking spaces in the number.
-func (reach *Reach) printable(separator string) string {
+func (reach *EmergencyContact) printable(separator string) string {
 	if reach == nil {
 		return ""
 	}
@@ -82,30 +82,30 @@ func (c *RoleContact) printable() string {
 }
 
 func (p *packBuilder) addContacts() {
-	cell := func(reach *Reach) string {
+	cell := func(reach *EmergencyContact) string {
 		if reach != nil && reach.Stale {
 			return reach.printable("\n") + "\n" + p.localizer.Translate("(not confirmed)")
 		}
 		return reach.printable("\n")
 	}
 	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
-	for _, one := range callTreeContacts(p.Reading) {
+	for _, one := range callTreeContacts(p.ReadContext) {
 		table.Rows = append(table.Rows, []string{one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
 	}
 	p.addTable("Call tree", table)
 }
 
 // isForSelectedRole reports whether a step belongs to the role for which the pack is made.
-func (p *packBuilder) isForSelectedRole(step CourseStep) bool {
+func (p *packBuilder) isForSelectedRole(step RecoveryStep) bool {
 	return step.Role != nil && step.Role.Role.ID == p.order.Role
 }
 
 // addPlans adds a chapter for each plan and returns the paths of the runbooks that their steps refer to. Drafts are included and
 // marked, since in an emergency a draft is better than nothing.
 func (p *packBuilder) addPlans() (runbooks []string) {
-	for _, state := range plansInUse(p.Reading) {
-		course, _ := plannedSchedule(p.Reading, state)
-		elsewhere := p.order.Site != "" && !p.Shelf.IsFor(state, plan.FieldSite, p.order.Site)
+	for _, state := range plansInUse(p.ReadContext) {
+		course, _ := plannedSchedule(p.ReadContext, state)
+		elsewhere := p.order.Site != "" && !p.Cache.AppliesToSite(state, plan.FieldSite, p.order.Site)
 		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.isForSelectedRole) {
 			continue
 		}
@@ -125,21 +125,21 @@ func (p *packBuilder) addPlans() (runbooks []string) {
 }
 
 // printPlan writes the steps of a plan in the layout of the emergency pack.
-func printPlan(ctx context.Context, r *api.Reading, d api.Document, state *record.State, localizer api.Localizer) error {
+func printPlan(ctx context.Context, r *api.ReadContext, d api.Document, state *record.State, localizer api.Localizer) error {
 	all, err := listPlanRunbooks(ctx, r, nil)
 	course, _ := plannedSchedule(r, state)
-	(&packBuilder{Reading: r, localizer: localizer, runbooks: all.Runbooks}).writeSchedule(d, course)
-	return cmp.Or(err, r.Shelf.Err())
+	(&packBuilder{ReadContext: r, localizer: localizer, runbooks: all.Runbooks}).writeSchedule(d, course)
+	return cmp.Or(err, r.Cache.Err())
 }
 
-func (p *packBuilder) writeSchedule(d api.Document, course Course) {
+func (p *packBuilder) writeSchedule(d api.Document, course RecoverySchedule) {
 	d.Text(p.localizer.Labelled("Back after", p.localizer.Minutes(course.Recovery)) + " · " + p.localizer.Labelled("Objective", p.localizer.Duration(int64(course.RTO))))
 	for _, step := range course.Steps {
 		p.writeStep(d, step)
 	}
 }
 
-func (p *packBuilder) writeStep(d api.Document, step CourseStep) {
+func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	translate, fact := p.localizer.Translate, p.localizer.Labelled
 	var after, marks, lines []string
 	for _, number := range step.After {
@@ -204,7 +204,7 @@ func (p *packBuilder) addAssets() {
 		wanted[query.FacetSite] = []string{p.order.Site}
 	}
 	network, systems := p.localizer.NewTable("Name", "Address", "Place", "Model"), p.localizer.NewTable("Name", "Address", "Place", "Model")
-	for _, state := range p.Shelf.All(asset.Asset, wanted) {
+	for _, state := range p.Cache.Find(asset.Asset, wanted) {
 		text := func(field string) string { return state.Shown(field).AsText() }
 		class, table := text(asset.FieldClass), &systems
 		if slices.Contains(networkClasses, class) {
@@ -217,7 +217,7 @@ func (p *packBuilder) addAssets() {
 		}
 		table.Rows = append(table.Rows, []string{
 			text(asset.FieldName) + "\n" + p.Label(asset.Asset, asset.FieldClass, class),
-			api.JoinNonEmpty("\n", text(record.OwnPrefix+"ip_address"), text(record.OwnPrefix+"mac_address")),
+			api.JoinNonEmpty("\n", text(record.CustomFieldPrefix+"ip_address"), text(record.CustomFieldPrefix+"mac_address")),
 			api.JoinNonEmpty("\n", text(asset.FieldLocation), api.JoinTitles(p.Refs(hosts))),
 			api.JoinNonEmpty("\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(text(asset.FieldModel), maker+" ")), text(asset.FieldSerial)),
 		})

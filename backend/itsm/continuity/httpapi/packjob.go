@@ -16,7 +16,7 @@ func EmergencyPackJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "emergency-pack", On: scheduler.OnEveryDevice, Interval: packInterval,
 		Run: func(ctx context.Context, env *scheduler.Env) error {
-			scheduler.State[api.Services](env).Pack.Renew(ctx) // the keeper shows its own failures
+			scheduler.State[api.Services](env).EmergencyPack.Refresh(ctx) // the keeper shows its own failures
 			return nil
 		},
 	}

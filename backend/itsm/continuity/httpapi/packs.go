@@ -18,7 +18,7 @@ import (
 )
 
 // PackSettings holds the settings and the status of this device's emergency pack.
-type PackOrder struct {
+type PackSettings struct {
 	emergencypack.Order
 	Encrypted  bool      `json:"encrypted,omitempty"`
 	Passphrase string    `json:"passphrase,omitempty" writeOnly:"true" doc:"at least 12 characters; unchanged if omitted. It is not stored"`
@@ -27,33 +27,33 @@ type PackOrder struct {
 }
 
 func (s routes) registerPacks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", api.WithReading(s.Server, getPackSettings))
-	api.Handle(router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", api.WithReading(s.Server, putPackSettings))
+	api.Handle(router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", api.WithReadContext(s.Server, getPackSettings))
+	api.Handle(router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", api.WithReadContext(s.Server, putPackSettings))
 	api.HandleDownload(router, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", api.MediaPDF, api.WithDocument(s.Server, downloadPackPDF))
 	api.HandleDownload(router, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", api.MediaHTML, api.WithDocument(s.Server, downloadPackHTML))
 }
 
-func packStatus(v *api.Services) PackOrder {
-	settings, err := v.Pack.Kept()
+func packStatus(v *api.Services) PackSettings {
+	settings, err := v.EmergencyPack.State()
 	if err != nil {
 		settings.Trouble = fault.SentenceOf(err)
 	}
-	return PackOrder{Order: settings.Order, Encrypted: settings.Lock != nil, Written: settings.Written, Trouble: settings.Trouble}
+	return PackSettings{Order: settings.Order, Encrypted: settings.Lock != nil, Written: settings.Written, Trouble: settings.Trouble}
 }
 
-func getPackSettings(_ context.Context, r *api.Reading, _ *api.None) (PackOrder, error) {
+func getPackSettings(_ context.Context, r *api.ReadContext, _ *api.None) (PackSettings, error) {
 	return packStatus(r.Services), nil
 }
 
-func putPackSettings(ctx context.Context, r *api.Reading, in *api.Body[PackOrder]) (PackOrder, error) {
+func putPackSettings(ctx context.Context, r *api.ReadContext, in *api.Body[PackSettings]) (PackSettings, error) {
 	if err := validatePackSettings(ctx, r, in.Body.Order); err != nil {
-		return PackOrder{}, err
+		return PackSettings{}, err
 	}
-	err := r.Pack.Place(ctx, in.Body.Order, in.Body.Encrypted, in.Body.Passphrase)
+	err := r.EmergencyPack.Configure(ctx, in.Body.Order, in.Body.Encrypted, in.Body.Passphrase)
 	return packStatus(r.Services), err
 }
 
-func validatePackSettings(ctx context.Context, r *api.Reading, order emergencypack.Order) error {
+func validatePackSettings(ctx context.Context, r *api.ReadContext, order emergencypack.Order) error {
 	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
 		return fault.Newf(fault.Invalid, "api.checkOrder", "No site has the code %q.", order.Site)
@@ -66,43 +66,43 @@ func validatePackSettings(ctx context.Context, r *api.Reading, order emergencypa
 
 // packInput requests a one-off pack. It does not affect the pack that is kept up to date.
 type packInput struct {
-	api.Reader
+	api.LocaleParams
 	Site string `query:"site" doc:"a site's code; defaults to all"`
 	Role string `query:"role" doc:"an emergency role's id; defaults to all"`
 }
 
-func downloadPackPDF(ctx context.Context, r *api.Reading, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	files, err := renderPack(ctx, r, emergencypack.Kept{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, localizer)
-	return api.DownloadBytes(api.MediaPDF, emergencypack.PaperName, files.Paper), err
+func downloadPackPDF(ctx context.Context, r *api.ReadContext, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	files, err := renderPack(ctx, r, emergencypack.State{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, localizer)
+	return api.DownloadBytes(api.MediaPDF, emergencypack.PDFName, files.PDF), err
 }
 
-func downloadPackHTML(ctx context.Context, r *api.Reading, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	settings, err := r.Pack.Kept()
+func downloadPackHTML(ctx context.Context, r *api.ReadContext, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	settings, err := r.EmergencyPack.State()
 	if err != nil {
 		return nil, err
 	}
 	settings.Site, settings.Role = in.Site, in.Role
 	files, err := renderPack(ctx, r, settings, localizer)
-	return api.DownloadBytes(api.MediaHTML, emergencypack.PageName, files.Page), err
+	return api.DownloadBytes(api.MediaHTML, emergencypack.HTMLName, files.HTML), err
 }
 
 // EmergencyPack renders the pack's files from this device's current data.
-func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.Kept) (emergencypack.Files, error) {
-	localizer, err := (&api.Reader{Language: settings.Language, Zone: settings.Zone}).Localizer(v)
+func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.State) (emergencypack.Files, error) {
+	localizer, err := (&api.LocaleParams{Language: settings.Language, Zone: settings.Zone}).Localizer(v)
 	if err != nil {
 		return emergencypack.Files{}, err
 	}
-	return renderPack(ctx, v.NewReading(), settings, localizer)
+	return renderPack(ctx, v.NewReadContext(), settings, localizer)
 }
 
-func renderPack(ctx context.Context, r *api.Reading, settings emergencypack.Kept, localizer api.Localizer) (emergencypack.Files, error) {
+func renderPack(ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer) (emergencypack.Files, error) {
 	letter, err := r.Letterhead(localizer.Translate("Emergency pack"), settings.Site, localizer)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}
 	letter.Large = true
 	sheets, page := pdf.New(letter), htmldoc.New(letter)
-	if err := (&packBuilder{Reading: r, order: settings.Order, localizer: localizer}).render(ctx, sheets, page); err != nil {
+	if err := (&packBuilder{ReadContext: r, order: settings.Order, localizer: localizer}).render(ctx, sheets, page); err != nil {
 		return emergencypack.Files{}, err
 	}
 	var pdf, html bytes.Buffer
@@ -111,8 +111,8 @@ func renderPack(ctx context.Context, r *api.Reading, settings emergencypack.Kept
 	}
 	if settings.Lock != nil {
 		err = page.WriteLocked(&html, settings.Lock, pdf.Bytes())
-		return emergencypack.Files{Page: html.Bytes()}, err
+		return emergencypack.Files{HTML: html.Bytes()}, err
 	}
 	err = page.Write(&html)
-	return emergencypack.Files{Paper: pdf.Bytes(), Page: html.Bytes()}, err
+	return emergencypack.Files{PDF: pdf.Bytes(), HTML: html.Bytes()}, err
 }

@@ -15,37 +15,37 @@ import (
 )
 
 // PaperNumberIssuer is the desktop that issues ticket numbers on paper, elected among the site's connected desktops.
-type NumberKeeper struct {
+type PaperNumberIssuer struct {
 	Device api.Ref  `json:"device"`
 	Person *api.Ref `json:"person,omitempty"`
 	You    bool     `json:"you"`
 }
 
 func (s routes) registerPaperNumbers(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReading(s.Server, getPaperNumberIssuer))
+	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReadContext(s.Server, getPaperNumberIssuer))
 	api.HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF, api.WithDocument(s.Server, printPaperNumbers))
 }
 
-func getPaperNumberIssuer(_ context.Context, r *api.Reading, _ *api.None) (NumberKeeper, error) {
+func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (PaperNumberIssuer, error) {
 	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}
 	for _, peer := range r.Sync.Status().Peers {
 		id, _ := api.ParseID(peer.Device) // an invalid id matches no record
-		device := r.Shelf.One(id)
+		device := r.Cache.Get(id)
 		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
 			desktops = append(desktops, id)
 		}
 	}
-	elected := plan.NumberKeeper(desktops)
-	keeper := NumberKeeper{Device: *r.Ref(elected), You: elected == own}
-	if device := r.Shelf.One(elected); device != nil {
+	elected := plan.ElectNumberIssuer(desktops)
+	keeper := PaperNumberIssuer{Device: *r.Ref(elected), You: elected == own}
+	if device := r.Cache.Get(elected); device != nil {
 		keeper.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
 	}
 	return keeper, nil
 }
 
 // printPaperNumbers prints each number on three labels: for the requester, for the paper slip and for the faulty device.
-func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
+func printPaperNumbers(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte
 	if _, err := rand.Read(lot[:]); err != nil {
@@ -58,7 +58,7 @@ func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, localiz
 			labels = append(labels, pdf.Label{Code: number, Name: localizer.Translate(name)})
 		}
 	}
-	letter := pdf.Letter{Title: localizer.Translate("Labels"), German: localizer.German, Printed: r.AsOf.In(localizer.Location)}
+	letter := pdf.Options{Title: localizer.Translate("Labels"), German: localizer.German, Printed: r.AsOf.In(localizer.Location)}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err

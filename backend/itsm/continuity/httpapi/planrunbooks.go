@@ -25,7 +25,7 @@ type fromRunbookInput struct {
 }
 
 // listPlanRunbooks returns the published runbooks, followed by the built-in ones.
-func listPlanRunbooks(ctx context.Context, r *api.Reading, _ *api.None) (api.Runbooks, error) {
+func listPlanRunbooks(ctx context.Context, r *api.ReadContext, _ *api.None) (api.Runbooks, error) {
 	published, err := r.Config.Runbooks(ctx)
 	if err != nil {
 		return api.Runbooks{}, err
@@ -45,7 +45,7 @@ func listPlanRunbooks(ctx context.Context, r *api.Reading, _ *api.None) (api.Run
 	return api.Runbooks{Runbooks: all}, nil
 }
 
-func createPlanFromRunbook(ctx context.Context, r *api.Reading, in *fromRunbookInput) (api.RecordView, error) {
+func createPlanFromRunbook(ctx context.Context, r *api.ReadContext, in *fromRunbookInput) (api.RecordView, error) {
 	runbook := api.Runbook{Title: cmp.Or(in.Body.Title, "Runbook"), Text: in.Body.Text}
 	if in.Body.Path != "" {
 		all, err := listPlanRunbooks(ctx, r, nil)

@@ -20,15 +20,15 @@ import (
 )
 
 // RecoverySchedule holds the steps of a plan or an event. All times are minutes from the start of the outage.
-type Course struct {
-	Steps    []CourseStep  `json:"steps" doc:"in dependency order"`
-	Services []ServiceBack `json:"services"`
-	Recovery int           `json:"recovery" doc:"when the last service is restored"`
-	RTO      int           `json:"rto" doc:"0: there is no objective"`
+type RecoverySchedule struct {
+	Steps    []RecoveryStep    `json:"steps" doc:"in dependency order"`
+	Services []ServiceRecovery `json:"services"`
+	Recovery int               `json:"recovery" doc:"when the last service is restored"`
+	RTO      int               `json:"rto" doc:"0: there is no objective"`
 }
 
 // RecoveryStep is one step of a RecoverySchedule. It has actual times where they are known, and forecasts otherwise.
-type CourseStep struct {
+type RecoveryStep struct {
 	Key       string        `json:"key"`
 	Number    int           `json:"number"`
 	Own       string        `json:"own" doc:"the plan's direct step that is or includes this step"`
@@ -57,7 +57,7 @@ type CourseStep struct {
 }
 
 // ServiceRecovery says when a service is restored.
-type ServiceBack struct {
+type ServiceRecovery struct {
 	Service api.Ref `json:"service"`
 	Back    int     `json:"back"`
 	RTO     int     `json:"rto" doc:"0: there is no objective"`
@@ -66,13 +66,13 @@ type ServiceBack struct {
 
 // PlanView is a plan with its forecast schedule.
 type PlanView struct {
-	Course
-	Own      []OwnStep     `json:"own" doc:"the plan's direct steps, as written"`
+	RecoverySchedule
+	Own      []DirectStep  `json:"own" doc:"the plan's direct steps, as written"`
 	Findings []PlanFinding `json:"findings"`
 }
 
 // DirectStep is a step of the plan itself, on which its other steps can depend.
-type OwnStep struct {
+type DirectStep struct {
 	ID      string   `json:"id"`
 	Title   string   `json:"title"`
 	Answers []string `json:"answers"`
@@ -86,61 +86,61 @@ type PlanFinding struct {
 }
 
 func (s routes) registerPlans(router huma.API) {
-	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReading(s.Server, getPlanSchedule))
-	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReading(s.Server, listPlanRunbooks))
-	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReading(s.Server, createPlanFromRunbook))
+	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReadContext(s.Server, getPlanSchedule))
+	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReadContext(s.Server, listPlanRunbooks))
+	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReadContext(s.Server, createPlanFromRunbook))
 }
 
-func getPlanSchedule(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, error) {
+func getPlanSchedule(ctx context.Context, r *api.ReadContext, in *api.ByID) (PlanView, error) {
 	state, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return PlanView{}, err
 	}
 	course, findings := plannedSchedule(r, state)
-	view := PlanView{Course: withRenderedInstructions(r, course), Own: []OwnStep{}, Findings: []PlanFinding{}}
+	view := PlanView{RecoverySchedule: withRenderedInstructions(r, course), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
-		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocks, About: r.Ref(finding.About)})
+		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocking, About: r.Ref(finding.About)})
 	}
-	for _, step := range r.Shelf.Naming(plan.KindStep, plan.FieldPlan, state.ID) {
-		view.Own = append(view.Own, OwnStep{ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.Answers(step)...)})
+	for _, step := range r.Cache.Referring(plan.KindStep, plan.FieldPlan, state.ID) {
+		view.Own = append(view.Own, DirectStep{ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.DecisionAnswers(step)...)})
 	}
 	return view, nil
 }
 
 // plannedSchedule returns the forecast schedule of a plan and its defects.
-func plannedSchedule(r *api.Reading, state *record.State) (Course, []plan.Finding) {
-	forecast, findings := plan.Check(r.Shelf, state)
-	objectives := continuityservice.Objectives(r.Shelf)
-	return buildSchedule(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
+func plannedSchedule(r *api.ReadContext, state *record.State) (RecoverySchedule, []plan.Finding) {
+	forecast, findings := plan.Validate(r.Cache, state)
+	objectives := continuityservice.RecoveryObjectives(r.Cache)
+	return buildSchedule(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.RestoredAt)), objectives), objectives), findings
 }
 
-func buildSchedule(r *api.Reading, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
-	course := Course{Steps: []CourseStep{}, Services: []ServiceBack{}, Recovery: forecast.Recovery(), RTO: rto}
+func buildSchedule(r *api.ReadContext, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) RecoverySchedule {
+	course := RecoverySchedule{Steps: []RecoveryStep{}, Services: []ServiceRecovery{}, Recovery: forecast.RecoveryMinutes(), RTO: rto}
 	numbers := map[string]int{}
 	for i := range forecast.Steps {
 		numbers[forecast.Steps[i].Key] = i + 1
 		course.Steps = append(course.Steps, recoveryStepView(r, &forecast.Steps[i], forecast.Start, numbers))
 	}
-	for id, at := range forecast.Back {
-		course.Services = append(course.Services, ServiceBack{
+	for id, at := range forecast.RestoredAt {
+		course.Services = append(course.Services, ServiceRecovery{
 			Service: *cmp.Or(r.Ref(id), &api.Ref{}), Back: plan.Minutes(at.Sub(forecast.Start)), RTO: objectives[id].RTO, RPO: rpoOf(objectives[id]),
 		})
 	}
-	slices.SortFunc(course.Services, func(a, b ServiceBack) int {
+	slices.SortFunc(course.Services, func(a, b ServiceRecovery) int {
 		return cmp.Or(a.Back-b.Back, cmp.Compare(a.Service.Title, b.Service.Title))
 	})
 	return course
 }
 
-func recoveryStepView(r *api.Reading, p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
+func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, numbers map[string]int) RecoveryStep {
 	own, _, _ := strings.Cut(p.Key, "/")
 	people := p.By
-	if len(people) == 0 && p.Open() {
+	if len(people) == 0 && p.IsOpen() {
 		people = []record.ID{p.Person}
 	}
-	step := CourseStep{
+	step := RecoveryStep{
 		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: roleContact(r, p.Role), People: r.Refs(people),
-		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.Given...), OnlyIf: []string{}, Status: string(p.Standing),
+		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.GivenAnswers...), OnlyIf: []string{}, Status: string(p.Status),
 		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)), End: plan.Minutes(p.End.Sub(start)),
 		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy, Mine: slices.Contains(people, r.Actor.Person),
 	}
@@ -154,7 +154,7 @@ func recoveryStepView(r *api.Reading, p *plan.Progress, start time.Time, numbers
 	for _, condition := range p.OnlyIf {
 		step.OnlyIf = append(step.OnlyIf, condition.Answer)
 	}
-	if state := r.Shelf.One(p.Record()); state != nil {
+	if state := r.Cache.Get(p.Record()); state != nil {
 		row, _ := r.Tables.Row(state.ID)
 		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(), row.Conflicts > 0
 		for _, id := range state.Refs(plan.FieldContacts) {
@@ -167,7 +167,7 @@ func recoveryStepView(r *api.Reading, p *plan.Progress, start time.Time, numbers
 }
 
 // withRenderedInstructions returns the schedule with each step's instructions rendered as HTML.
-func withRenderedInstructions(r *api.Reading, course Course) Course {
+func withRenderedInstructions(r *api.ReadContext, course RecoverySchedule) RecoverySchedule {
 	for i := range course.Steps {
 		if step := &course.Steps[i]; step.Text != "" {
 			step.HTML = r.Markdown.HTML(step.Text)

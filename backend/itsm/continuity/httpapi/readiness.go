@@ -20,63 +20,63 @@ import (
 
 // Readiness reports how well the organisation is prepared for an outage.
 type Readiness struct {
-	Plans          []PlanReadiness `json:"plans" doc:"those that apply here first"`
-	Unproven       []Unproven      `json:"unproven" doc:"services with an RTO that no event has restored, most urgent first"`
-	Contradictions []Contradiction `json:"contradictions"`
-	StaleContacts  int             `json:"staleContacts" doc:"how many people have to confirm their number"`
+	Plans          []PlanReadiness     `json:"plans" doc:"those that apply here first"`
+	Unproven       []UntestedService   `json:"unproven" doc:"services with an RTO that no event has restored, most urgent first"`
+	Contradictions []ObjectiveConflict `json:"contradictions"`
+	StaleContacts  int                 `json:"staleContacts" doc:"how many people have to confirm their number"`
 }
 
 // PlanReadiness is the status of one plan. Times are in minutes.
 type PlanReadiness struct {
-	Plan      api.LinkedView `json:"plan"`
-	Site      *api.Ref       `json:"site,omitempty"`
-	Here      bool           `json:"here" doc:"it applies at this device's site"`
-	Steps     int            `json:"steps"`
-	Recovery  int            `json:"recovery"`
-	RTO       int            `json:"rto"`
-	Findings  int            `json:"findings"`
-	Exercised time.Time      `json:"exercised,omitzero" doc:"when it was last completed"`
-	Due       time.Time      `json:"due,omitzero" doc:"the next exercise"`
+	Plan      api.RecordSummary `json:"plan"`
+	Site      *api.Ref          `json:"site,omitempty"`
+	Here      bool              `json:"here" doc:"it applies at this device's site"`
+	Steps     int               `json:"steps"`
+	Recovery  int               `json:"recovery"`
+	RTO       int               `json:"rto"`
+	Findings  int               `json:"findings"`
+	Exercised time.Time         `json:"exercised,omitzero" doc:"when it was last completed"`
+	Due       time.Time         `json:"due,omitzero" doc:"the next exercise"`
 }
 
 // UntestedService is a service with an RTO whose recovery has never been tested.
-type Unproven struct {
+type UntestedService struct {
 	Service api.Ref `json:"service"`
 	RTO     int     `json:"rto"`
 	Planned bool    `json:"planned" doc:"a recovery plan covers it"`
 }
 
 func (s routes) registerReadiness(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", api.WithReading(s.Server, ComputeReadiness))
+	api.Handle(router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", api.WithReadContext(s.Server, ComputeReadiness))
 }
 
-func plansInUse(r *api.Reading) []*record.State {
-	return slices.DeleteFunc(r.Shelf.All(plan.KindPlan, nil), func(state *record.State) bool { return !plan.InUse(state) })
+func plansInUse(r *api.ReadContext) []*record.State {
+	return slices.DeleteFunc(r.Cache.Find(plan.KindPlan, nil), func(state *record.State) bool { return !plan.IsUsable(state) })
 }
 
-func ServicesInUse(r *api.Reading) []*record.State {
-	return slices.DeleteFunc(r.Shelf.All(catalog.Service, nil), func(state *record.State) bool {
+func ServicesInUse(r *api.ReadContext) []*record.State {
+	return slices.DeleteFunc(r.Cache.Find(catalog.Service, nil), func(state *record.State) bool {
 		return state.Shown(catalog.FieldStage).AsText() == catalog.StageRetired
 	})
 }
 
-func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness, error) {
-	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: countStaleContacts(r)}
+func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readiness, error) {
+	view := Readiness{Plans: []PlanReadiness{}, Unproven: []UntestedService{}, Contradictions: []ObjectiveConflict{}, StaleContacts: countStaleContacts(r)}
 	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
 	var elsewhere []PlanReadiness
 	for _, state := range plansInUse(r) {
-		forecast, findings := plan.Check(r.Shelf, state)
-		services := slices.Collect(maps.Keys(forecast.Back))
+		forecast, findings := plan.Validate(r.Cache, state)
+		services := slices.Collect(maps.Keys(forecast.RestoredAt))
 		for _, service := range services {
 			planned[service] = true
 		}
-		last, back := plan.Exercised(r.Shelf, state.ID)
+		last, back := plan.LastExercise(r.Cache, state.ID)
 		for _, service := range back {
 			proven[service] = true
 		}
 		one := PlanReadiness{
-			Plan: r.LinkedView(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Shelf.IsFor(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
-			Recovery: forecast.Recovery(), RTO: plan.RTO(state, services, continuityservice.Objectives(r.Shelf)), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+			Plan: r.RecordSummary(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Cache.AppliesToSite(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
+			Recovery: forecast.RecoveryMinutes(), RTO: plan.RTO(state, services, continuityservice.RecoveryObjectives(r.Cache)), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
 		if one.Here && one.Plan.Status == plan.InForce {
 			view.Plans = append(view.Plans, one)
@@ -86,21 +86,21 @@ func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness
 	}
 	view.Plans = append(view.Plans, elsewhere...)
 	for _, service := range ServicesInUse(r) {
-		if rto := continuityservice.Objectives(r.Shelf)[service.ID].RTO; rto > 0 && !proven[service.ID] {
-			view.Unproven = append(view.Unproven, Unproven{Service: *r.Ref(service.ID), RTO: rto, Planned: planned[service.ID]})
+		if rto := continuityservice.RecoveryObjectives(r.Cache)[service.ID].RTO; rto > 0 && !proven[service.ID] {
+			view.Unproven = append(view.Unproven, UntestedService{Service: *r.Ref(service.ID), RTO: rto, Planned: planned[service.ID]})
 		}
 	}
-	slices.SortStableFunc(view.Unproven, func(a, b Unproven) int { return cmp.Compare(a.RTO, b.RTO) })
-	for _, analysis := range r.Shelf.All(bia.Kind, nil) {
-		view.Contradictions = append(view.Contradictions, objectiveConflicts(r, analysis, bia.Needs(analysis, r.Tables.Relations))...)
+	slices.SortStableFunc(view.Unproven, func(a, b UntestedService) int { return cmp.Compare(a.RTO, b.RTO) })
+	for _, analysis := range r.Cache.Find(bia.Kind, nil) {
+		view.Contradictions = append(view.Contradictions, objectiveConflicts(r, analysis, bia.Dependencies(analysis, r.Tables.Relations))...)
 	}
 	return view, nil
 }
 
-func countStaleContacts(r *api.Reading) int {
+func countStaleContacts(r *api.ReadContext) int {
 	stale := map[string]bool{}
 	for _, contact := range callTreeContacts(r) {
-		for _, reach := range []*Reach{contact.Holder, contact.Deputy} {
+		for _, reach := range []*EmergencyContact{contact.Holder, contact.Deputy} {
 			if reach != nil && reach.Stale {
 				stale[reach.Person.ID] = true
 			}

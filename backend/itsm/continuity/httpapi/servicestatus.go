@@ -57,17 +57,17 @@ type OutageView struct {
 const extentOperational = "works"
 
 type statusInput struct {
-	api.Reader
+	api.LocaleParams
 	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
 }
 
 func (s routes) registerServiceStatus(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReading(s.Server, getServiceStatus))
+	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReadContext(s.Server, getServiceStatus))
 	api.HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML, api.WithDocument(s.Server, downloadStatusHTML))
 	api.HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF, api.WithDocument(s.Server, downloadStatusPDF))
 }
 
-func getServiceStatus(_ context.Context, r *api.Reading, in *statusInput) (StatusBoard, error) {
+func getServiceStatus(_ context.Context, r *api.ReadContext, in *statusInput) (StatusBoard, error) {
 	localizer, err := in.Localizer(r.Services)
 	if err != nil {
 		return StatusBoard{}, err
@@ -77,7 +77,7 @@ func getServiceStatus(_ context.Context, r *api.Reading, in *statusInput) (Statu
 	return *board, nil
 }
 
-func buildStatusBoard(r *api.Reading, days int) *StatusBoard {
+func buildStatusBoard(r *api.ReadContext, days int) *StatusBoard {
 	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.AsOf.AddDate(0, 0, -days)
 	board.Services = serviceStatuses(r, from, FillOutages(r, board, from))
@@ -85,7 +85,7 @@ func buildStatusBoard(r *api.Reading, days int) *StatusBoard {
 }
 
 // FillOutages adds to board the outages that had not ended by from, and returns them by affected service.
-func FillOutages(r *api.Reading, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
+func FillOutages(r *api.ReadContext, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
 	dependants, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return dependentServices(r, service) }), map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
 		var affected []record.ID
@@ -114,9 +114,9 @@ func FillOutages(r *api.Reading, board *StatusBoard, from time.Time) map[record.
 
 func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 	switch {
-	case one.Lasts(b.At):
+	case one.IsOngoing(b.At):
 		b.Current = append(b.Current, view)
-	case one.Over(b.At):
+	case one.HasEnded(b.At):
 		b.Past = append(b.Past, view)
 	default:
 		b.Coming = append(b.Coming, view)
@@ -124,7 +124,7 @@ func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 }
 
 // dependentServices returns a service and all live services that fail without it.
-func dependentServices(r *api.Reading, service record.ID) (affected []record.ID) {
+func dependentServices(r *api.ReadContext, service record.ID) (affected []record.ID) {
 	for _, id := range impact.Reach([]record.ID{service}, impact.Breaks, r.Tables.Relations) {
 		if row, _ := r.Tables.Row(id); row.Kind == catalog.Service && (id == service || IsLive(r, id)) {
 			affected = append(affected, id)
@@ -133,12 +133,12 @@ func dependentServices(r *api.Reading, service record.ID) (affected []record.ID)
 	return affected
 }
 
-func IsLive(r *api.Reading, service record.ID) bool {
-	state := r.Shelf.One(service)
+func IsLive(r *api.ReadContext, service record.ID) bool {
+	state := r.Cache.Get(service)
 	return state != nil && state.Shown(catalog.FieldStage).AsText() == catalog.StageLive
 }
 
-func serviceStatuses(r *api.Reading, from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
+func serviceStatuses(r *api.ReadContext, from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
 	services := ServicesInUse(r)
 	slices.SortStableFunc(services, func(a, b *record.State) int {
 		return cmp.Compare(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
@@ -149,13 +149,13 @@ func serviceStatuses(r *api.Reading, from time.Time, outages map[record.ID][]out
 		if len(own) == 0 && !IsLive(r, service.ID) {
 			continue
 		}
-		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
-		mttr, mtbf := a.Means()
+		a := outage.ComputeAvailability(r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
+		mttr, mtbf := a.MeanTimes()
 		status := ServiceStatus{
 			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), extentOperational),
 			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
 		}
-		if share, agreed := a.Thousandths(); agreed {
+		if share, agreed := a.MilliPercent(); agreed {
 			status.Availability = new(float64(share) / 1000)
 		}
 		if status.Extent == extentOperational {

@@ -21,13 +21,13 @@ const statusDays = 30
 
 // StatusHTML returns the status page as an HTML fragment, and the titles of the ongoing outages.
 func StatusHTML(v *api.Services, german bool, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.NewReading(), htmldoc.New(pdf.Letter{German: german})
+	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{German: german})
 	board := buildStatusBoard(r, statusDays)
 	board.render(page, api.Localizer{German: german, Location: zone}, true)
 	for _, one := range board.Current {
 		current = append(current, one.Outage.Title)
 	}
-	return page.Body(), current, r.Shelf.Err()
+	return page.Body(), current, r.Cache.Err()
 }
 
 // extentLabels pairs each label with a symbol, since the printed page has no colours.
@@ -44,7 +44,7 @@ func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
 		return fmt.Sprintf(localizer.Translate(words), localizer.TimeOfDay(&at, now))
 	}
 	since, until := timed("Since %s.", o.Start), timed("Expected back: %s.", o.Expected)
-	if !(outage.Outage{From: o.Start}).Lasts(now) {
+	if !(outage.Outage{From: o.Start}).IsOngoing(now) {
 		since = timed("Planned from %s.", o.Start)
 	}
 	if o.Expected.Before(now) {
@@ -98,7 +98,7 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	d.Table(past)
 }
 
-func downloadStatusHTML(_ context.Context, r *api.Reading, in *statusInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadStatusHTML(_ context.Context, r *api.ReadContext, in *statusInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {
 		return nil, err
@@ -108,7 +108,7 @@ func downloadStatusHTML(_ context.Context, r *api.Reading, in *statusInput, loca
 	return api.Download(api.MediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
 
-func downloadStatusPDF(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadStatusPDF(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {
 		return nil, err

@@ -47,11 +47,11 @@ func Kinds() []record.Kind {
 			{Name: FieldUpdates, Label: "Updates", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true},
 			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked)}
 }
 
 // Workflows returns the workflow of a major incident.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,
 		States: []workflow.State{

@@ -11,7 +11,7 @@ type Rules struct {
 }
 
 // DefaultRules returns the rules that apply unless the configuration overrides them.
-func UsualRules() Rules { return Rules{Priorities: []string{"1"}, Parts: 5, UpdateMinutes: 30} }
+func DefaultRules() Rules { return Rules{Priorities: []string{"1"}, Parts: 5, UpdateMinutes: 30} }
 
 // Reasons returns the rules by which an incident is proposed: "priority", "service" and "parts".
 func (r *Rules) Reasons(priority, class string, parts int) []string {

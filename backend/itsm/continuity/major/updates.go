@@ -9,7 +9,7 @@ import (
 )
 
 // MaxUpdateMinutes is the longest interval between updates: one day.
-const UpdateMinutesMax = 24 * 60
+const MaxUpdateMinutes = 24 * 60
 
 // Update is one status update to stakeholders.
 type Update struct {
@@ -43,7 +43,7 @@ func Updates(state *record.State) (updates []Update) {
 }
 
 // InStateSince returns when a major incident entered the given state, or zero if it is in another one.
-func Since(state *record.State, status string) time.Time {
+func InStateSince(state *record.State, status string) time.Time {
 	if state.Shown(trait.FieldStatus).AsText() != status {
 		return time.Time{}
 	}
@@ -51,19 +51,19 @@ func Since(state *record.State, status string) time.Time {
 }
 
 // InactiveSince returns when a major incident entered its current state, or zero if it is still proposed or active.
-func OverSince(state *record.State) time.Time {
-	return cmp.Or(Since(state, Resolved), Since(state, Reviewed), Since(state, Closed), Since(state, Rejected))
+func InactiveSince(state *record.State) time.Time {
+	return cmp.Or(InStateSince(state, Resolved), InStateSince(state, Reviewed), InStateSince(state, Closed), InStateSince(state, Rejected))
 }
 
 // Interval returns the time between updates: the major incident's own setting, or else the configured one.
 func (r *Rules) Interval(state *record.State) time.Duration {
-	own := min(max(state.Shown(FieldUpdateMinutes).AsInteger(), 0), UpdateMinutesMax)
+	own := min(max(state.Shown(FieldUpdateMinutes).AsInteger(), 0), MaxUpdateMinutes)
 	return time.Duration(cmp.Or(int(own), r.UpdateMinutes)) * time.Minute
 }
 
 // UpdateDue returns when the next update is due; the first is due on acceptance. It is zero unless the major incident is active.
 func (r *Rules) UpdateDue(state *record.State) time.Time {
-	accepted, updates := Since(state, Active), state.Fields[FieldUpdates].Items
+	accepted, updates := InStateSince(state, Active), state.Fields[FieldUpdates].Items
 	if accepted.IsZero() || len(updates) == 0 {
 		return accepted
 	}

@@ -23,29 +23,29 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Press"}), "Of another role", 5, nil)
 	p.Create(t, "asset", apptest.Fields{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
 	order := apptest.Fields{"site": p.Actor().Site, "role": role, "folder": drive}
-	apptest.Call[continuityapi.PackOrder](t, p, "PUT", "/continuity/pack", order)
+	apptest.Call[continuityapi.PackSettings](t, p, "PUT", "/continuity/pack", order)
 	fileAfter := func(days time.Duration, name string) string {
 		p.Clock.Advance(days * 24 * time.Hour)
-		p.Services().Pack.Renew(t.Context())
+		p.Services().EmergencyPack.Refresh(t.Context())
 		content, _ := os.ReadFile(filepath.Join(drive, name)) // a missing file reads as empty
 		return string(content)
 	}
-	apptest.AssertContains(t, pdftest.Text([]byte(fileAfter(0, emergencypack.PaperName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
+	apptest.AssertContains(t, pdftest.Text([]byte(fileAfter(0, emergencypack.PDFName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
 	createPlanStep(t, p, plan, "Open the window", 5, nil)
-	if page := fileAfter(6, emergencypack.PageName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
+	if page := fileAfter(6, emergencypack.HTMLName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
 		t.Error("the pack has too much, or was written before its time")
 	}
-	apptest.AssertContains(t, fileAfter(1, emergencypack.PageName), "Open the window")
+	apptest.AssertContains(t, fileAfter(1, emergencypack.HTMLName), "Open the window")
 
 	order["encrypted"], order["passphrase"] = true, "four words open it"
-	apptest.Call[continuityapi.PackOrder](t, p, "PUT", "/continuity/pack", order)
-	first, next := fileAfter(0, emergencypack.PageName), fileAfter(7, emergencypack.PageName)
-	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PaperName) != "" {
+	apptest.Call[continuityapi.PackSettings](t, p, "PUT", "/continuity/pack", order)
+	first, next := fileAfter(0, emergencypack.HTMLName), fileAfter(7, emergencypack.HTMLName)
+	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PDFName) != "" {
 		t.Error("an encrypted pack is not renewed, or lies open")
 	}
 	if err := os.RemoveAll(drive); err != nil {
 		t.Fatal(err)
 	}
-	fileAfter(7, emergencypack.PageName)
+	fileAfter(7, emergencypack.HTMLName)
 	apptest.AssertContains(t, apptest.Get[continuityapi.Emergencies](t, p, "/continuity/now").Pack, "Plug the stick in")
 }

@@ -13,7 +13,7 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
-func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
+func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.PublishFile(t, "continuity/major-incidents.yaml", "parts: 2\ncontinuity_classes: [critical]\n")
 	p.Publish(t)

@@ -27,7 +27,7 @@ func startExercise(t *testing.T, p *apptest.App, plan string) string {
 	return apptest.Post[api.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
 }
 
-func TestAPlanSaysWhatIsWrongWithIt(t *testing.T) {
+func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	me, role := p.Actor().Person, p.Create(t, "plan_role", apptest.Fields{"title": "Servers"})
 	inner := p.Create(t, "plan", apptest.Fields{"title": "Basics"})
@@ -64,7 +64,7 @@ func TestAPlanSaysWhatIsWrongWithIt(t *testing.T) {
 	}
 }
 
-func TestAPlanStartedApartIsOneEvent(t *testing.T) {
+func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	service := ana.Create(t, "service", apptest.Fields{"title": "Shop", "continuity_class": "critical"})
 	role := ana.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": ben.Actor().Person})
@@ -154,7 +154,7 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	}
 }
 
-func TestAnAnalysisNamesWhatContradictsIt(t *testing.T) {
+func TestImpactAnalysisReportsConflictingObjectives(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	database := p.Create(t, "service", apptest.Fields{"title": "Database", "continuity_class": "essential"})
 	stock := p.Create(t, "service", apptest.Fields{"title": "Stock", "depends_on": []string{database}})
@@ -162,7 +162,7 @@ func TestAnAnalysisNamesWhatContradictsIt(t *testing.T) {
 	p.Create(t, "bia", apptest.Fields{"title": "Stock", "service": stock, "rpo_minutes": 30})
 	id := p.Create(t, "bia", apptest.Fields{"title": "Shop", "service": shop, "rto_minutes": 60, "rpo_minutes": 0, "law_unbearable": "15"})
 	var got []string
-	for _, one := range apptest.Get[continuityapi.Analysis](t, p, "/continuity/analyses/"+id).Contradictions {
+	for _, one := range apptest.Get[continuityapi.ImpactAnalysis](t, p, "/continuity/analyses/"+id).Contradictions {
 		got = append(got, fmt.Sprintf("%s %s %d %d", one.Kind, cmp.Or(one.On, &one.Analysis).Title, one.Wanted, one.Promised))
 	}
 	if want := []string{"harm Shop 15 60", "rpo Stock 0 30", "rto Database 60 480"}; !slices.Equal(got, want) {

@@ -20,7 +20,7 @@ type Availability struct {
 
 // ComputeAvailability computes the availability in [from, to) from the outages of a service and its dependencies. A nil calendar is
 // always open.
-func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage) Availability {
+func ComputeAvailability(calendar *sla.Calendar, from, to time.Time, outages []Outage) Availability {
 	var announced, down []sla.Span
 	for _, o := range outages {
 		span := clip(sla.Span{From: o.From, To: cmp.Or(o.To, to)}, sla.Span{From: from, To: to})
@@ -59,7 +59,7 @@ func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage
 
 // MilliPercent returns the availability in thousandths of a percent, rounded half up, but never 100% if there was any downtime. It
 // returns false if there is no agreed service time.
-func (a Availability) Thousandths() (int, bool) {
+func (a Availability) MilliPercent() (int, bool) {
 	const all = 100_000
 	agreed := a.Agreed.Milliseconds()
 	if agreed <= 0 {
@@ -73,7 +73,7 @@ func (a Availability) Thousandths() (int, bool) {
 }
 
 // MeanTimes returns the mean time to repair and the mean time between failures. Both are zero if there was no failure.
-func (a Availability) Means() (mttr, mtbf time.Duration) {
+func (a Availability) MeanTimes() (mttr, mtbf time.Duration) {
 	if a.Failures == 0 {
 		return 0, 0
 	}

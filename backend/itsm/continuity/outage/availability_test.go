@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-func TestTheWorkedCases(t *testing.T) {
+func TestAvailabilityExamples(t *testing.T) {
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	if err != nil {
 		t.Fatal(err)
@@ -51,22 +51,22 @@ func TestTheWorkedCases(t *testing.T) {
 		9: {nil, 4, outages{down("04-10 10:00 +02", 4), down("04-10 10:07 +02", 3), down("04-10 10:30 +02", 5)}, 12, 99_972, 2},
 	} {
 		first := time.Date(2026, c.month, 1, 0, 0, 0, 0, berlin)
-		a := outage.AvailabilityIn(c.calendar, first, first.AddDate(0, 1, 0), c.outages)
-		if share, _ := a.Thousandths(); share != c.share || int(a.Down.Minutes()) != c.down || a.Failures != c.failures {
+		a := outage.ComputeAvailability(c.calendar, first, first.AddDate(0, 1, 0), c.outages)
+		if share, _ := a.MilliPercent(); share != c.share || int(a.Down.Minutes()) != c.down || a.Failures != c.failures {
 			t.Errorf("case %d: %d with %+v", number, share, a)
 		}
 	}
 }
 
-func TestTheEdgesOfAvailability(t *testing.T) {
+func TestAvailabilityEdgeCases(t *testing.T) {
 	month := 720 * time.Hour
-	if mttr, mtbf := (outage.Availability{Agreed: month, Down: 6 * time.Hour, Failures: 3}).Means(); mttr != 2*time.Hour || mtbf != 238*time.Hour {
+	if mttr, mtbf := (outage.Availability{Agreed: month, Down: 6 * time.Hour, Failures: 3}).MeanTimes(); mttr != 2*time.Hour || mtbf != 238*time.Hour {
 		t.Errorf("MTTR %v, MTBF %v", mttr, mtbf)
 	}
-	if share, _ := (outage.Availability{Agreed: month, Down: time.Second}).Thousandths(); share != 99_999 {
+	if share, _ := (outage.Availability{Agreed: month, Down: time.Second}).MilliPercent(); share != 99_999 {
 		t.Errorf("a second down gives %d", share)
 	}
-	if _, agreed := (outage.Availability{}).Thousandths(); agreed {
+	if _, agreed := (outage.Availability{}).MilliPercent(); agreed {
 		t.Error("there is a share of no time")
 	}
 }

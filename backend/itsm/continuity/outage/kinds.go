@@ -58,7 +58,7 @@ type Outage struct {
 }
 
 // FromRecord reads an outage record. Without a start time, the outage began when the record was created.
-func Of(state *record.State) Outage {
+func FromRecord(state *record.State) Outage {
 	created := state.Created.When().Time()
 	o := Outage{Extent: cmp.Or(state.Shown(FieldExtent).AsText(), Down), From: cmp.Or(state.Time(trait.FieldStart), created), To: state.Time(trait.FieldEnd)}
 	o.Announced = o.Extent == Maintenance && created.Before(o.From)
@@ -69,15 +69,19 @@ func Of(state *record.State) Outage {
 const clockSkew = time.Minute
 
 // HasEnded reports whether the outage has ended by now.
-func (o Outage) Over(now time.Time) bool { return !o.To.IsZero() && o.To.Before(now.Add(clockSkew)) }
+func (o Outage) HasEnded(now time.Time) bool {
+	return !o.To.IsZero() && o.To.Before(now.Add(clockSkew))
+}
 
 // IsOngoing reports whether the outage has begun and not ended.
-func (o Outage) Lasts(now time.Time) bool { return o.From.Before(now.Add(clockSkew)) && !o.Over(now) }
+func (o Outage) IsOngoing(now time.Time) bool {
+	return o.From.Before(now.Add(clockSkew)) && !o.HasEnded(now)
+}
 
 // ExtentAt returns the most severe extent among the ongoing outages, or "" if there are none.
 func ExtentAt(outages []Outage, now time.Time) string {
 	for _, extent := range []string{Down, Maintenance, Impaired} {
-		if slices.ContainsFunc(outages, func(o Outage) bool { return o.Extent == extent && o.Lasts(now) }) {
+		if slices.ContainsFunc(outages, func(o Outage) bool { return o.Extent == extent && o.IsOngoing(now) }) {
 			return extent
 		}
 	}

@@ -26,18 +26,18 @@ const (
 )
 
 // TimelineEntry is one line of an event's timeline. Entries are only ever appended, so those from several devices never conflict.
-type Tick struct {
-	ID, By                   record.ID
-	At                       time.Time // in a new entry, zero means the time of saving
-	Step, What, Answer, Text string
-	EnteredBy                record.ID // set if somebody entered it on behalf of By
-	Undoes                   []record.ID
+type TimelineEntry struct {
+	ID, By                     record.ID
+	At                         time.Time // in a new entry, zero means the time of saving
+	Step, Action, Answer, Text string
+	EnteredBy                  record.ID // set if somebody entered it on behalf of By
+	Undoes                     []record.ID
 }
 
 // Value encodes a new timeline entry.
-func (t *Tick) Value() record.Value {
+func (t *TimelineEntry) Value() record.Value {
 	named := map[string]record.Value{
-		"step": record.Text(t.Step), "what": record.Text(t.What), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": encodeIDs(t.Undoes...),
+		"step": record.Text(t.Step), "what": record.Text(t.Action), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": encodeIDs(t.Undoes...),
 	}
 	if t.By != (record.ID{}) {
 		named["for"] = encodeIDs(t.By)
@@ -48,10 +48,10 @@ func (t *Tick) Value() record.Value {
 	return entryValue(named)
 }
 
-func decodeTimelineEntry(item record.Item) Tick {
+func decodeTimelineEntry(item record.Item) TimelineEntry {
 	named := item.Value.AsNamed()
-	decoded := Tick{
-		ID: item.ID, By: item.Author, At: item.When().Time(), Step: named["step"].AsText(), What: named["what"].AsText(),
+	decoded := TimelineEntry{
+		ID: item.ID, By: item.Author, At: item.When().Time(), Step: named["step"].AsText(), Action: named["what"].AsText(),
 		Answer: named["answer"].AsText(), Text: named[trait.ItemText].AsText(), Undoes: decodeIDs(named["undoes"]),
 	}
 	if other := cmp.Or(decodeIDs(named["for"])...); other != (record.ID{}) && other != decoded.By {
@@ -64,7 +64,7 @@ func decodeTimelineEntry(item record.Item) Tick {
 }
 
 // EncodeSteps returns the snapshot of a plan's steps that an event stores, so that later edits of the plan do not rewrite history.
-func CourseEntries(steps []Step) []record.Value {
+func EncodeSteps(steps []Step) []record.Value {
 	entries := make([]record.Value, len(steps))
 	for i := range steps {
 		step := &steps[i]
@@ -84,7 +84,7 @@ func CourseEntries(steps []Step) []record.Value {
 // decodeSteps returns the steps that an event record stores, in their original order.
 func decodeSteps(event *record.State) (steps []Step) {
 	places := map[string]int64{}
-	for _, item := range event.Fields[FieldCourse].Items {
+	for _, item := range event.Fields[FieldStepSnapshot].Items {
 		named := item.Value.AsNamed()
 		step := Step{
 			Key: named["key"].AsText(), Title: named[trait.ItemText].AsText(), From: named["from"].AsText(), Minutes: boundedMinutes(named[trait.ItemMinutes]),
@@ -102,7 +102,7 @@ func decodeSteps(event *record.State) (steps []Step) {
 }
 
 // EncodeObjective returns the snapshot of a service's RTO and RPO that an event stores.
-func ObjectiveEntry(service record.ID, objective bia.Objective) record.Value {
+func EncodeObjective(service record.ID, objective bia.Objective) record.Value {
 	named := map[string]record.Value{"service": encodeIDs(service), "rto": record.Integer(int64(objective.RTO))}
 	if objective.HasRPO {
 		named["rpo"] = record.Integer(int64(objective.RPO))

@@ -21,17 +21,17 @@ type Event struct {
 	Start              time.Time       // when the outage began
 	Declared           time.Time       // when the plan was activated
 	Ended              time.Time       // zero while the event is active
-	LastCopy           time.Time
+	LastBackup         time.Time
 	AcknowledgeTimeout time.Duration
 	RTO                int // in minutes; 0 if there is none
 	Steps              []Step
 	Services           map[record.ID]bia.Objective
-	Ticks              []Tick // oldest first
+	Timeline           []TimelineEntry // oldest first
 }
 
 // GroupEventRecords groups a plan's event records, given oldest first, into events. A record joins an event if it has the same occasion
 // and was created while that event was active.
-func Together(states []*record.State) (events [][]*record.State) {
+func GroupEventRecords(states []*record.State) (events [][]*record.State) {
 	for _, state := range states {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {
 			first := max(slices.IndexFunc(event, isNotCancelled), 0)
@@ -53,7 +53,7 @@ func isNotCancelled(state *record.State) bool {
 }
 
 // IsCancelled reports whether all records of an event are cancelled.
-func CalledOff(states []*record.State) bool { return !slices.ContainsFunc(states, isNotCancelled) }
+func IsCancelled(states []*record.State) bool { return !slices.ContainsFunc(states, isNotCancelled) }
 
 // EndOf returns when the last of an event's records ended, or zero if one is still active.
 func EndOf(states []*record.State) (ended time.Time) {
@@ -73,7 +73,7 @@ func EndOf(states []*record.State) (ended time.Time) {
 
 // RecordsOf returns all records of the event to which a record belongs.
 func RecordsOf(records Records, state *record.State) []*record.State {
-	for _, event := range Together(records.Naming(KindEvent, FieldPlan, state.Shown(FieldPlan).AsRef())) {
+	for _, event := range GroupEventRecords(records.Referring(KindEvent, FieldPlan, state.Shown(FieldPlan).AsRef())) {
 		if slices.ContainsFunc(event, func(other *record.State) bool { return other.ID == state.ID }) {
 			return event
 		}
@@ -87,7 +87,7 @@ func EventOf(states []*record.State) *Event {
 	first := states[0]
 	e := &Event{
 		Records: states, Declared: first.Created.When().Time(), Ended: EndOf(states), RTO: boundedMinutes(first.Shown(bia.FieldRTO)),
-		AcknowledgeTimeout: cmp.Or(time.Duration(boundedMinutes(first.Shown(FieldTakeUpMinutes)))*time.Minute, defaultAcknowledgeTimeout), Services: map[record.ID]bia.Objective{},
+		AcknowledgeTimeout: cmp.Or(time.Duration(boundedMinutes(first.Shown(FieldAcknowledgeMinutes)))*time.Minute, defaultAcknowledgeTimeout), Services: map[record.ID]bia.Objective{},
 	}
 	e.Start = e.Declared
 	known := map[string]bool{}
@@ -95,7 +95,7 @@ func EventOf(states []*record.State) *Event {
 		if start := state.Time(trait.FieldStart); !start.IsZero() && start.Before(e.Start) {
 			e.Start = start
 		}
-		e.LastCopy = cmp.Or(e.LastCopy, state.Time(FieldLastBackup))
+		e.LastBackup = cmp.Or(e.LastBackup, state.Time(FieldLastBackup))
 		for _, step := range decodeSteps(state) {
 			if !known[step.Key] {
 				known[step.Key] = true
@@ -106,25 +106,25 @@ func EventOf(states []*record.State) *Event {
 			service, objective := decodeObjective(item.Value)
 			e.Services[service] = cmp.Or(e.Services[service], objective)
 		}
-		for _, item := range state.Fields[FieldTicks].Items {
-			e.Ticks = append(e.Ticks, decodeTimelineEntry(item))
+		for _, item := range state.Fields[FieldTimeline].Items {
+			e.Timeline = append(e.Timeline, decodeTimelineEntry(item))
 		}
 	}
-	slices.SortStableFunc(e.Ticks, func(a, b Tick) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(e.Timeline, func(a, b TimelineEntry) int { return a.At.Compare(b.At) })
 	return e
 }
 
 // progressEntries returns, by step key, the begun, done and skipped entries that have not been undone.
-func (e *Event) progressEntries() map[string][]Tick {
+func (e *Event) progressEntries() map[string][]TimelineEntry {
 	undone := map[record.ID]bool{}
-	for _, entry := range e.Ticks {
+	for _, entry := range e.Timeline {
 		for _, id := range entry.Undoes {
 			undone[id] = true
 		}
 	}
-	byStep := map[string][]Tick{}
-	for _, entry := range e.Ticks {
-		if !undone[entry.ID] && (entry.What == Begun || entry.What == Done || entry.What == Skipped) {
+	byStep := map[string][]TimelineEntry{}
+	for _, entry := range e.Timeline {
+		if !undone[entry.ID] && (entry.Action == Begun || entry.Action == Done || entry.Action == Skipped) {
 			byStep[entry.Step] = append(byStep[entry.Step], entry)
 		}
 	}
@@ -133,21 +133,21 @@ func (e *Event) progressEntries() map[string][]Tick {
 
 // PrepareEntry validates a new timeline entry and returns why it is refused, or "". An entry that reopens a step is made to list the
 // entries that it undoes, so that concurrent entries by others survive.
-func (e *Event) Complete(entry *Tick, now time.Time) string {
+func (e *Event) PrepareEntry(entry *TimelineEntry, now time.Time) string {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {
 	case !entry.At.IsZero() && (entry.At.Before(e.Start.Truncate(time.Minute)) || entry.At.After(now)):
 		return "This time lies before the start of the event, or has not come yet. Correct it, or the start."
-	case entry.What == Noted && entry.Text == "":
+	case entry.Action == Noted && entry.Text == "":
 		return "Write down what happened."
-	case at < 0 && (entry.Step != "" || entry.What != Noted):
+	case at < 0 && (entry.Step != "" || entry.Action != Noted):
 		return "This event has no such step."
-	case entry.What != Done || len(e.Steps[at].Answers) == 0:
+	case entry.Action != Done || len(e.Steps[at].Answers) == 0:
 		entry.Answer = ""
 	case !slices.Contains(e.Steps[at].Answers, entry.Answer):
 		return "This step is a decision. Choose one of its answers."
 	}
-	if entry.What == Reopened {
+	if entry.Action == Reopened {
 		for _, seen := range e.progressEntries()[entry.Step] {
 			entry.Undoes = append(entry.Undoes, seen.ID)
 		}
@@ -156,8 +156,8 @@ func (e *Event) Complete(entry *Tick, now time.Time) string {
 }
 
 // IsParticipantMutation reports whether a mutation only appends to an event's timeline or attachments, which every participant may do.
-func TakesPart(kind string, m *record.Mutation) bool {
-	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTicks || m.Field == attachment.Field)
+func IsParticipantMutation(kind string, m *record.Mutation) bool {
+	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTimeline || m.Field == attachment.Field)
 }
 
 // RTO returns a plan's recovery time objective in minutes: its own, or else the longest of its services. It is 0 if there is none.

@@ -15,14 +15,14 @@ const defaultExerciseMonths = 12
 // countsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done.
 func countsAsExercise(states []*record.State) bool {
 	worked := func(state *record.State) bool {
-		return slices.ContainsFunc(state.Fields[FieldTicks].Items, func(item record.Item) bool { return decodeTimelineEntry(item).What == Done })
+		return slices.ContainsFunc(state.Fields[FieldTimeline].Items, func(item record.Item) bool { return decodeTimelineEntry(item).Action == Done })
 	}
-	return !EndOf(states).IsZero() && !CalledOff(states) && slices.ContainsFunc(states, worked)
+	return !EndOf(states).IsZero() && !IsCancelled(states) && slices.ContainsFunc(states, worked)
 }
 
 // LastExercise returns when a plan was last carried out to its end (zero if never), and all services that its exercises have covered.
-func Exercised(records Records, plan record.ID) (last time.Time, services []record.ID) {
-	for _, event := range Together(records.Naming(KindEvent, FieldPlan, plan)) {
+func LastExercise(records Records, plan record.ID) (last time.Time, services []record.ID) {
+	for _, event := range GroupEventRecords(records.Referring(KindEvent, FieldPlan, plan)) {
 		if !countsAsExercise(event) {
 			continue
 		}

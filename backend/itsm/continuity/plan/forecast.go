@@ -24,18 +24,18 @@ const (
 // Progress is a step with its times: the actual ones where known, otherwise the expected ones.
 type Progress struct {
 	*Step
-	Standing          StepStatus
+	Status            StepStatus
 	Ready, Begin, End time.Time
 	// Delay is the delay that the step itself caused: its end minus its ready time and planned duration. It is zero while the step
 	// waits for others.
 	Delay time.Duration
 	// Slack is how much later the step may end without delaying the event. It is zero on the critical path.
-	Slack     time.Duration
-	Person    record.ID   // the responsible person
-	ToDeputy  bool        // the role's holder did not start it in time
-	By        []record.ID // everybody who began or finished it
-	Given     []string    // the answers to a decision; several if people decided offline
-	BlockedBy *Progress   // the step that keeps the responsible person busy
+	Slack        time.Duration
+	Person       record.ID   // the responsible person
+	ToDeputy     bool        // the role's holder did not start it in time
+	By           []record.ID // everybody who began or finished it
+	GivenAnswers []string    // the answers to a decision; several if people decided offline
+	BlockedBy    *Progress   // the step that keeps the responsible person busy
 
 	predecessors, successors []*Progress
 	scheduled, complete      bool
@@ -44,39 +44,39 @@ type Progress struct {
 
 // Forecast is the actual and expected schedule of an event at one point in time.
 type Forecast struct {
-	Steps []Progress
-	Start time.Time
-	End   time.Time               // when the last step ends
-	Back  map[record.ID]time.Time // when each service is restored
+	Steps      []Progress
+	Start      time.Time
+	End        time.Time               // when the last step ends
+	RestoredAt map[record.ID]time.Time // when each service is restored
 }
 
 // Minutes rounds a duration to the nearest minute.
 func Minutes(d time.Duration) int { return int(d.Round(time.Minute) / time.Minute) }
 
 // RecoveryMinutes returns the time from the start until the last service is restored or, without services, until the last step ends.
-func (f *Forecast) Recovery() int {
-	if len(f.Back) == 0 {
+func (f *Forecast) RecoveryMinutes() int {
+	if len(f.RestoredAt) == 0 {
 		return Minutes(f.End.Sub(f.Start))
 	}
 	last := f.Start
-	for _, back := range f.Back {
+	for _, back := range f.RestoredAt {
 		last = maxTime(last, back)
 	}
 	return Minutes(last.Sub(f.Start))
 }
 
 // IsOpen reports whether a step is neither finished nor left out.
-func (p *Progress) Open() bool { return p.Standing != Finished && p.Standing != LeftOut }
+func (p *Progress) IsOpen() bool { return p.Status != Finished && p.Status != LeftOut }
 
 // IdlePeople returns, in no particular order, the holders and deputies of the roles who have no ready or running step.
-func (f *Forecast) Free(roles map[record.ID]Role) []record.ID {
+func (f *Forecast) IdlePeople(roles map[record.ID]Role) []record.ID {
 	free := map[record.ID]bool{}
 	for _, role := range roles {
 		free[role.Holder], free[role.Deputy] = true, true
 	}
 	delete(free, record.ID{})
 	for i := range f.Steps {
-		if p := &f.Steps[i]; p.Standing == Ready || p.Standing == UnderWay {
+		if p := &f.Steps[i]; p.Status == Ready || p.Status == UnderWay {
 			maps.DeleteFunc(free, func(person record.ID, _ bool) bool { return person == p.Person || slices.Contains(p.By, person) })
 		}
 	}
@@ -86,7 +86,7 @@ func (f *Forecast) Free(roles map[record.ID]Role) []record.ID {
 // Forecast computes when each step ends. A person does one step at a time, the step that can start first goes first, and an open
 // decision counts with its longest branch.
 func (e *Event) Forecast(roles map[record.ID]Role, now time.Time) *Forecast {
-	f := &Forecast{Steps: make([]Progress, len(e.Steps)), Start: e.Start, End: e.Start, Back: map[record.ID]time.Time{}}
+	f := &Forecast{Steps: make([]Progress, len(e.Steps)), Start: e.Start, End: e.Start, RestoredAt: map[record.ID]time.Time{}}
 	entries, byKey := e.progressEntries(), map[string]*Progress{}
 	for i := range e.Steps {
 		p := &f.Steps[i]
@@ -95,7 +95,7 @@ func (e *Event) Forecast(roles map[record.ID]Role, now time.Time) *Forecast {
 		p.applyTimeline(entries[p.Key], now)
 		p.deriveStatus(byKey, e.Start)
 		role := roles[p.Role]
-		p.ToDeputy = p.Standing == Ready && role.Deputy != record.ID{} && now.Sub(maxTime(p.Ready, e.Declared)) >= e.AcknowledgeTimeout
+		p.ToDeputy = p.Status == Ready && role.Deputy != record.ID{} && now.Sub(maxTime(p.Ready, e.Declared)) >= e.AcknowledgeTimeout
 		if p.ToDeputy {
 			p.Person = role.Deputy
 		}
@@ -124,11 +124,11 @@ func (f *Forecast) clampTo(ended time.Time) {
 		return at
 	}
 	f.End = cut(f.End)
-	for service, back := range f.Back {
-		f.Back[service] = cut(back)
+	for service, back := range f.RestoredAt {
+		f.RestoredAt[service] = cut(back)
 	}
 	for i := range f.Steps {
-		if p := &f.Steps[i]; p.Open() {
+		if p := &f.Steps[i]; p.IsOpen() {
 			p.Begin, p.End = cut(p.Begin), cut(p.End)
 		}
 	}
@@ -145,27 +145,27 @@ func (p *Progress) linkPrerequisites(earlier map[string]*Progress) {
 }
 
 // applyTimeline sets a step's status and times from its timeline entries, oldest first. Done takes precedence over skipped.
-func (p *Progress) applyTimeline(entries []Tick, now time.Time) {
+func (p *Progress) applyTimeline(entries []TimelineEntry, now time.Time) {
 	first := map[string]time.Time{}
 	for _, entry := range entries {
-		if _, seen := first[entry.What]; !seen {
-			first[entry.What] = entry.At
+		if _, seen := first[entry.Action]; !seen {
+			first[entry.Action] = entry.At
 		}
-		if entry.What != Skipped && !slices.Contains(p.By, entry.By) {
+		if entry.Action != Skipped && !slices.Contains(p.By, entry.By) {
 			p.By = append(p.By, entry.By)
 			p.Person = p.By[0]
 		}
-		if entry.Answer != "" && !slices.Contains(p.Given, entry.Answer) {
-			p.Given = append(p.Given, entry.Answer)
+		if entry.Answer != "" && !slices.Contains(p.GivenAnswers, entry.Answer) {
+			p.GivenAnswers = append(p.GivenAnswers, entry.Answer)
 		}
 	}
 	switch {
 	case !first[Done].IsZero():
-		p.Standing, p.Begin, p.End = Finished, first[Begun], first[Done]
+		p.Status, p.Begin, p.End = Finished, first[Begun], first[Done]
 	case !first[Skipped].IsZero():
-		p.Standing, p.End = LeftOut, first[Skipped]
+		p.Status, p.End = LeftOut, first[Skipped]
 	case !first[Begun].IsZero():
-		p.Standing, p.Begin, p.End = UnderWay, first[Begun], maxTime(first[Begun].Add(p.plannedDuration()), now)
+		p.Status, p.Begin, p.End = UnderWay, first[Begun], maxTime(first[Begun].Add(p.plannedDuration()), now)
 	}
 }
 
@@ -175,20 +175,20 @@ func (p *Progress) deriveStatus(earlier map[string]*Progress, start time.Time) {
 	free := !slices.ContainsFunc(p.predecessors, func(before *Progress) bool { return !before.complete })
 	ruledOut := slices.ContainsFunc(p.OnlyIf, func(c Condition) bool {
 		decision := earlier[c.Decision]
-		return decision != nil && !decision.Open() && !slices.Contains(decision.Given, c.Answer)
+		return decision != nil && !decision.IsOpen() && !slices.Contains(decision.GivenAnswers, c.Answer)
 	})
 	switch {
-	case p.Standing != "":
+	case p.Status != "":
 	case ruledOut:
-		p.Standing = LeftOut
+		p.Status = LeftOut
 	case free:
-		p.Standing = Ready
+		p.Status = Ready
 	default:
-		p.Standing = Waiting
+		p.Status = Waiting
 	}
-	p.complete = p.Standing == Finished || p.Standing == LeftOut && free
+	p.complete = p.Status == Finished || p.Status == LeftOut && free
 	p.Ready = p.readyAt(start)
-	if p.Standing == LeftOut {
+	if p.Status == LeftOut {
 		p.End = maxTime(p.End, p.Ready)
 	}
 }
@@ -207,7 +207,7 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	var due []*Progress
 	for i := range f.Steps {
 		p := &f.Steps[i]
-		if p.Standing == UnderWay {
+		if p.Status == UnderWay {
 			f.occupy(p)
 		}
 		if len(p.predecessors) == 0 {
@@ -228,7 +228,7 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	}
 	last := map[record.ID]*Progress{}
 	for _, p := range order { // a person's delay in one step carries over to their next
-		if !p.Open() || p.Person == (record.ID{}) {
+		if !p.IsOpen() || p.Person == (record.ID{}) {
 			continue
 		}
 		if before := last[p.Person]; before != nil && !before.excludes(p.Step) {
@@ -239,7 +239,7 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	return order
 }
 
-func (p *Progress) isNotStarted() bool { return p.Standing == Waiting || p.Standing == Ready }
+func (p *Progress) isNotStarted() bool { return p.Status == Waiting || p.Status == Ready }
 
 func (p *Progress) earliestStart(now time.Time) time.Time {
 	if !p.isNotStarted() {
@@ -259,7 +259,7 @@ func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 		p.Begin = p.earliestStart(now)
 		p.End = p.Begin.Add(p.plannedDuration())
 		f.occupy(p)
-	case p.Standing == LeftOut:
+	case p.Status == LeftOut:
 		p.End = maxTime(p.End, p.Ready)
 		p.Begin = p.End
 	case p.Begin.IsZero():
@@ -271,7 +271,7 @@ func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 	if !p.personFreeAt.After(maxTime(p.Ready, now)) {
 		p.BlockedBy = nil
 	}
-	switch p.Standing {
+	switch p.Status {
 	case Ready:
 		if waited := now.Sub(p.Ready); waited >= startGracePeriod {
 			p.Delay = waited
@@ -281,7 +281,7 @@ func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 	}
 	f.End = maxTime(f.End, p.End)
 	for _, service := range p.Restores {
-		f.Back[service] = maxTime(f.Back[service], p.End)
+		f.RestoredAt[service] = maxTime(f.RestoredAt[service], p.End)
 	}
 }
 

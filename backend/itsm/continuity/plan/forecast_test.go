@@ -31,12 +31,12 @@ func exampleEvent() (*Event, map[record.ID]Role) {
 	return e, roles
 }
 
-func (e *Event) addEntry(step int, what string, at int) *Tick {
-	e.Ticks = append(e.Ticks, Tick{ID: uuid.New(), By: record.ID{byte(step)}, Step: strconv.Itoa(step), What: what, At: minute(at)})
-	return &e.Ticks[len(e.Ticks)-1]
+func (e *Event) addEntry(step int, what string, at int) *TimelineEntry {
+	e.Timeline = append(e.Timeline, TimelineEntry{ID: uuid.New(), By: record.ID{byte(step)}, Step: strconv.Itoa(step), Action: what, At: minute(at)})
+	return &e.Timeline[len(e.Timeline)-1]
 }
 
-func TestThePlanAsWritten(t *testing.T) {
+func TestForecastWithoutProgress(t *testing.T) {
 	e, roles := exampleEvent()
 	f := e.Forecast(roles, outageStart)
 	var path []string
@@ -45,16 +45,16 @@ func TestThePlanAsWritten(t *testing.T) {
 			path = append(path, p.Key)
 		}
 	}
-	if f.Recovery() != 215 || strings.Join(path, "-") != "1-2-4-5-6" || Minutes(f.Steps[2].Slack) != 15 {
-		t.Errorf("%d minutes by %v, and 3 may slip %v", f.Recovery(), path, f.Steps[2].Slack)
+	if f.RecoveryMinutes() != 215 || strings.Join(path, "-") != "1-2-4-5-6" || Minutes(f.Steps[2].Slack) != 15 {
+		t.Errorf("%d minutes by %v, and 3 may slip %v", f.RecoveryMinutes(), path, f.Steps[2].Slack)
 	}
 	roles[record.ID{3}] = roles[record.ID{2}]
-	if f = e.Forecast(roles, outageStart); f.Recovery() != 260 || f.Steps[2].BlockedBy != &f.Steps[1] || f.Steps[1].Slack != 0 {
-		t.Errorf("with one person for 2 and 3: %d minutes, %+v", f.Recovery(), f.Steps[1:3])
+	if f = e.Forecast(roles, outageStart); f.RecoveryMinutes() != 260 || f.Steps[2].BlockedBy != &f.Steps[1] || f.Steps[1].Slack != 0 {
+		t.Errorf("with one person for 2 and 3: %d minutes, %+v", f.RecoveryMinutes(), f.Steps[1:3])
 	}
 }
 
-func TestWhoIsLateIsNotWhoWaited(t *testing.T) {
+func TestDelayIsChargedToTheLateStepOnly(t *testing.T) {
 	for _, c := range []struct {
 		ends  []int
 		total int
@@ -76,30 +76,30 @@ func TestWhoIsLateIsNotWhoWaited(t *testing.T) {
 					late[p.Key] = Minutes(p.Delay)
 				}
 			}
-			if f.Recovery() != c.total || !maps.Equal(late, c.late) {
-				t.Errorf("%v at %d: %d minutes, late %v", c.ends, now, f.Recovery(), late)
+			if f.RecoveryMinutes() != c.total || !maps.Equal(late, c.late) {
+				t.Errorf("%v at %d: %d minutes, late %v", c.ends, now, f.RecoveryMinutes(), late)
 			}
 		}
 	}
 }
 
-func TestAStepThatNobodyTakesUpGoesToTheDeputy(t *testing.T) {
+func TestUnstartedStepPassesToTheDeputy(t *testing.T) {
 	e, roles := exampleEvent()
 	holder, deputy := record.ID{1}, record.ID{9}
 	roles[holder] = Role{Holder: holder, Deputy: deputy}
 	e.Declared = minute(30) // nobody could have started earlier
 	for now, want := range map[int]record.ID{44: holder, 45: deputy} {
-		if f := e.Forecast(roles, minute(now)); f.Steps[0].Person != want || slices.Contains(f.Free(roles), want) || f.Recovery() != now+215 {
+		if f := e.Forecast(roles, minute(now)); f.Steps[0].Person != want || slices.Contains(f.IdlePeople(roles), want) || f.RecoveryMinutes() != now+215 {
 			t.Errorf("after %d minutes: %+v", now, f.Steps[0])
 		}
 	}
 	e.addEntry(1, Begun, 46)
-	if f := e.Forecast(roles, minute(50)); f.Steps[0].Person != holder || !slices.Contains(f.Free(roles), deputy) {
+	if f := e.Forecast(roles, minute(50)); f.Steps[0].Person != holder || !slices.Contains(f.IdlePeople(roles), deputy) {
 		t.Errorf("the holder came after all: %+v", f.Steps[0])
 	}
 }
 
-func TestADecisionChoosesAWay(t *testing.T) {
+func TestDecisionSelectsABranch(t *testing.T) {
 	for answers, want := range map[string]int{"": 230, "network": 215, "storage": 200, "network storage": 215} {
 		e, roles := exampleEvent()
 		e.Steps[1].OnlyIf, e.Steps[2].OnlyIf = []Condition{{"1", "network"}}, []Condition{{"1", "storage"}}
@@ -107,28 +107,28 @@ func TestADecisionChoosesAWay(t *testing.T) {
 		for answer := range strings.FieldsSeq(answers) {
 			e.addEntry(1, Done, 15).Answer = answer
 		}
-		if got := e.Forecast(roles, minute(15)).Recovery(); got != want {
+		if got := e.Forecast(roles, minute(15)).RecoveryMinutes(); got != want {
 			t.Errorf("with %q: %d minutes, want %d", answers, got, want)
 		}
 	}
 }
 
-func TestAStepThatIsLeftOutLetsNobodyJumpTheQueue(t *testing.T) {
+func TestSkippedStepPreservesDependencies(t *testing.T) {
 	e, roles := exampleEvent()
 	e.addEntry(4, Skipped, 0)
-	if f := e.Forecast(roles, outageStart); f.Steps[4].Standing != Waiting || f.Recovery() != 125 {
-		t.Errorf("5 is %s, all takes %d", f.Steps[4].Standing, f.Recovery())
+	if f := e.Forecast(roles, outageStart); f.Steps[4].Status != Waiting || f.RecoveryMinutes() != 125 {
+		t.Errorf("5 is %s, all takes %d", f.Steps[4].Status, f.RecoveryMinutes())
 	}
 }
 
-func TestReopeningTakesBackOnlyWhatItsAuthorSaw(t *testing.T) {
+func TestReopeningUndoesOnlyWhatItsAuthorSaw(t *testing.T) {
 	e, roles := exampleEvent()
 	e.addEntry(1, Done, 5)
-	if why := e.Complete(e.addEntry(1, Reopened, 9), minute(9)); why != "" || e.Forecast(roles, minute(9)).Steps[0].Standing != Ready {
+	if why := e.PrepareEntry(e.addEntry(1, Reopened, 9), minute(9)); why != "" || e.Forecast(roles, minute(9)).Steps[0].Status != Ready {
 		t.Fatalf("it is not open again: %q", why)
 	}
 	e.addEntry(1, Done, 7).By = record.ID{2}
-	if p := e.Forecast(roles, minute(10)).Steps[0]; p.Standing != Finished || !slices.Equal(p.By, []record.ID{{2}}) {
+	if p := e.Forecast(roles, minute(10)).Steps[0]; p.Status != Finished || !slices.Equal(p.By, []record.ID{{2}}) {
 		t.Errorf("what another one did unseen is gone: %+v", p)
 	}
 }
@@ -164,7 +164,7 @@ func TestRolesThatCallEachOtherStayInTheCallTree(t *testing.T) {
 
 // The worst case: few people, and no step waits for another.
 func BenchmarkForecast(b *testing.B) {
-	for _, count := range []int{StepsMax / 10, StepsMax} {
+	for _, count := range []int{MaxSteps / 10, MaxSteps} {
 		e, roles := exampleEvent()
 		for i := len(e.Steps); i < count; i++ {
 			e.Steps = append(e.Steps, Step{Key: strconv.Itoa(i + 1), Minutes: 5, Role: record.ID{byte(i%7 + 1)}})

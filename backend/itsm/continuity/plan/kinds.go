@@ -20,11 +20,11 @@ const (
 
 // Fields of a plan.
 const (
-	FieldSite           = "applies_at" // empty means all sites
-	FieldRestores       = "restores"   // the services that the plan restores; steps have it too
-	FieldLeadRole       = "lead_role"  // performs the steps that name no role
-	FieldTakeUpMinutes  = "take_up_minutes"
-	FieldExerciseMonths = "exercise_months"
+	FieldSite               = "applies_at" // empty means all sites
+	FieldRestores           = "restores"   // the services that the plan restores; steps have it too
+	FieldLeadRole           = "lead_role"  // performs the steps that name no role
+	FieldAcknowledgeMinutes = "take_up_minutes"
+	FieldExerciseMonths     = "exercise_months"
 )
 
 // Fields of a step.
@@ -51,12 +51,12 @@ const (
 
 // Fields of an event.
 const (
-	FieldOccasion   = "occasion"
-	FieldCourse     = "course"     // a snapshot of the steps at activation
-	FieldObjectives = "objectives" // a snapshot of each service's RTO and RPO
-	FieldTicks      = "ticks"
-	FieldLastBackup = "last_copy" // the time of the last restorable backup
-	FieldResult     = "result"
+	FieldOccasion     = "occasion"
+	FieldStepSnapshot = "course"     // a snapshot of the steps at activation
+	FieldObjectives   = "objectives" // a snapshot of each service's RTO and RPO
+	FieldTimeline     = "ticks"
+	FieldLastBackup   = "last_copy" // the time of the last restorable backup
+	FieldResult       = "result"
 )
 
 // Occasions of an event.
@@ -82,17 +82,17 @@ func Kinds() []record.Kind {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
 	restores := record.Definition{Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true}
 	ofPlan := record.Definition{Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true}
-	acknowledgeMinutes := record.Definition{Name: FieldTakeUpMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
+	acknowledgeMinutes := record.Definition{Name: FieldAcknowledgeMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
 	return []record.Kind{
 		trait.Compose(record.Kind{
 			Name: KindPlan, Label: "Continuity plan", Prefix: "PLN", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
 				{Name: FieldSite, Label: "Applies at", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
 				{Name: FieldLeadRole, Label: "Leading role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
-				restores, bia.RTO(), acknowledgeMinutes,
+				restores, bia.RTOField(), acknowledgeMinutes,
 				{Name: FieldExerciseMonths, Label: "Months between exercises", Rule: register, Type: record.TypeInteger},
 			},
-		}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Discussed, trait.Linked),
+		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasComments, trait.Linked),
 		trait.Compose(record.Kind{
 			Name: KindStep, Label: "Plan step", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
@@ -127,18 +127,18 @@ func Kinds() []record.Kind {
 				}},
 				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 				{Name: FieldLastBackup, Label: "Last restorable copy", Rule: register, Type: record.TypeInstant},
-				bia.RTO(), acknowledgeMinutes,
-				{Name: FieldCourse, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
+				bia.RTOField(), acknowledgeMinutes,
+				{Name: FieldStepSnapshot, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
 				{Name: FieldObjectives, Label: "Objectives", Rule: list, Type: record.TypeEntry},
-				{Name: FieldTicks, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
+				{Name: FieldTimeline, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
 				{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			},
-		}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked),
+		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked),
 	}
 }
 
 // Workflows returns the workflows of plans and events.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindPlan,
 		States: []workflow.State{
@@ -173,10 +173,10 @@ func Lifecycles() []workflow.Definition {
 
 // Records gives access to the records on this device.
 type Records interface {
-	// One returns a record, even an archived one, or nil if it is not on this device.
-	One(id record.ID) *record.State
+	// Get returns a record, even an archived one, or nil if it is not on this device.
+	Get(id record.ID) *record.State
 	// Referring returns the unarchived records of a kind whose field refers to id, oldest first.
-	Naming(kind, field string, id record.ID) []*record.State
+	Referring(kind, field string, id record.ID) []*record.State
 }
 
 func titleOf(state *record.State) string { return state.Shown(trait.FieldTitle).AsText() }

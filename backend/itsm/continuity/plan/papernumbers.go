@@ -10,7 +10,7 @@ import (
 
 // ElectNumberIssuer picks which of a site's connected desktops issues numbers for paper tickets. All desktops reach the same result
 // without communicating. The list must not be empty.
-func NumberKeeper(desktops []record.ID) record.ID {
+func ElectNumberIssuer(desktops []record.ID) record.ID {
 	return slices.MinFunc(desktops, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
 }
 

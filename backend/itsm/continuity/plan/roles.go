@@ -13,12 +13,12 @@ type Role struct {
 
 // RoleOf reads a role. It returns false if the role is missing or archived.
 func RoleOf(records Records, id record.ID) (Role, bool) {
-	state := records.One(id)
+	state := records.Get(id)
 	if state == nil || state.Archived || state.Kind != KindRole {
 		return Role{}, false
 	}
 	working := func(field string) record.ID {
-		if person := records.One(state.Shown(field).AsRef()); person != nil && identity.Works(person) {
+		if person := records.Get(state.Shown(field).AsRef()); person != nil && identity.IsActive(person) {
 			return person.ID
 		}
 		return record.ID{}

@@ -24,7 +24,7 @@ var (
 // ParseRunbook converts a Markdown runbook into a plan, using title if the runbook has none. The steps are its numbered headings, or
 // else the items of its numbered lists, or else its second-level headings. A page with none of these becomes one step. All other text
 // becomes the plan's description.
-func Outline(title, markdown string) (overview Section, steps []Section) {
+func ParseRunbook(title, markdown string) (overview Section, steps []Section) {
 	markdown = strings.NewReplacer("\ufeff", "", "\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(markdown)
 	markdown = frontMatter.ReplaceAllString(markdown, "")
 	boundaries := findBoundaries(markdown)

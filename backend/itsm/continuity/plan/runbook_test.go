@@ -12,9 +12,9 @@ var runbookStyles = []string{
 	"First read.\n\n1. **Call**\n2. Switch\n   Red lever\n",
 }
 
-func TestRunbooksAsPeopleWriteThemGiveOnePlan(t *testing.T) {
+func TestAllRunbookStylesYieldTheSamePlan(t *testing.T) {
 	for _, text := range runbookStyles {
-		whole, steps := Outline("Power", text)
+		whole, steps := ParseRunbook("Power", text)
 		if whole.Title != "Power" || !strings.HasPrefix(whole.Text, "First read.") ||
 			len(steps) != 2 || steps[0].Title != "Call" || steps[1].Title != "Switch" || strings.TrimSpace(steps[1].Text) != "Red lever" {
 			t.Errorf("%q gives %q with %q", text, whole, steps)
@@ -23,18 +23,18 @@ func TestRunbooksAsPeopleWriteThemGiveOnePlan(t *testing.T) {
 }
 
 func TestAWarningStaysWithTheStepBelowIt(t *testing.T) {
-	whole, steps := Outline("", "# Attack\n## Contain\n1. Unplug\n## Recover\nOnly after the police agree!\n\n1. Restore `AD`\n")
+	whole, steps := ParseRunbook("", "# Attack\n## Contain\n1. Unplug\n## Recover\nOnly after the police agree!\n\n1. Restore `AD`\n")
 	if whole.Text != "" || len(steps) != 2 || steps[1].Title != "Restore AD" || !strings.Contains(steps[1].Text, "police") {
 		t.Errorf("%q with %q", whole, steps)
 	}
 }
 
-func FuzzOutline(f *testing.F) {
+func FuzzParseRunbook(f *testing.F) {
 	for _, text := range runbookStyles {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		whole, steps := Outline("Power", text+"\n\nlast words")
+		whole, steps := ParseRunbook("Power", text+"\n\nlast words")
 		all := whole.Text
 		for _, step := range steps {
 			if step.Title == "" {

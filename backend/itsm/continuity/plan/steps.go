@@ -12,7 +12,7 @@ import (
 
 const (
 	// MaxSteps limits the steps of a plan, counting those of included plans.
-	StepsMax = 500
+	MaxSteps = 500
 	// MaxStepMinutes is a year. Anything longer is a typing error.
 	MaxStepMinutes = 365 * 24 * 60
 )
@@ -52,10 +52,10 @@ func (s *Step) excludes(other *Step) bool {
 
 // ExpandSteps returns the steps of a plan and of all included plans in dependency order, and any defects of that order. Two people who
 // edit offline can create a cycle that neither sees. It is broken and reported, so that the plan can still be activated.
-func Course(records Records, plan *record.State) ([]Step, []Finding) {
+func ExpandSteps(records Records, plan *record.State) ([]Step, []Finding) {
 	x := &expander{records: records}
 	x.expandPlan(plan, Step{}, nil)
-	if x.count > StepsMax {
+	if x.count > MaxSteps {
 		x.findings = append(x.findings, tooManyStepsFinding())
 	}
 	return x.steps, x.findings
@@ -86,7 +86,7 @@ func (x *expander) expandPlan(plan *record.State, place Step, ancestors []*recor
 			ends[state.ID] = step.After
 			continue
 		}
-		if x.count++; x.count > StepsMax {
+		if x.count++; x.count > MaxSteps {
 			break
 		}
 		ends[state.ID] = x.add(state, step, ancestors)
@@ -100,7 +100,7 @@ func (x *expander) expandPlan(plan *record.State, place Step, ancestors []*recor
 // add appends a step, or expands the plan that it includes, and returns the keys that its dependants must wait for.
 func (x *expander) add(state *record.State, step Step, ancestors []*record.State) []string {
 	if id := state.Shown(FieldIncludes).AsRef(); id != (record.ID{}) {
-		if included := x.records.One(id); included != nil && InUse(included) {
+		if included := x.records.Get(id); included != nil && IsUsable(included) {
 			step.Key += "/"
 			step.From = titleOf(included)
 			return x.expandPlan(included, step, ancestors)
@@ -133,7 +133,7 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 func (x *expander) readStep(state *record.State, place *Step, ends map[record.ID][]string) Step {
 	step := Step{
 		Key: place.Key + state.ID.String(), Title: titleOf(state), From: place.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
-		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: Answers(state), OnlyIf: slices.Clip(place.OnlyIf),
+		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state), OnlyIf: slices.Clip(place.OnlyIf),
 	}
 	for _, id := range prerequisites(state) {
 		step.After = append(step.After, ends[id]...)
@@ -142,9 +142,9 @@ func (x *expander) readStep(state *record.State, place *Step, ends map[record.ID
 	if step.After = slices.Compact(step.After); len(step.After) == 0 {
 		step.After = place.After
 	}
-	if decision := x.records.One(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
+	if decision := x.records.Get(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
 		condition := Condition{Decision: place.Key + decision.ID.String(), Answer: state.Shown(FieldAnswer).AsText()}
-		if slices.Contains(step.After, condition.Decision) && slices.Contains(Answers(decision), condition.Answer) {
+		if slices.Contains(step.After, condition.Decision) && slices.Contains(DecisionAnswers(decision), condition.Answer) {
 			step.OnlyIf = append(step.OnlyIf, condition)
 		} else {
 			x.findings = append(x.findings, missingAnswerFinding(state))
@@ -158,7 +158,7 @@ func boundedMinutes(value record.Value) int {
 }
 
 // DecisionAnswers returns the possible answers of a decision step, or nil for another step.
-func Answers(step *record.State) (answers []string) {
+func DecisionAnswers(step *record.State) (answers []string) {
 	for _, element := range step.Fields[FieldAnswers].Elements {
 		answers = append(answers, strings.Join(strings.Fields(element.Value.AsText()), " "))
 	}
@@ -184,19 +184,19 @@ func (x *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
 			return
 		}
 		for _, id := range prerequisites(state) {
-			visit(x.records.One(id), append(path, state))
+			visit(x.records.Get(id), append(path, state))
 		}
 		placed[state.ID] = true
 		ordered = append(ordered, state)
 	}
-	for _, state := range x.records.Naming(KindStep, FieldPlan, plan) {
+	for _, state := range x.records.Referring(KindStep, FieldPlan, plan) {
 		visit(state, nil)
 	}
 	return ordered
 }
 
 // RestoredServices returns the distinct services that the steps restore.
-func Services(steps []Step) (services []record.ID) {
+func RestoredServices(steps []Step) (services []record.ID) {
 	for i := range steps {
 		for _, id := range steps[i].Restores {
 			if !slices.Contains(services, id) {

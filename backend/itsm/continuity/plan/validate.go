@@ -13,20 +13,20 @@ import (
 // Finding is a defect of a plan. Its sentence also says how to fix it.
 type Finding struct {
 	Sentence string
-	Blocks   bool      // the plan cannot be put into force until this is fixed
+	Blocking bool      // the plan cannot be put into force until this is fixed
 	About    record.ID // the step or role to edit; zero for the plan itself
 }
 
 // IsUsable reports whether a record is a plan that can be activated or included.
-func InUse(plan *record.State) bool {
+func IsUsable(plan *record.State) bool {
 	return plan.Kind == KindPlan && !plan.Archived && plan.Shown(trait.FieldStatus).AsText() != Retired
 }
 
 // Validate returns a plan's steps with their planned times, counted from the zero time, and all its defects.
-func Check(records Records, plan *record.State) (*Forecast, []Finding) {
-	steps, findings := Course(records, plan)
+func Validate(records Records, plan *record.State) (*Forecast, []Finding) {
+	steps, findings := ExpandSteps(records, plan)
 	if len(steps) == 0 {
-		findings = append(findings, Finding{Sentence: NoSteps, Blocks: true})
+		findings = append(findings, Finding{Sentence: NoStepsMessage, Blocking: true})
 	}
 	roles := RolesOf(records, steps)
 	forecast := (&Event{Steps: steps, AcknowledgeTimeout: defaultAcknowledgeTimeout}).Forecast(roles, time.Time{})
@@ -38,7 +38,7 @@ func Check(records Records, plan *record.State) (*Forecast, []Finding) {
 		if step := &forecast.Steps[i]; step.BlockedBy != nil && step.Slack == 0 {
 			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf(
 				"%s has both “%s” and “%s”, which waits %d min for that. Give one of them to somebody else.",
-				titleOf(records.One(step.Person)), step.BlockedBy.Title, step.Title, Minutes(step.Begin.Sub(step.Ready)),
+				titleOf(records.Get(step.Person)), step.BlockedBy.Title, step.Title, Minutes(step.Begin.Sub(step.Ready)),
 			)})
 		}
 	}
@@ -46,7 +46,7 @@ func Check(records Records, plan *record.State) (*Forecast, []Finding) {
 }
 
 // NoStepsMessage is the finding for an empty plan.
-const NoSteps = "The plan has no steps yet. Add the first one."
+const NoStepsMessage = "The plan has no steps yet. Add the first one."
 
 // staffingFindings reports steps without a role, and roles without a holder or deputy, once per role.
 func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Finding) {
@@ -58,10 +58,10 @@ func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Findin
 		case reported[step.Role]:
 		case !found:
 			sentence := fmt.Sprintf("Nobody does “%s”. Give the step a role, or the plan a leading role.", step.Title)
-			findings = append(findings, Finding{Sentence: sentence, Blocks: true, About: step.Record()})
+			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: step.Record()})
 		case role.Holder == record.ID{}:
 			sentence := fmt.Sprintf("Nobody who works here holds the role “%s”. Name somebody for it.", role.Title)
-			findings = append(findings, Finding{Sentence: sentence, Blocks: true, About: role.ID})
+			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: role.ID})
 		case role.Deputy == record.ID{}:
 			findings = append(findings, Finding{Sentence: fmt.Sprintf("The role “%s” has no deputy. Name a second person.", role.Title), About: role.ID})
 		}
@@ -71,13 +71,13 @@ func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Findin
 }
 
 // IsValidatedStepField reports whether StepFieldRefusal checks a field.
-func Guarded(field string) bool {
+func IsValidatedStepField(field string) bool {
 	return field == FieldAfter || field == FieldDecision || field == FieldIncludes || field == FieldMinutes
 }
 
 // StepFieldRefusal explains why a value cannot be written to a step: it would create a cycle, or the duration is out of range. It
 // returns "" if the value is acceptable.
-func Refusal(records Records, plan, step record.ID, field string, value record.Value) string {
+func StepFieldRefusal(records Records, plan, step record.ID, field string, value record.Value) string {
 	switch field {
 	case FieldAfter, FieldDecision:
 		if path := findPath(records, value.AsRef(), step, prerequisites, map[record.ID]bool{}); path != nil {
@@ -85,7 +85,7 @@ func Refusal(records Records, plan, step record.ID, field string, value record.V
 		}
 	case FieldIncludes:
 		included := func(by *record.State) (plans []record.ID) {
-			for _, planStep := range records.Naming(KindStep, FieldPlan, by.ID) {
+			for _, planStep := range records.Referring(KindStep, FieldPlan, by.ID) {
 				plans = append(plans, planStep.Shown(FieldIncludes).AsRef())
 			}
 			return plans
@@ -103,7 +103,7 @@ func Refusal(records Records, plan, step record.ID, field string, value record.V
 
 // findPath returns a path between two records, including both ends, or nil if there is none.
 func findPath(records Records, from, to record.ID, next func(*record.State) []record.ID, visited map[record.ID]bool) []*record.State {
-	state := records.One(from)
+	state := records.Get(from)
 	if state == nil || visited[from] {
 		return nil
 	}
@@ -130,23 +130,23 @@ func formatCycle(cycle []*record.State) string {
 
 func stepCycleFinding(cycle []*record.State) Finding {
 	last := cycle[len(cycle)-1]
-	return Finding{Blocks: true, About: last.ID, Sentence: fmt.Sprintf(
+	return Finding{Blocking: true, About: last.ID, Sentence: fmt.Sprintf(
 		"These steps wait for each other: %s. Do not let “%s” wait for “%s”.", formatCycle(cycle), titleOf(last), titleOf(cycle[0]),
 	)}
 }
 
 func planCycleFinding(cycle []*record.State) Finding {
-	return Finding{Blocks: true, Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle))}
+	return Finding{Blocking: true, Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle))}
 }
 
 func missingPlanFinding(step *record.State) Finding {
-	return Finding{Blocks: true, About: step.ID, Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step))}
+	return Finding{Blocking: true, About: step.ID, Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step))}
 }
 
 func missingAnswerFinding(step *record.State) Finding {
-	return Finding{Blocks: true, About: step.ID, Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step))}
+	return Finding{Blocking: true, About: step.ID, Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step))}
 }
 
 func tooManyStepsFinding() Finding {
-	return Finding{Blocks: true, Sentence: fmt.Sprintf("The plan has more than %d steps; the rest is left out. Split it.", StepsMax)}
+	return Finding{Blocking: true, Sentence: fmt.Sprintf("The plan has more than %d steps; the rest is left out. Split it.", MaxSteps)}
 }

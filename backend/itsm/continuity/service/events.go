@@ -19,9 +19,9 @@ import (
 )
 
 // RecoveryObjectives returns the recovery objectives of each service and asset. The result is computed once for each cache.
-func Objectives(s *desk.Shelf) map[record.ID]bia.Objective {
+func RecoveryObjectives(s *desk.RecordCache) map[record.ID]bia.Objective {
 	return desk.Memoise(s, objectivesKey{}, func() map[record.ID]bia.Objective {
-		return bia.Objectives(s.All(bia.Kind, nil), s.All(catalog.Service, nil))
+		return bia.Objectives(s.Find(bia.Kind, nil), s.Find(catalog.Service, nil))
 	})
 }
 
@@ -31,46 +31,46 @@ type objectivesKey struct{}
 // Any plan with at least one step can be activated, because an outage is no time to correct it. It fails with fault.Invalid or
 // fault.Forbidden.
 func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time) (*record.State, error) {
-	records := d.Shelf()
-	for _, event := range plan.Together(records.Naming(plan.KindEvent, plan.FieldPlan, of.ID)) {
+	records := d.Records()
+	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
 			return event[slices.IndexFunc(event, func(one *record.State) bool { return plan.EndOf([]*record.State{one}).IsZero() })], nil
 		}
 	}
-	steps, _ := plan.Course(records, of)
-	services, objectives := plan.Services(steps), Objectives(records)
+	steps, _ := plan.ExpandSteps(records, of)
+	services, objectives := plan.RestoredServices(steps), RecoveryObjectives(records)
 	if records.Err() != nil {
 		return nil, records.Err()
 	}
 	if len(steps) == 0 {
-		return nil, fault.New(fault.Invalid, "desk.StartEvent", plan.NoSteps)
+		return nil, fault.New(fault.Invalid, "desk.StartEvent", plan.NoStepsMessage)
 	}
 	event := desk.Creation{
-		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldCourse: plan.CourseEntries(steps)},
+		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldStepSnapshot: plan.EncodeSteps(steps)},
 		Fields: map[string]record.Value{
 			trait.FieldTitle: of.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(of.ID), plan.FieldOccasion: record.Text(occasion),
-			trait.FieldStart: record.Instant(clock.At(start)), plan.FieldTakeUpMinutes: of.Shown(plan.FieldTakeUpMinutes),
+			trait.FieldStart: record.Instant(clock.At(start)), plan.FieldAcknowledgeMinutes: of.Shown(plan.FieldAcknowledgeMinutes),
 			trait.FieldDescription: of.Shown(trait.FieldDescription), bia.FieldRTO: record.Integer(int64(plan.RTO(of, services, objectives))),
 		},
 	}
 	for _, service := range services {
-		event.Items[plan.FieldObjectives] = append(event.Items[plan.FieldObjectives], plan.ObjectiveEntry(service, objectives[service]))
+		event.Items[plan.FieldObjectives] = append(event.Items[plan.FieldObjectives], plan.EncodeObjective(service, objectives[service]))
 	}
 	return d.Create(ctx, actor, event)
 }
 
 // AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
 // entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
-func AddTick(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.Tick, now time.Time) error {
-	if slices.ContainsFunc(event.Ticks, func(known plan.Tick) bool { return known.ID == tick.ID }) {
+func AddTimelineEntry(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.TimelineEntry, now time.Time) error {
+	if slices.ContainsFunc(event.Timeline, func(known plan.TimelineEntry) bool { return known.ID == tick.ID }) {
 		return nil
 	}
 	tick.Text = strings.TrimSpace(tick.Text)
-	if why := event.Complete(&tick, now); why != "" {
+	if why := event.PrepareEntry(&tick, now); why != "" {
 		return fault.New(fault.Invalid, "desk.Tick", why)
 	}
-	_, err := d.Change(ctx, actor, desk.Intent{
-		Record: event.Records[0].ID, Action: "tick", Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTicks, Item: tick.ID, Value: tick.Value()}},
+	_, err := d.Edit(ctx, actor, desk.Intent{
+		Record: event.Records[0].ID, Action: "tick", Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTimeline, Item: tick.ID, Value: tick.Value()}},
 	})
 	return err
 }
@@ -81,7 +81,7 @@ func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mut
 	if to := given[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
 		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates
 	}
-	records := d.Shelf()
+	records := d.Records()
 	for _, other := range plan.RecordsOf(records, state) {
 		if other.ID == state.ID || !other.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
 			continue
@@ -102,12 +102,12 @@ func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mut
 
 // eventRecords returns all records of one event. There are several if people started the plan while they were disconnected.
 func eventRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
-	return plan.RecordsOf(d.Shelf(), state), nil
+	return plan.RecordsOf(d.Records(), state), nil
 }
 
 // eventPermission lets everybody who may create a ticket add to the timeline and the files of an event.
 func eventPermission(m *record.Mutation) string {
-	if plan.TakesPart(plan.KindEvent, m) {
+	if plan.IsParticipantMutation(plan.KindEvent, m) {
 		return policy.TicketCreate
 	}
 	return ""

@@ -22,7 +22,7 @@ import (
 
 // ProposeMajor proposes an incident as a major incident, or returns the existing proposal.
 func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident *record.State) (*record.State, error) {
-	if known := d.Shelf().Naming(major.Kind, major.FieldIncident, incident.ID); len(known) > 0 {
+	if known := d.Records().Referring(major.Kind, major.FieldIncident, incident.ID); len(known) > 0 {
 		return known[0], nil
 	}
 	return d.Create(ctx, actor, desk.Creation{Kind: major.Kind, Site: incident.Space.Site(), Fields: map[string]record.Value{
@@ -42,13 +42,13 @@ func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutat
 	if incident == nil || incident.Kind != ticket.Incident || d.PhaseOf(incident) == desk.PhaseMoved || incident.Shown(ticket.FieldMajor).AsFlag() == marked {
 		return nil, err
 	}
-	return d.DraftsOf(actor, desk.Intent{Record: incident.ID, Mutations: []record.Mutation{incident.Setting(ticket.FieldMajor, record.Flag(marked))}})
+	return d.EditDrafts(actor, desk.Intent{Record: incident.ID, Mutations: []record.Mutation{incident.SetMutation(ticket.FieldMajor, record.Flag(marked))}})
 }
 
 // MajorUpdate is a status update of a major incident, with its audience.
 type MajorUpdate struct {
 	major.Update
-	Callers bool // send it to the requesters of the incident and of its open child tickets
+	ToRequesters bool // send it to the requesters of the incident and of its open child tickets
 	// of the outage that the first public update creates; "" means the service's name, because the ticket's title is not public
 	Heading string
 	Next    time.Time // when the status page says that the next update is due
@@ -59,7 +59,7 @@ type MajorUpdate struct {
 func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, update MajorUpdate) error {
 	const op = "desk.Tell"
 	update.Text, update.Others = strings.TrimSpace(update.Text), strings.TrimSpace(update.Others)
-	if update.Text == "" || !update.Callers && !update.Public && update.Others == "" {
+	if update.Text == "" || !update.ToRequesters && !update.Public && update.Others == "" {
 		return fault.New(fault.Invalid, op, "Write down what people are told, and say who is.")
 	}
 	incident, err := d.Find(op, state.Shown(major.FieldIncident).AsRef())
@@ -67,7 +67,7 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 		return err
 	}
 	var drafts []record.Draft
-	if update.Callers {
+	if update.ToRequesters {
 		if drafts, err = requesterReplies(d, actor, state, update.Text); err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 		}
 		drafts = append(drafts, public...)
 	}
-	noted, err := d.DraftsOf(actor, desk.Intent{
+	noted, err := d.EditDrafts(actor, desk.Intent{
 		Record: state.ID, Action: "update", Mutations: []record.Mutation{{Op: record.OpAppend, Field: major.FieldUpdates, Value: update.Value()}},
 	})
 	if err == nil {
@@ -97,7 +97,7 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	}
 	reports, seen := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
 	for _, parent := range []*record.State{incident, state} {
-		parts, err := ticketservice.Parts(d, parent)
+		parts, err := ticketservice.ChildTickets(d, parent)
 		if err != nil {
 			return nil, err
 		}
@@ -125,7 +125,7 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 		if err != nil {
 			return nil, err
 		}
-		reply, err := d.DraftsOf(actor, desk.Intent{Record: one.ID, Action: "reply", Mutations: []record.Mutation{entry}})
+		reply, err := d.EditDrafts(actor, desk.Intent{Record: one.ID, Action: "reply", Mutations: []record.Mutation{entry}})
 		if err != nil {
 			return nil, err
 		}
@@ -138,11 +138,11 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 // Once the incident is over, its outages get its end time.
 func statusPageDrafts(d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate) (drafts []record.Draft, err error) {
 	fields := map[string]record.Value{outage.FieldMessage: record.Text(update.Text), outage.FieldNextUpdate: record.Instant(clock.At(update.Next))}
-	resolved := major.OverSince(state)
+	resolved := major.InactiveSince(state)
 	if !resolved.IsZero() {
 		fields[trait.FieldEnd] = record.Instant(clock.At(resolved))
 	}
-	records := d.Shelf()
+	records := d.Records()
 	known := records.Linked(outage.Kind, state)
 	for _, one := range known {
 		over := len(one.Shown(trait.FieldEnd)) > 0
@@ -152,10 +152,10 @@ func statusPageDrafts(d *desk.Desk, actor desk.Actor, state, incident *record.St
 		intent := desk.Intent{Record: one.ID, Action: "update"}
 		for _, name := range slices.Sorted(maps.Keys(fields)) {
 			if !over || name == outage.FieldMessage {
-				intent.Mutations = append(intent.Mutations, one.Setting(name, fields[name]))
+				intent.Mutations = append(intent.Mutations, one.SetMutation(name, fields[name]))
 			}
 		}
-		edits, err := d.DraftsOf(actor, intent)
+		edits, err := d.EditDrafts(actor, intent)
 		if err != nil {
 			return nil, err
 		}
@@ -176,9 +176,9 @@ func statusPageDrafts(d *desk.Desk, actor desk.Actor, state, incident *record.St
 	if service := incident.Shown(trait.FieldService); len(service) > 0 {
 		elements[outage.FieldServices] = []record.Value{service}
 	}
-	made, _, err := d.DraftOf(actor, desk.Creation{Kind: outage.Kind, Fields: fields, Elements: elements})
+	made, _, err := d.CreationDraft(actor, desk.Creation{Kind: outage.Kind, Fields: fields, Elements: elements})
 	if err != nil {
 		return nil, err
 	}
-	return []record.Draft{made}, d.PermitLocally("desk.Tell", made)
+	return []record.Draft{made}, d.CheckLocally("desk.Tell", made)
 }

@@ -15,7 +15,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(bia.Kinds(), plan.Kinds(), major.Kinds(), outage.Kinds()),
-		Workflows: slices.Concat(plan.Lifecycles(), major.Lifecycles()),
+		Workflows: slices.Concat(plan.Workflows(), major.Workflows()),
 		Rules: map[string]desk.KindRules{
 			plan.KindPlan:  {Objection: planObjection},
 			plan.KindEvent: {Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission},

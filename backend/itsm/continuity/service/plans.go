@@ -17,18 +17,18 @@ func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 	d, mutations := c.Desk, c.Mutations
 	for i := range mutations {
 		m := &mutations[i]
-		if m.Op == record.OpRemove || !plan.Guarded(m.Field) {
+		if m.Op == record.OpRemove || !plan.IsValidatedStepField(m.Field) {
 			continue
 		}
-		records := d.Shelf()
+		records := d.Records()
 		var of record.ID
 		if m.Field == plan.FieldIncludes {
 			of = desk.ValuesSetBy(mutations)[m.Record][plan.FieldPlan].AsRef()
 		}
-		if step := records.One(m.Record); step != nil {
+		if step := records.Get(m.Record); step != nil {
 			of = cmp.Or(of, step.Shown(plan.FieldPlan).AsRef())
 		}
-		if why := plan.Refusal(records, of, m.Record, m.Field, m.Value); why != "" {
+		if why := plan.StepFieldRefusal(records, of, m.Record, m.Field, m.Value); why != "" {
 			return desk.Invalid(why), nil
 		}
 		if records.Err() != nil {
@@ -40,13 +40,13 @@ func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 
 // activationObjection returns the first finding that keeps a plan from being put into force, or "".
 func activationObjection(d *desk.Desk, state *record.State) string {
-	records := d.Shelf()
-	_, findings := plan.Check(records, state)
+	records := d.Records()
+	_, findings := plan.Validate(records, state)
 	if records.Err() != nil {
 		return fault.SentenceOf(records.Err())
 	}
 	for _, finding := range findings {
-		if finding.Blocks {
+		if finding.Blocking {
 			return finding.Sentence
 		}
 	}
@@ -57,14 +57,14 @@ func activationObjection(d *desk.Desk, state *record.State) string {
 const defaultStepMinutes = 10
 
 // PlanFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
-// there are no steps or more than plan.StepsMax, and with fault.Forbidden.
+// there are no steps or more than plan.MaxSteps, and with fault.Forbidden.
 func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string) (*record.State, error) {
 	const op = "desk.PlanFromRunbook"
-	overview, steps := plan.Outline(title, markdown)
-	if len(steps) == 0 || len(steps) > plan.StepsMax {
-		return nil, fault.Newf(fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.StepsMax, len(steps))
+	overview, steps := plan.ParseRunbook(title, markdown)
+	if len(steps) == 0 || len(steps) > plan.MaxSteps {
+		return nil, fault.Newf(fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.MaxSteps, len(steps))
 	}
-	draft, id, err := d.DraftOf(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{
+	draft, id, err := d.CreationDraft(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(overview.Title), trait.FieldDescription: record.Text(overview.Text), trait.FieldOwner: record.Ref(actor.Person),
 	}})
 	if err != nil {
@@ -72,7 +72,7 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	}
 	var before []record.Value
 	for _, step := range steps {
-		part, made, err := d.DraftOf(actor, desk.Creation{
+		part, made, err := d.CreationDraft(actor, desk.Creation{
 			Kind: plan.KindStep, Elements: map[string][]record.Value{plan.FieldAfter: before},
 			Fields: map[string]record.Value{
 				trait.FieldTitle: record.Text(step.Title), trait.FieldDescription: record.Text(step.Text),
@@ -85,7 +85,7 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 		draft.Mutations = append(draft.Mutations, part.Mutations...)
 		before = []record.Value{record.Ref(made)}
 	}
-	if err := d.PermitLocally(op, draft); err != nil {
+	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
 	if _, err := d.Store().Append(ctx, draft); err != nil {

@@ -25,16 +25,16 @@ import (
 
 // TermsView holds a contract's term and notice dates, formatted as 2026-12-31.
 type TermsView struct {
-	End         string           `json:"end" doc:"the last day of the term; empty if it is open-ended"`
-	NoticeUntil string           `json:"noticeUntil" doc:"the last day on which notice can be given"`
-	SendBy      string           `json:"sendBy" doc:"the last working day before the notice deadline"`
-	DaysLeft    int              `json:"daysLeft" doc:"days until the notice deadline; negative if it has passed"`
-	RenewsUntil string           `json:"goesOnUntil,omitempty" doc:"the end of the next term if no notice is given; absent if it does not renew automatically"`
-	NoticeGiven string           `json:"noticeGiven,omitempty"`
-	Yearly      int64            `json:"yearly" doc:"the annual cost in minor currency units"`
-	Currency    string           `json:"currency"`
-	Chain       []api.LinkedView `json:"chain" doc:"the chain of renewals, oldest first, including this contract"`
-	MayRenew    bool             `json:"mayRenew" doc:"no other contract renews it yet"`
+	End         string              `json:"end" doc:"the last day of the term; empty if it is open-ended"`
+	NoticeUntil string              `json:"noticeUntil" doc:"the last day on which notice can be given"`
+	SendBy      string              `json:"sendBy" doc:"the last working day before the notice deadline"`
+	DaysLeft    int                 `json:"daysLeft" doc:"days until the notice deadline; negative if it has passed"`
+	RenewsUntil string              `json:"goesOnUntil,omitempty" doc:"the end of the next term if no notice is given; absent if it does not renew automatically"`
+	NoticeGiven string              `json:"noticeGiven,omitempty"`
+	Yearly      int64               `json:"yearly" doc:"the annual cost in minor currency units"`
+	Currency    string              `json:"currency"`
+	Chain       []api.RecordSummary `json:"chain" doc:"the chain of renewals, oldest first, including this contract"`
+	MayRenew    bool                `json:"mayRenew" doc:"no other contract renews it yet"`
 }
 
 // ReminderView is a contract whose notice deadline is near.
@@ -51,7 +51,7 @@ type ReminderList struct {
 
 type termsInput struct {
 	api.ByID
-	api.Zoned
+	api.ZoneParam
 }
 
 func (s routes) registerContracts(router huma.API) {
@@ -83,7 +83,7 @@ func (s routes) getTerms(ctx context.Context, in *termsInput) (*api.Body[TermsVi
 	if err != nil {
 		return nil, err
 	}
-	today, zone, err := v.Today(in.Zoned)
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
 		return nil, err
 	}
@@ -93,30 +93,30 @@ func (s routes) getTerms(ctx context.Context, in *termsInput) (*api.Body[TermsVi
 }
 
 func termsView(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
-	books := financeconfig.BooksOf(v.Config.Words().Configuration())
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
 	terms := contract.TermsOf(state.Shown, zone)
 	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
-		terms = terms.On(today) // the leader stores the renewed term within a minute
+		terms = terms.AsOf(today) // the leader stores the renewed term within a minute
 	}
-	notice := terms.NoticeUntil()
+	notice := terms.NoticeDeadline()
 	view := TermsView{
 		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice), NoticeGiven: api.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
-		Yearly: state.Shown(contract.FieldYearly).AsInteger(), Currency: books.Currency, Chain: []api.LinkedView{},
+		Yearly: state.Shown(contract.FieldAnnualCost).AsInteger(), Currency: books.Currency, Chain: []api.RecordSummary{},
 	}
 	if !notice.IsZero() {
 		view.SendBy, view.DaysLeft = api.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
 	}
-	if terms.GoesOn() && view.NoticeGiven == "" {
+	if terms.RenewsAutomatically() && view.NoticeGiven == "" {
 		view.RenewsUntil = api.FormatDate(terms.Renewed().End)
 	}
 	return view
 }
 
 // renewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
-func renewalChain(v *api.Services, state *record.State) (chain []api.LinkedView, last bool, err error) {
+func renewalChain(v *api.Services, state *record.State) (chain []api.RecordSummary, last bool, err error) {
 	seen := map[record.ID]bool{}
-	follow := func(as string) ([]api.LinkedView, error) {
-		var found []api.LinkedView
+	follow := func(as string) ([]api.RecordSummary, error) {
+		var found []api.RecordSummary
 		for at := state; at != nil; {
 			seen[at.ID] = true
 			next, err := linkedContract(v, at, as)
@@ -126,7 +126,7 @@ func renewalChain(v *api.Services, state *record.State) (chain []api.LinkedView,
 			if next == nil || seen[next.ID] {
 				break
 			}
-			found = append(found, v.LinkedView(next.ID))
+			found = append(found, v.RecordSummary(next.ID))
 			at = next
 		}
 		return found, nil
@@ -137,7 +137,7 @@ func renewalChain(v *api.Services, state *record.State) (chain []api.LinkedView,
 	}
 	after, err := follow(link.RenewedBy)
 	slices.Reverse(before)
-	return slices.Concat(before, []api.LinkedView{v.LinkedView(state.ID)}, after), len(after) == 0, err
+	return slices.Concat(before, []api.RecordSummary{v.RecordSummary(state.ID)}, after), len(after) == 0, err
 }
 
 // linkedContract returns the contract with the given link to state, or nil. It skips archived contracts and terminated renewals.
@@ -173,7 +173,7 @@ func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[ap
 	if err != nil {
 		return nil, err
 	}
-	today, zone, err := v.Today(in.Zoned)
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
 		return nil, err
 	}
@@ -214,7 +214,7 @@ func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[ap
 	return api.Respond(v.RecordView(created), nil)
 }
 
-func (s routes) listReminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderList], error) {
+func (s routes) listReminders(_ context.Context, in *api.ZoneParam) (*api.Body[ReminderList], error) {
 	v, err := s.Services("api.reminders")
 	if err != nil {
 		return nil, err
@@ -225,7 +225,7 @@ func (s routes) listReminders(_ context.Context, in *api.Zoned) (*api.Body[Remin
 	}
 	list := ReminderList{Reminders: []ReminderView{}}
 	mine := map[string][]string{trait.FieldOwner: {v.Actor.Person.String()}, query.FacetPhase: {string(workflow.Open)}}
-	for _, id := range v.Tables.For(contract.Contract).Having(mine) {
+	for _, id := range v.Tables.For(contract.Contract).Matching(mine) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -259,7 +259,7 @@ func dueReminder(v *api.Services, state *record.State, today sla.Date, zone *tim
 	if err != nil {
 		return view, false, nil // the contract is open-ended
 	}
-	step, due := contract.StepOn(notice, today)
+	step, due := contract.DueReminder(notice, today)
 	if !due {
 		return view, false, nil
 	}
@@ -276,7 +276,7 @@ func (s routes) snoozeReminder(ctx context.Context, in *termsInput) (*api.Body[a
 	if err != nil {
 		return nil, err
 	}
-	today, zone, err := v.Today(in.Zoned)
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
 		return nil, err
 	}
@@ -285,7 +285,7 @@ func (s routes) snoozeReminder(ctx context.Context, in *termsInput) (*api.Body[a
 		return api.Respond(v.RecordView(state), err)
 	}
 	noted := record.Mutation{Op: record.OpSet, Field: contract.FieldReminded, Value: record.Text(view.key())}
-	state, err = v.Desk.Change(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{noted}})
+	state, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{noted}})
 	if err != nil {
 		return nil, err
 	}

@@ -24,36 +24,36 @@ import (
 )
 
 // Expiry is a contract, licence, certificate, domain or warranty that expires soon.
-type Ending struct {
-	Record      api.LinkedView `json:"record"`
-	What        string         `json:"what" enum:"contract,licence,expiry,warranty"`
-	Class       string         `json:"class,omitempty" doc:"for an asset: the label of its class"`
-	On          string         `json:"on" doc:"its last day"`
-	NoticeUntil string         `json:"noticeUntil,omitempty" doc:"for a contract: the notice deadline"`
-	AutoRenews  bool           `json:"goesOn,omitempty" doc:"for a contract: it renews automatically without notice"`
-	DaysLeft    int            `json:"daysLeft" doc:"days until a decision is due; negative if that has passed"`
-	Cost        int64          `json:"cost" doc:"the annual cost of a contract, otherwise the price, in minor currency units"`
-	Owner       *api.Ref       `json:"owner"`
+type Expiry struct {
+	Record      api.RecordSummary `json:"record"`
+	What        string            `json:"what" enum:"contract,licence,expiry,warranty"`
+	Class       string            `json:"class,omitempty" doc:"for an asset: the label of its class"`
+	On          string            `json:"on" doc:"its last day"`
+	NoticeUntil string            `json:"noticeUntil,omitempty" doc:"for a contract: the notice deadline"`
+	AutoRenews  bool              `json:"goesOn,omitempty" doc:"for a contract: it renews automatically without notice"`
+	DaysLeft    int               `json:"daysLeft" doc:"days until a decision is due; negative if that has passed"`
+	Cost        int64             `json:"cost" doc:"the annual cost of a contract, otherwise the price, in minor currency units"`
+	Owner       *api.Ref          `json:"owner"`
 }
 
 // ExpiryTotal is the sum for one type of expiry.
-type EndingSum struct {
+type ExpiryTotal struct {
 	What  string `json:"what" enum:"contract,licence,expiry,warranty"`
 	Count int    `json:"count"`
 	Cost  int64  `json:"cost"`
 }
 
 // ExpiryList lists upcoming expiries, most urgent first.
-type EndingList struct {
-	Days     int         `json:"days"`
-	Currency string      `json:"currency"`
-	Sums     []EndingSum `json:"sums"`
-	Endings  []Ending    `json:"endings"`
+type ExpiryList struct {
+	Days     int           `json:"days"`
+	Currency string        `json:"currency"`
+	Sums     []ExpiryTotal `json:"sums"`
+	Endings  []Expiry      `json:"endings"`
 }
 
 // ExpiriesInput is exported because the router ignores the parameters of an unexported embedded struct.
 type ExpiriesInput struct {
-	api.Zoned
+	api.ZoneParam
 	Days int `query:"days" doc:"how many days to look ahead" default:"90" minimum:"1" maximum:"3660"`
 }
 
@@ -63,7 +63,7 @@ type expiriesExportInput struct {
 }
 
 // fieldExpires is the expiry date field of the certificate and domain classes.
-const fieldExpires = record.OwnPrefix + "expires_on"
+const fieldExpires = record.CustomFieldPrefix + "expires_on"
 
 // overdueDays is how long an expired item stays in the list.
 const overdueDays = 30
@@ -80,7 +80,7 @@ func (s routes) registerExpiries(router huma.API) {
 	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportExpiries)
 }
 
-func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[EndingList], error) {
+func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[ExpiryList], error) {
 	v, err := s.Services("api.endings")
 	if err != nil {
 		return nil, err
@@ -119,13 +119,13 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
 
-func findExpiries(v *api.Services, in *ExpiriesInput) (EndingList, error) {
-	today, zone, err := v.Today(in.Zoned)
+func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
-		return EndingList{}, err
+		return ExpiryList{}, err
 	}
-	books := financeconfig.BooksOf(v.Config.Words().Configuration())
-	list := EndingList{Days: in.Days, Currency: books.Currency, Sums: []EndingSum{}, Endings: []Ending{}}
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
+	list := ExpiryList{Days: in.Days, Currency: books.Currency, Sums: []ExpiryTotal{}, Endings: []Expiry{}}
 	last := today.Add(in.Days)
 	until := query.Range{To: clock.At(last.Add(1).WindowStart(zone))}
 	recent := query.Range{From: clock.At(today.Add(-overdueDays).WindowStart(zone)), To: until.To}
@@ -135,7 +135,7 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (EndingList, error) {
 		what, kind, date string
 		within           query.Range
 	}{
-		{"contract", contract.Contract, contract.FieldNoticeUntil, until},
+		{"contract", contract.Contract, contract.FieldNoticeDeadline, until},
 		{"contract", contract.Contract, contract.FieldEnd, until},
 		{"licence", licence.Licence, licence.FieldValidUntil, recent},
 		{"expiry", asset.Asset, fieldExpires, recent},
@@ -163,9 +163,9 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (EndingList, error) {
 			}
 		}
 	}
-	slices.SortStableFunc(list.Endings, func(a, b Ending) int { return cmp.Compare(a.DaysLeft, b.DaysLeft) })
+	slices.SortStableFunc(list.Endings, func(a, b Expiry) int { return cmp.Compare(a.DaysLeft, b.DaysLeft) })
 	for _, what := range []string{"contract", "licence", "expiry", "warranty"} {
-		sum := EndingSum{What: what}
+		sum := ExpiryTotal{What: what}
 		for i := range list.Endings {
 			if one := &list.Endings[i]; one.What == what {
 				sum.Count++
@@ -180,13 +180,13 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (EndingList, error) {
 }
 
 // expiryView returns a record's expiry, or nil if the record is closed or needs no decision.
-func expiryView(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Ending {
+func expiryView(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Expiry {
 	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
 		return nil
 	}
 	last := sla.FieldDate(state, date, zone)
-	one := &Ending{
-		Record: v.LinkedView(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
+	one := &Expiry{
+		Record: v.RecordSummary(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
 		Cost: state.Shown("price").AsInteger(),
 	}
 	switch what {

@@ -78,25 +78,25 @@ func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Bo
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(ComputeLicencePosition(v, state, in.Zoned))
+	return api.Respond(ComputeLicencePosition(v, state, in.ZoneParam))
 }
 
-func (s routes) listLicencePositions(_ context.Context, in *api.Zoned) (*api.Body[LicencePositions], error) {
+func (s routes) listLicencePositions(_ context.Context, in *api.ZoneParam) (*api.Body[LicencePositions], error) {
 	v, err := s.Services("api.licencePositions")
 	if err != nil {
 		return nil, err
 	}
 	list := LicencePositions{Positions: []LicencePosition{}}
 	seen := map[string]bool{}
-	for _, id := range v.Tables.For(licence.Licence).Having(nil) {
+	for _, id := range v.Tables.For(licence.Licence).Matching(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || state.Archived || seen[licence.PoolOf(state)] {
+		if state == nil || state.Archived || seen[licence.PoolKey(state)] {
 			continue
 		}
-		seen[licence.PoolOf(state)] = true
+		seen[licence.PoolKey(state)] = true
 		position, err := ComputeLicencePosition(v, state, *in)
 		if err != nil {
 			return nil, err
@@ -110,7 +110,7 @@ func (s routes) listLicencePositions(_ context.Context, in *api.Zoned) (*api.Bod
 	return api.Respond(list, nil)
 }
 
-func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) (LicencePosition, error) {
+func ComputeLicencePosition(v *api.Services, state *record.State, in api.ZoneParam) (LicencePosition, error) {
 	today, zone, err := v.Today(in)
 	if err != nil {
 		return LicencePosition{}, err
@@ -126,9 +126,9 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	if err != nil {
 		return position, err
 	}
-	owned := make([]licence.Owned, len(pool))
+	owned := make([]licence.Entitlement, len(pool))
 	for i, one := range pool {
-		owned[i] = licence.OwnedIn(one, zone)
+		owned[i] = licence.EntitlementOf(one, zone)
 		counts := !today.Before(owned[i].From) && (owned[i].Until.IsZero() || !owned[i].Until.Before(today))
 		position.Parts = append(position.Parts, LicencePart{*v.Ref(one.ID), owned[i].Seats, api.FormatDate(owned[i].Until), counts})
 	}
@@ -136,10 +136,10 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	for i, use := range uses {
 		needs[i] = licence.Use{Seats: use.Seats, Edition: use.Edition, Version: use.Version}
 	}
-	count := licence.Count(owned, needs, today)
-	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare, count.Short
+	count := licence.ComputePosition(owned, needs, today)
+	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare, count.Shortfall
 	for i := range uses {
-		uses[i].Uncovered = count.Lacking[i]
+		uses[i].Uncovered = count.Uncovered[i]
 	}
 	slices.SortStableFunc(uses, func(a, b LicenceUse) int { return cmp.Compare(min(b.Uncovered, 1), min(a.Uncovered, 1)) })
 	position.Uses = append(position.Uses, uses[:min(len(uses), maxLicenceUses)]...)
@@ -149,12 +149,12 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 // licencePool returns all licences that are counted together with the given one, sorted by id.
 func licencePool(v *api.Services, state *record.State) ([]*record.State, error) {
 	var pool []*record.State
-	for _, id := range v.Tables.For(licence.Licence).Having(nil) {
+	for _, id := range v.Tables.For(licence.Licence).Matching(nil) {
 		other, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if other != nil && (!other.Archived || other.ID == state.ID) && licence.PoolOf(other) == licence.PoolOf(state) {
+		if other != nil && (!other.Archived || other.ID == state.ID) && licence.PoolKey(other) == licence.PoolKey(state) {
 			pool = append(pool, other)
 		}
 	}
@@ -170,7 +170,7 @@ func licenceUses(v *api.Services, program, metric string, pool []*record.State) 
 	}
 	switch metric {
 	case licence.PerCore:
-		rule := licence.CoresOf(pool)
+		rule := licence.CoreRuleOf(pool)
 		for i := range installed {
 			installed[i].Seats = rule.Seats(max(installed[i].processors, 1), installed[i].cores)
 		}
@@ -209,7 +209,7 @@ func usesByPerson(v *api.Services, installed []installation, pool []*record.Stat
 			uses = append(uses, one.LicenceUse)
 			continue
 		}
-		if licence.Newer(one.Version, uses[i].Version) { // a user of several versions needs a seat for the newest
+		if licence.IsNewer(one.Version, uses[i].Version) { // a user of several versions needs a seat for the newest
 			uses[i].Version, uses[i].Edition = one.Version, one.Edition
 		}
 		if uses[i].Device == nil {
@@ -227,9 +227,9 @@ type installation struct {
 
 // Custom fields of asset classes that licence counting reads.
 const (
-	fieldProcessors = record.OwnPrefix + "processors"
-	fieldCores      = record.OwnPrefix + "cores"
-	fieldVersion    = record.OwnPrefix + "version"
+	fieldProcessors = record.CustomFieldPrefix + "processors"
+	fieldCores      = record.CustomFieldPrefix + "cores"
+	fieldVersion    = record.CustomFieldPrefix + "version"
 )
 
 // classSoftware is the class of assets that are programs themselves.
@@ -241,7 +241,7 @@ func installations(v *api.Services, program string) ([]installation, error) {
 	table := v.Tables.For(asset.Asset)
 	var named []string
 	for _, key := range table.Keys(asset.FieldSoftware) {
-		if licence.Fits(program, asset.ProgramIn(key).Name) {
+		if licence.MatchesProgram(program, asset.ParseProgram(key).Name) {
 			named = append(named, key)
 		}
 	}
@@ -260,18 +260,18 @@ func installations(v *api.Services, program string) ([]installation, error) {
 		})
 	}
 	if len(named) > 0 {
-		for _, id := range table.Having(map[string][]string{asset.FieldSoftware: named}) {
+		for _, id := range table.Matching(map[string][]string{asset.FieldSoftware: named}) {
 			device, err := v.Store.View(id)
 			if err != nil {
 				return nil, err
 			}
 			if device != nil {
-				add(device, licence.NewestInstalled(program, asset.Installed(device)))
+				add(device, licence.NewestInstalled(program, asset.InstalledPrograms(device)))
 			}
 		}
 	}
-	for _, id := range table.Having(map[string][]string{asset.FieldClass: {classSoftware}}) {
-		if row, listed := table.Row(id); !listed || !licence.Fits(program, row.Title) {
+	for _, id := range table.Matching(map[string][]string{asset.FieldClass: {classSoftware}}) {
+		if row, listed := table.Row(id); !listed || !licence.MatchesProgram(program, row.Title) {
 			continue
 		}
 		software, err := v.Store.View(id)

@@ -13,7 +13,7 @@ func Module() api.Module {
 	return api.Module{
 		Routes: register,
 		Kinds: map[string]api.Presenter{
-			contract.Contract: {ComputedFields: []string{contract.FieldNoticeUntil, contract.FieldYearly, contract.FieldReminded}},
+			contract.Contract: {ComputedFields: []string{contract.FieldNoticeDeadline, contract.FieldAnnualCost, contract.FieldReminded}},
 		},
 	}
 }

@@ -28,23 +28,23 @@ import (
 )
 
 // SupplierScorecard is a supplier's performance in the last 365 days.
-type ScoreView struct {
-	Contacts    []ticketapi.Contact `json:"contacts"`
-	Targets     []api.AgreedTarget  `json:"targets" doc:"the targets agreed with the team that represents the supplier"`
-	Tickets     int                 `json:"tickets" doc:"the number of tickets assigned to that team"`
-	OpenTickets int                 `json:"openTickets"`
-	Kept        int                 `json:"kept" doc:"how often the target was met"`
-	Broken      int                 `json:"broken"`
-	Minutes     *int                `json:"minutes" doc:"the median resolution time in business minutes; null without data"`
-	Deliveries  int                 `json:"deliveries" doc:"the number of ordered assets that arrived"`
-	OnTime      int                 `json:"onTime" doc:"deliveries that arrived by the expected date"`
-	Late        int                 `json:"late" doc:"deliveries that arrived late or are overdue"`
-	Days        *int                `json:"days" doc:"the median number of days from order to arrival"`
-	Awaited     int                 `json:"awaited" doc:"assets on order"`
-	Assets      int                 `json:"assets" doc:"assets from this supplier that are not retired"`
-	Contracts   []api.LinkedView    `json:"contracts" doc:"current and future contracts first"`
-	Yearly      int64               `json:"yearly" doc:"the annual cost of the active contracts"`
-	Currency    string              `json:"currency"`
+type SupplierScorecard struct {
+	Contacts    []ticketapi.Contact   `json:"contacts"`
+	Targets     []api.AgreementTarget `json:"targets" doc:"the targets agreed with the team that represents the supplier"`
+	Tickets     int                   `json:"tickets" doc:"the number of tickets assigned to that team"`
+	OpenTickets int                   `json:"openTickets"`
+	Met         int                   `json:"kept" doc:"how often the target was met"`
+	Breached    int                   `json:"broken"`
+	Minutes     *int                  `json:"minutes" doc:"the median resolution time in business minutes; null without data"`
+	Deliveries  int                   `json:"deliveries" doc:"the number of ordered assets that arrived"`
+	OnTime      int                   `json:"onTime" doc:"deliveries that arrived by the expected date"`
+	Late        int                   `json:"late" doc:"deliveries that arrived late or are overdue"`
+	Days        *int                  `json:"days" doc:"the median number of days from order to arrival"`
+	Awaited     int                   `json:"awaited" doc:"assets on order"`
+	Assets      int                   `json:"assets" doc:"assets from this supplier that are not retired"`
+	Contracts   []api.RecordSummary   `json:"contracts" doc:"current and future contracts first"`
+	Yearly      int64                 `json:"yearly" doc:"the annual cost of the active contracts"`
+	Currency    string                `json:"currency"`
 }
 
 // ScoredDays is the period that a scorecard covers, and maxScored is how many of the newest tickets or deliveries it reads.
@@ -64,7 +64,7 @@ func (s routes) registerSuppliers(router huma.API) {
 	)
 }
 
-func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[ScoreView], error) {
+func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[SupplierScorecard], error) {
 	const op = "api.score"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != supplier.Supplier {
@@ -73,12 +73,12 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sco
 	if err != nil {
 		return nil, err
 	}
-	today, zone, err := v.Today(in.Zoned)
+	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
 		return nil, err
 	}
-	books := financeconfig.BooksOf(v.Config.Words().Configuration())
-	view := ScoreView{Contacts: []ticketapi.Contact{}, Targets: []api.AgreedTarget{}, Contracts: []api.LinkedView{}, Currency: books.Currency}
+	books := financeconfig.BooksOf(v.Config.Published().Configuration())
+	view := SupplierScorecard{Contacts: []ticketapi.Contact{}, Targets: []api.AgreementTarget{}, Contracts: []api.RecordSummary{}, Currency: books.Currency}
 	for _, element := range state.Fields[supplier.FieldContacts].Elements {
 		person, err := v.Store.View(element.Value.AsRef())
 		if err != nil {
@@ -104,10 +104,10 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sco
 }
 
 // ScoreTickets adds to view the results for the tickets of a supplier's team.
-func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.Time) error {
+func ScoreTickets(v *api.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
 	name := v.Ref(team).Title
-	itself := v.Desk.Shelf().One(team)
-	if agreed := v.Config.Words().Agreements(func(file, party string) bool { return v.Desk.Refers(itself, file, party) }); agreed != nil {
+	itself := v.Desk.Records().Get(team)
+	if agreed := v.Config.Published().Agreements(func(file, party string) bool { return v.Desk.Refers(itself, file, party) }); agreed != nil {
 		view.Targets = agreed
 	}
 	table := v.Tables.For(ticket.Incident)
@@ -138,11 +138,11 @@ func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.T
 				}
 				switch {
 				case len(c.Breaches) > 0:
-					view.Broken++
-				case c.Condition == sla.Met:
-					view.Kept++
+					view.Breached++
+				case c.Status == sla.Met:
+					view.Met++
 				}
-				if c.Condition == sla.Met {
+				if c.Status == sla.Met {
 					minutes = append(minutes, int(c.Elapsed.Minutes()))
 				}
 			}
@@ -167,7 +167,7 @@ func median(values []int) *int {
 }
 
 // ScoreDeliveries adds to view the delivery times of the assets that name a supplier.
-func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name string, since time.Time, today sla.Date, zone *time.Location) error {
+func ScoreDeliveries(ctx context.Context, v *api.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location) error {
 	table := v.Tables.For(asset.Asset)
 	spellings := slices.DeleteFunc(
 		table.Keys(asset.FieldSupplier),
@@ -249,9 +249,9 @@ func deliveryTimes(ctx context.Context, v *api.Services, id record.ID) (ordered,
 }
 
 // scoreContracts adds a supplier's contracts and their annual cost to view.
-func scoreContracts(v *api.Services, view *ScoreView, id record.ID) error {
-	var over []api.LinkedView
-	for _, one := range v.Tables.For(contract.Contract).Having(map[string][]string{contract.FieldSupplier: {id.String()}}) {
+func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) error {
+	var over []api.RecordSummary
+	for _, one := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
 		state, err := v.Store.View(one)
 		if err != nil {
 			return err
@@ -260,15 +260,15 @@ func scoreContracts(v *api.Services, view *ScoreView, id record.ID) error {
 			continue
 		}
 		if v.InPhase(state, workflow.Closed) {
-			over = append(over, v.LinkedView(one))
+			over = append(over, v.RecordSummary(one))
 			continue
 		}
-		view.Contracts = append(view.Contracts, v.LinkedView(one))
+		view.Contracts = append(view.Contracts, v.RecordSummary(one))
 		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
-			view.Yearly += state.Shown(contract.FieldYearly).AsInteger()
+			view.Yearly += state.Shown(contract.FieldAnnualCost).AsInteger()
 		}
 	}
-	byNumber := func(a, b api.LinkedView) int { return strings.Compare(a.Number+a.ID, b.Number+b.ID) }
+	byNumber := func(a, b api.RecordSummary) int { return strings.Compare(a.Number+a.ID, b.Number+b.ID) }
 	slices.SortFunc(view.Contracts, byNumber)
 	slices.SortFunc(over, byNumber)
 	view.Contracts = append(view.Contracts, over...)

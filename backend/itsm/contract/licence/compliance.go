@@ -19,7 +19,7 @@ const (
 )
 
 // Entitlement is a number of seats that were bought together.
-type Owned struct {
+type Entitlement struct {
 	Seats   int
 	Edition string // empty covers every edition
 	Version string // empty covers every version
@@ -29,7 +29,7 @@ type Owned struct {
 }
 
 // isValidOn reports whether the entitlement is valid on day.
-func (o *Owned) isValidOn(day sla.Date) bool {
+func (o *Entitlement) isValidOn(day sla.Date) bool {
 	return !day.Before(o.From) && (o.Until.IsZero() || !o.Until.Before(day))
 }
 
@@ -42,19 +42,19 @@ type Use struct {
 
 // Position is the effective licence position: entitlements compared with usage.
 type Position struct {
-	Owned   int
-	Used    int
-	Covered int
-	Spare   int   // seats that are owned and cover no use
-	Short   int   // seats that are needed and not covered
-	Lacking []int // the uncovered seats of each use
+	Owned     int
+	Used      int
+	Covered   int
+	Spare     int   // seats that are owned and cover no use
+	Shortfall int   // seats that are needed and not covered
+	Uncovered []int // the uncovered seats of each use
 }
 
 // ComputePosition compares the entitlements that are valid on day with the uses. It assigns seats so that as many uses as possible are
 // covered, preferring earlier uses.
-func Count(owned []Owned, uses []Use, day sla.Date) Position {
+func ComputePosition(owned []Entitlement, uses []Use, day sla.Date) Position {
 	match := matching{assigned: make([]map[Use]int, 0, len(owned))}
-	position := Position{Lacking: make([]int, len(uses))}
+	position := Position{Uncovered: make([]int, len(uses))}
 	for _, entitlement := range owned {
 		if entitlement.isValidOn(day) && entitlement.Seats > 0 {
 			match.owned = append(match.owned, entitlement)
@@ -69,19 +69,19 @@ func Count(owned []Owned, uses []Use, day sla.Date) Position {
 		for range use.Seats {
 			if exhausted[variant] || !match.assignSeat(variant, make([]bool, len(match.owned))) {
 				exhausted[variant] = true
-				position.Lacking[i]++
+				position.Uncovered[i]++
 			}
 		}
-		position.Short += position.Lacking[i]
+		position.Shortfall += position.Uncovered[i]
 	}
-	position.Covered = position.Used - position.Short
+	position.Covered = position.Used - position.Shortfall
 	position.Spare = position.Owned - position.Covered
 	return position
 }
 
 // matching is a bipartite matching of uses to the seats of entitlements.
 type matching struct {
-	owned    []Owned
+	owned    []Entitlement
 	assigned []map[Use]int // for each entitlement, the seats assigned per edition and version
 }
 
@@ -124,7 +124,7 @@ func (m *matching) assignedVariants(i int) []Use {
 }
 
 // covers reports whether the entitlement covers a use's edition and version. An unknown edition or version counts as covered.
-func (o *Owned) covers(use Use) bool {
+func (o *Entitlement) covers(use Use) bool {
 	if o.Edition != "" && use.Edition != "" && !strings.EqualFold(o.Edition, use.Edition) {
 		return false
 	}
@@ -183,7 +183,7 @@ func (c CoreRule) Seats(processors, coresOfEach int) int {
 }
 
 // MatchesProgram reports whether a licence's program name matches an installed program, ignoring case. A trailing * matches any suffix.
-func Fits(program, installed string) bool {
+func MatchesProgram(program, installed string) bool {
 	program, installed = strings.ToLower(strings.TrimSpace(program)), strings.ToLower(strings.TrimSpace(installed))
 	if stem, open := strings.CutSuffix(program, "*"); open {
 		return stem != "" && strings.HasPrefix(installed, stem)
@@ -192,6 +192,6 @@ func Fits(program, installed string) bool {
 }
 
 // IsNewer reports whether version is later than the other one. Any known version is newer than an unknown one.
-func Newer(version, than string) bool {
+func IsNewer(version, than string) bool {
 	return version != "" && (than == "" || slices.Compare(versionNumbers(version), versionNumbers(than)) > 0)
 }

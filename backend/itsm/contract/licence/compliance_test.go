@@ -31,30 +31,30 @@ func installed(versions map[string]int) []licence.Use {
 }
 
 func TestTenSeatsAndTwelveInstalledAreTwoShort(t *testing.T) {
-	got := licence.Count([]licence.Owned{{Seats: 10}}, installed(map[string]int{"": 12}), day(t, "2026-12-17"))
-	if got.Short != 2 || got.Spare != 0 || got.Lacking[9] != 0 || got.Lacking[10] != 1 || got.Lacking[11] != 1 {
+	got := licence.ComputePosition([]licence.Entitlement{{Seats: 10}}, installed(map[string]int{"": 12}), day(t, "2026-12-17"))
+	if got.Shortfall != 2 || got.Spare != 0 || got.Uncovered[9] != 0 || got.Uncovered[10] != 1 || got.Uncovered[11] != 1 {
 		t.Errorf("it stands at %+v", got)
 	}
 }
 
-func TestRentedSeatsCountUntilTheirLastDay(t *testing.T) {
-	owned := []licence.Owned{{Seats: 25}, {Seats: 10, Until: day(t, "2026-06-30")}}
+func TestSubscriptionSeatsCountUntilTheirLastDay(t *testing.T) {
+	owned := []licence.Entitlement{{Seats: 25}, {Seats: 10, Until: day(t, "2026-06-30")}}
 	uses := installed(map[string]int{"": 29})
-	if got := licence.Count(owned, uses, day(t, "2026-06-30")); got.Spare != 6 || got.Short != 0 {
+	if got := licence.ComputePosition(owned, uses, day(t, "2026-06-30")); got.Spare != 6 || got.Shortfall != 0 {
 		t.Errorf("on the last day: %+v, want 6 spare", got)
 	}
-	if got := licence.Count(owned, uses, day(t, "2026-07-01")); got.Spare != 0 || got.Short != 4 {
+	if got := licence.ComputePosition(owned, uses, day(t, "2026-07-01")); got.Spare != 0 || got.Shortfall != 4 {
 		t.Errorf("the day after: %+v, want 4 short", got)
 	}
 }
 
 func TestOlderVersionsAreCoveredWhereTheLicenceSaysSo(t *testing.T) {
 	uses := installed(map[string]int{"2021": 6, "2024": 3, "2026": 2})
-	got := licence.Count([]licence.Owned{{Seats: 10, Version: "2024", Rule: licence.AndOlder}}, uses, day(t, "2026-12-17"))
-	if got.Covered != 9 || got.Spare != 1 || got.Short != 2 {
+	got := licence.ComputePosition([]licence.Entitlement{{Seats: 10, Version: "2024", Rule: licence.AndOlder}}, uses, day(t, "2026-12-17"))
+	if got.Covered != 9 || got.Spare != 1 || got.Shortfall != 2 {
 		t.Errorf("it stands at %+v, want 9 covered, 1 spare, 2 short", got)
 	}
-	got = licence.Count([]licence.Owned{{Seats: 10, Version: "2024", Rule: licence.ThisOnly}}, uses, day(t, "2026-12-17"))
+	got = licence.ComputePosition([]licence.Entitlement{{Seats: 10, Version: "2024", Rule: licence.ThisOnly}}, uses, day(t, "2026-12-17"))
 	if got.Covered != 3 {
 		t.Errorf("only 2024 is covered: %+v", got)
 	}
@@ -62,20 +62,20 @@ func TestOlderVersionsAreCoveredWhereTheLicenceSaysSo(t *testing.T) {
 
 // Unrestricted seats go to the uses that nothing else covers, regardless of order.
 func TestSeatsGoWhereTheyAreNeeded(t *testing.T) {
-	owned := []licence.Owned{{Seats: 2}, {Seats: 2, Version: "2021", Rule: licence.AndOlder}, {Seats: 1, Edition: "Pro"}}
+	owned := []licence.Entitlement{{Seats: 2}, {Seats: 2, Version: "2021", Rule: licence.AndOlder}, {Seats: 1, Edition: "Pro"}}
 	uses := []licence.Use{
 		{Seats: 1, Version: "2021", Edition: "Home"}, {Seats: 1, Version: "2021", Edition: "Pro"}, {Seats: 1, Version: "2021", Edition: "Home"},
 		{Seats: 1, Version: "2026", Edition: "Home"}, {Seats: 1, Version: "2026", Edition: "Home"},
 	}
-	if got := licence.Count(owned, uses, day(t, "2026-12-17")); got.Short != 0 {
+	if got := licence.ComputePosition(owned, uses, day(t, "2026-12-17")); got.Shortfall != 0 {
 		t.Errorf("it stands at %+v, although all can be covered", got)
 	}
 }
 
-func TestAMorePreciseVersionIsTheOneThatWasBought(t *testing.T) {
+func TestMinorVersionsMatchThePurchasedVersion(t *testing.T) {
 	for version, covered := range map[string]int{"2024": 1, "2024.3.1": 1, "v2023": 1, "2025.0": 0, "": 1, "99999999999999999999": 1} {
-		got := licence.Count(
-			[]licence.Owned{{Seats: 1, Version: "2024", Rule: licence.AndOlder}},
+		got := licence.ComputePosition(
+			[]licence.Entitlement{{Seats: 1, Version: "2024", Rule: licence.AndOlder}},
 			[]licence.Use{{Seats: 1, Version: version}},
 			sla.Date{Year: 2026},
 		)
@@ -85,11 +85,11 @@ func TestAMorePreciseVersionIsTheOneThatWasBought(t *testing.T) {
 	}
 }
 
-func TestCoresAreCountedInPacksWithAtLeastSoMany(t *testing.T) {
+func TestCoresAreCountedInPacksWithMinimums(t *testing.T) {
 	rule := licence.CoreRule{Pack: 2, PerProcessor: 8, PerServer: 16}
 	small, large := rule.Seats(2, 6), rule.Seats(2, 12)
-	got := licence.Count([]licence.Owned{{Seats: 18}}, []licence.Use{{Seats: small}, {Seats: large}}, day(t, "2026-12-17"))
-	if got.Used != 20 || got.Short != 2 {
+	got := licence.ComputePosition([]licence.Entitlement{{Seats: 18}}, []licence.Use{{Seats: small}, {Seats: large}}, day(t, "2026-12-17"))
+	if got.Used != 20 || got.Shortfall != 2 {
 		t.Errorf("%d and %d packs: %+v, want 20 used and 2 short", small, large, got)
 	}
 	if got := (licence.CoreRule{}).Seats(1, 4); got != 4 {
@@ -97,7 +97,7 @@ func TestCoresAreCountedInPacksWithAtLeastSoMany(t *testing.T) {
 	}
 }
 
-func TestAStarStandsForWhatFollows(t *testing.T) {
+func TestTrailingWildcardMatchesAnySuffix(t *testing.T) {
 	for _, tc := range []struct {
 		program, installed string
 		fits               bool
@@ -108,18 +108,18 @@ func TestAStarStandsForWhatFollows(t *testing.T) {
 		{"*", "Anything", false},
 		{"", "", false},
 	} {
-		if got := licence.Fits(tc.program, tc.installed); got != tc.fits {
+		if got := licence.MatchesProgram(tc.program, tc.installed); got != tc.fits {
 			t.Errorf("%q is about %q: %v", tc.program, tc.installed, got)
 		}
 	}
 }
 
 // The number of covered seats does not depend on the order, and the totals are consistent.
-func TestTheOrderChangesNothing(t *testing.T) {
+func TestPositionIsIndependentOfOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		versions := rapid.SampledFrom([]string{"", "1", "2", "3"})
-		owned := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) licence.Owned {
-			return licence.Owned{
+		owned := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) licence.Entitlement {
+			return licence.Entitlement{
 				Seats: rapid.IntRange(0, 4).Draw(t, "seats"), Version: versions.Draw(t, "version"),
 				Rule: rapid.SampledFrom([]licence.VersionRule{licence.AnyVersion, licence.AndOlder, licence.ThisOnly}).Draw(t, "rule"),
 			}
@@ -127,13 +127,13 @@ func TestTheOrderChangesNothing(t *testing.T) {
 		uses := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) licence.Use {
 			return licence.Use{Seats: rapid.IntRange(1, 2).Draw(t, "seats"), Version: versions.Draw(t, "version")}
 		}), 0, 8).Draw(t, "uses")
-		got := licence.Count(owned, uses, sla.Date{Year: 2026})
+		got := licence.ComputePosition(owned, uses, sla.Date{Year: 2026})
 		slices.Reverse(owned)
 		slices.Reverse(uses)
-		if other := licence.Count(owned, uses, sla.Date{Year: 2026}); other.Covered != got.Covered {
+		if other := licence.ComputePosition(owned, uses, sla.Date{Year: 2026}); other.Covered != got.Covered {
 			t.Fatalf("%+v, the other way round %+v", got, other)
 		}
-		if got.Covered+got.Short != got.Used || got.Covered+got.Spare != got.Owned || got.Spare < 0 {
+		if got.Covered+got.Shortfall != got.Used || got.Covered+got.Spare != got.Owned || got.Spare < 0 {
 			t.Fatalf("the figures disagree: %+v", got)
 		}
 	})

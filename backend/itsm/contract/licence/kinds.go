@@ -67,5 +67,5 @@ func Kinds() []record.Kind {
 			{Name: FieldPerProcessor, Label: "Cores of a processor, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 			{Name: FieldPerServer, Label: "Cores of a server, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
-	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
 }

@@ -16,7 +16,7 @@ func MetricOf(state *record.State) string {
 }
 
 // PoolKey returns a key that is equal for licences that are counted together: those for the same program and metric.
-func PoolOf(state *record.State) string {
+func PoolKey(state *record.State) string {
 	return MetricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(FieldProgram).AsText()))
 }
 
@@ -24,8 +24,8 @@ func PoolOf(state *record.State) string {
 const maxSeats = 1_000_000
 
 // EntitlementOf reads the seats that a licence grants, and when and for which versions they are valid.
-func OwnedIn(state *record.State, zone *time.Location) Owned {
-	return Owned{
+func EntitlementOf(state *record.State, zone *time.Location) Entitlement {
+	return Entitlement{
 		Seats: int(min(max(state.Shown(FieldSeats).AsInteger(), 0), maxSeats)), Edition: strings.TrimSpace(state.Shown(FieldEdition).AsText()),
 		Version: state.Shown(FieldVersion).AsText(), Rule: VersionRule(state.Shown(FieldVersionRule).AsText()),
 		From: sla.FieldDate(state, FieldValidFrom, zone), Until: sla.FieldDate(state, FieldValidUntil, zone),
@@ -33,7 +33,7 @@ func OwnedIn(state *record.State, zone *time.Location) Owned {
 }
 
 // CoreRuleOf returns the core counting rule of the first licence in a pool that defines one.
-func CoresOf(pool []*record.State) CoreRule {
+func CoreRuleOf(pool []*record.State) CoreRule {
 	rule := CoreRule{}
 	for _, candidate := range pool {
 		number := func(field string) int { return int(min(max(candidate.Shown(field).AsInteger(), 0), maxSeats)) }
@@ -48,7 +48,7 @@ func CoresOf(pool []*record.State) CoreRule {
 func NewestInstalled(program string, installed []asset.Program) asset.Program {
 	var newest asset.Program
 	for _, candidate := range installed {
-		if Fits(program, candidate.Name) && (newest.Name == "" || Newer(candidate.Version, newest.Version)) {
+		if MatchesProgram(program, candidate.Name) && (newest.Name == "" || IsNewer(candidate.Version, newest.Version)) {
 			newest = candidate
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // A typical office spreadsheet of contracts is imported with its new suppliers, and importing it again changes nothing.
-func TestAListOfContractsComesIn(t *testing.T) {
+func TestContractListIsImported(t *testing.T) {
 	p := apptest.New(t)
 	list := strings.Join([]string{
 		"Vertrag;Lieferant;Beginn;Ende;Kündigungsfrist;Ohne Kündigung;Preis;Zahlweise;Status",
@@ -31,7 +31,7 @@ func TestAListOfContractsComesIn(t *testing.T) {
 		{"title": "Reinigung", "supplier": "Northwave", "status": "Active", "renewal": "It ends", "yearly_cost": "14400.00"},
 	} {
 		for field, value := range want {
-			if got := found.Records[i].Words[field]; got != value {
+			if got := found.Records[i].Display[field]; got != value {
 				t.Errorf("%s: %s is %q, want %q", want["title"], field, got, value)
 			}
 		}

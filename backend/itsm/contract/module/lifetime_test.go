@@ -42,7 +42,7 @@ func advanceDaily(h *desktest.Harness, id record.ID, until time.Time) (edits int
 	h.T.Helper()
 	for ; !h.Clock.After(until); h.Clock = h.Clock.Add(24 * time.Hour) {
 		for {
-			draft, due, _ := h.Timers().Timed(h, h.States[id], h.Clock)
+			draft, due, _ := h.Timers().TimedEdit(h, h.States[id], h.Clock)
 			if !due {
 				break
 			}
@@ -142,8 +142,8 @@ func TestAContractWithASuccessorDoesNotRenew(t *testing.T) {
 
 func TestAnExpensiveContractNeedsSeveralApprovers(t *testing.T) {
 	h := desktest.WithApprovers(t, "all")
-	h.Rules.Approvals = map[string]*approval.Policy{"contract": {Groups: []approval.Asked{
-		{Label: "Buyers", People: []string{"c"}}, {Label: "Board", People: []string{"d"}, Over: 100000},
+	h.Rules.Approvals = map[string]*approval.Policy{"contract": {Groups: []approval.GroupRule{
+		{Label: "Buyers", People: []string{"c"}}, {Label: "Board", People: []string{"d"}, CostAbove: 100000},
 	}}}
 	for price, deciders := range map[int64]int{9000: 2, 8000: 1} {
 		id := newContract(h, map[string]record.Value{"start": dateValue(2026, 3, 10), "price": record.Integer(price), "price_period": record.Text("month")})

@@ -14,15 +14,15 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(supplier.Kinds(), contract.Kinds(), licence.Kinds()),
-		Workflows: contract.Lifecycles(),
+		Workflows: contract.Workflows(),
 		Rules: map[string]desk.KindRules{contract.Contract: {
-			DerivedDates: contract.Implied,
+			DerivedDates: contract.DerivedFields,
 			Corrections:  endAfterNotice,
 			Timer:        &desk.Timer{Due: renewAutomatically},
-			Approval:     desk.ApprovalRules{CostField: contract.FieldYearly},
+			Approval:     desk.ApprovalRules{CostField: contract.FieldAnnualCost},
 		}},
 		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: reactivateContracts}},
-		Actions: map[string]desk.SystemAction{desk.ActionProlong: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
+		Actions: map[string]desk.SystemAction{desk.ActionRenew: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || isRenewalObsolete(c.Desk, c.Reader, c.State, c.Edit, c.Received), nil
 		}}},
 	}

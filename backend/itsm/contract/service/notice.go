@@ -20,7 +20,7 @@ func endAfterNotice(d *desk.Desk, r record.Reader, before *record.State, given m
 	}
 	zone, status := d.ZoneOf(before.Space), before.Text(trait.FieldStatus)
 	terms := contract.TermsOf(before.Shown, zone)
-	if !terms.GoesOn() || status != contract.Active && status != contract.Expired {
+	if !terms.RenewsAutomatically() || status != contract.Active && status != contract.Expired {
 		return nil
 	}
 	history, kept := d.History(before.ID)
@@ -31,15 +31,15 @@ func endAfterNotice(d *desk.Desk, r record.Reader, before *record.State, given m
 		return row.Result == record.Parked || row.Result == "" && !tentative
 	})
 	automatic := func(row *record.Change) bool {
-		return row.Action == desk.ActionProlong || row.Action == desk.ActionUndo
+		return row.Action == desk.ActionRenew || row.Action == desk.ActionUndo
 	}
 	end, follows := contract.Notice{Terms: terms, Zone: zone, Automatic: automatic}.End(notice, history)
 	if !follows {
 		return nil
 	}
 	// A contract that has a successor does not renew, even if notice came late.
-	if day := sla.DateMeant(end.AsInstant().Time(), zone); day == terms.End || terms.End.Before(day) && hasSuccessor(d, r, before) {
+	if day := sla.DateFromStored(end.AsInstant().Time(), zone); day == terms.End || terms.End.Before(day) && hasSuccessor(d, r, before) {
 		return nil
 	}
-	return []record.Mutation{before.Setting(contract.FieldEnd, end)}
+	return []record.Mutation{before.SetMutation(contract.FieldEnd, end)}
 }

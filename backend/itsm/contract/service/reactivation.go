@@ -17,7 +17,7 @@ func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 			continue
 		}
 		before, err := r.Committed(id)
-		machine, hasWorkflow := d.MachineOf(state)
+		machine, hasWorkflow := d.WorkflowOf(state)
 		if err != nil || before == nil || before.Text(trait.FieldStatus) != contract.Expired ||
 			!hasWorkflow || machine.Allowed(contract.Expired, contract.Active) != nil {
 			continue
@@ -30,14 +30,14 @@ func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 		}
 		zone := d.ZoneOf(state.Space)
 		today := sla.DateOf(min(e.Time, received).Time().In(zone))
-		if !contract.Reactivated(before.Shown, desk.ValuesAfter(state, with), zone, hasSuccessor(d, r, state), today) {
+		if !contract.IsReactivated(before.Shown, desk.ValuesAfter(state, with), zone, hasSuccessor(d, r, state), today) {
 			continue
 		}
 		step := record.Mutation{
 			Op: record.OpTransition, Record: id, Field: trait.FieldStatus, From: contract.Expired, Value: record.Text(contract.Active),
 			Seen: state.SeenIn(trait.FieldStatus),
 		}
-		steps = append(append(steps, step, state.Setting(trait.FieldClosedAt, nil)), d.Transitions().PhaseMarks(r, e, state, &step)...)
+		steps = append(append(steps, step, state.SetMutation(trait.FieldClosedAt, nil)), d.Transitions().PhaseMutations(r, e, state, &step)...)
 	}
 	return steps
 }

@@ -20,7 +20,7 @@ func renewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now 
 	if state.Archived {
 		return record.Draft{}, false, 0
 	}
-	at, changes := contract.Prolonged(state.Shown, d.ZoneOf(state.Space), hasSuccessor(d, r, state), now)
+	at, changes := contract.AutoRenewal(state.Shown, d.ZoneOf(state.Space), hasSuccessor(d, r, state), now)
 	if at.IsZero() || at.After(now) {
 		return record.Draft{}, false, desk.StampOf(at)
 	}
@@ -28,7 +28,7 @@ func renewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now 
 	for _, field := range slices.Sorted(maps.Keys(changes)) {
 		mutations = append(mutations, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field)})
 	}
-	return record.Draft{Space: state.Space, Action: desk.ActionProlong, Mutations: mutations}, true, 0
+	return record.Draft{Space: state.Space, Action: desk.ActionRenew, Mutations: mutations}, true, 0
 }
 
 // hasSuccessor reports whether an approved, open contract is linked as the renewal of this one.
@@ -42,8 +42,8 @@ func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 		if err != nil || next == nil || next.Archived || d.PhaseOf(next) != string(workflow.Open) {
 			return false
 		}
-		machine, hasWorkflow := d.Machine(next.Kind)
-		return hasWorkflow && machine.Granted(next.Shown(trait.FieldStatus).AsText())
+		machine, hasWorkflow := d.Workflow(next.Kind)
+		return hasWorkflow && machine.IsPastApproval(next.Shown(trait.FieldStatus).AsText())
 	})
 }
 

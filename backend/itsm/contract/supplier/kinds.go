@@ -11,12 +11,12 @@ const Supplier = "supplier"
 
 // Field names, in addition to those of the traits.
 const (
-	FieldTeam     = trait.FieldTeam // the team that represents the supplier on tickets; its agreements are the supplier's SLA targets
-	FieldContacts = "contacts"
-	FieldCustomer = "customer_number" // our customer number with the supplier
-	FieldPhone    = "phone"
-	FieldEmail    = "email"
-	FieldWebsite  = "website"
+	FieldTeam           = trait.FieldTeam // the team that represents the supplier on tickets; its agreements are the supplier's SLA targets
+	FieldContacts       = "contacts"
+	FieldCustomerNumber = "customer_number" // our customer number with the supplier
+	FieldPhone          = "phone"
+	FieldEmail          = "email"
+	FieldWebsite        = "website"
 )
 
 // Kinds returns the record kinds of this package.
@@ -28,10 +28,10 @@ func Kinds() []record.Kind {
 			{Name: trait.FieldTitle, Label: "Name", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: "person"},
 			{Name: FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
-			{Name: FieldCustomer, Label: "Our customer number", Rule: register, Type: record.TypeText, Searchable: true},
+			{Name: FieldCustomerNumber, Label: "Our customer number", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldPhone, Label: "Phone", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldEmail, Label: "E-mail", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldWebsite, Label: "Website", Rule: register, Type: record.TypeText, Searchable: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
 }

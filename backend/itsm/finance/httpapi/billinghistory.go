@@ -39,10 +39,10 @@ type BillingVersion struct {
 
 func (s routes) registerBillingHistory(router huma.API) {
 	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
-		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", api.WithReading(s.Server, api.Localized(billingHistory)))
+		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", api.WithReadContext(s.Server, api.Localized(billingHistory)))
 }
 
-func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {
+func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {
 	history := BillingHistory{Inputs: []BillingInput{}}
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
@@ -50,7 +50,7 @@ func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, 
 	}
 	for _, input := range finance.InputsOf(state.Kind) {
 		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
-		for _, v := range financeservice.Timeline(r.Shelf, state, input, r.AsOf) {
+		for _, v := range financeservice.Timeline(r.Cache, state, input, r.AsOf) {
 			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, localizer), "–")}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
@@ -62,21 +62,21 @@ func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, 
 	return history, nil
 }
 
-func versionText(r *api.Reading, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
+func versionText(r *api.ReadContext, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
 	if v.Archived() {
 		return localizer.Translate("Archived")
 	}
-	books := financeconfig.BooksOf(r.Config.Words().Configuration())
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	var parts []string
 	for _, field := range input.Fields {
 		if len(v.Values[field]) == 0 {
 			continue
 		}
 		switch field {
-		case contract.FieldPrice, finance.FieldHourly:
+		case contract.FieldPrice, finance.FieldHourlyRate:
 			amount := localizer.Number(float64(v.Integer(field))/api.MoneyScale, 2)
 			parts = append(parts, api.JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
-		case contract.FieldPeriod, finance.FieldSplit:
+		case contract.FieldPeriod, finance.FieldAllocation:
 			parts = append(parts, localizer.Translate(r.Label(kind, field, v.Text(field))))
 		case finance.FieldLinkedServices, customer.FieldServices:
 			var names []string
@@ -92,7 +92,7 @@ func versionText(r *api.Reading, kind string, input finance.Input, v finance.Ver
 			parts = append(parts, api.JoinNonEmpty(", ", v.Texts(field)...))
 		}
 	}
-	if end := v.Day(input.End); v.OneOff() && !end.IsZero() {
+	if end := v.Day(input.End); v.IsOneOff() && !end.IsZero() {
 		parts = append(parts, localizer.Translate("until")+" "+localizer.Date(end.Midnight(localizer.Location)))
 	}
 	return api.JoinNonEmpty(" · ", parts...)

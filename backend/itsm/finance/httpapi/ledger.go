@@ -22,25 +22,25 @@ import (
 	"holdfast/backend/service/task"
 )
 
-func loadBudgets(r *api.Reading, zone *time.Location) (all []finance.Budget) {
-	for _, state := range r.Shelf.All(finance.KindBudget, nil) {
+func loadBudgets(r *api.ReadContext, zone *time.Location) (all []finance.Budget) {
+	for _, state := range r.Cache.Find(finance.KindBudget, nil) {
 		all = append(all, finance.BudgetOf(state, zone))
 	}
 	return all
 }
 
 // CostModels returns the budgets, archived ones too, with their hourly rates and splits over time.
-func CostModels(r *api.Reading, zone *time.Location) (all []finance.Budget) {
+func CostModels(r *api.ReadContext, zone *time.Location) (all []finance.Budget) {
 	for _, state := range r.AllWithArchived(finance.KindBudget) {
 		budget := finance.BudgetOf(state, zone)
-		budget.Models = financeservice.Timeline(r.Shelf, state, finance.CostModel, r.AsOf)
+		budget.Models = financeservice.Timeline(r.Cache, state, finance.CostModel, r.AsOf)
 		all = append(all, budget)
 	}
 	return all
 }
 
 // Ledger returns all costs of the days in [from, to), with notes on those that it could not price.
-func Ledger(r *api.Reading, from, to sla.Date, localizer api.Localizer) (entries []finance.Entry, notes []string) {
+func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (entries []finance.Entry, notes []string) {
 	zone := localizer.Location
 	payments, unpriced := visitPayments(r, metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
 	for _, state := range r.AllWithArchived(contract.Contract) {
@@ -51,19 +51,19 @@ func Ledger(r *api.Reading, from, to sla.Date, localizer api.Localizer) (entries
 	for _, state := range r.AllWithArchived(licence.Licence) {
 		payments = append(payments, priceHistory(r, state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
 	}
-	for _, state := range r.Shelf.All(finance.KindExpense, nil) {
+	for _, state := range r.Cache.Find(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
-			Of: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
-			Currency: state.Text(finance.FieldCurrency), On: sla.FieldDate(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MonthsMax)),
+			Record: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
+			Currency: state.Text(finance.FieldCurrency), On: sla.FieldDate(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MaxMonths)),
 		})
 	}
 	var rates []finance.Rate
-	for _, state := range r.Shelf.All(finance.KindRate, nil) {
+	for _, state := range r.Cache.Find(finance.KindRate, nil) {
 		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: sla.FieldDate(state, finance.FieldFrom, zone)})
 	}
-	books := financeconfig.BooksOf(r.Config.Words().Configuration())
-	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)
-	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
+	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Record) }), books.Currency, rates, from, to)
+	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Record == b.Record }) {
 		notes = append(notes, localizer.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, localizer.Date(p.On.Midnight(zone))))
 	}
 	if unpriced > 0 {
@@ -72,16 +72,16 @@ func Ledger(r *api.Reading, from, to sla.Date, localizer api.Localizer) (entries
 	return entries, notes
 }
 
-func priceHistory(r *api.Reading, state *record.State, source string, price finance.Input) finance.Priced {
+func priceHistory(r *api.ReadContext, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
-		Of: state, Source: source, Price: price,
-		Prices: financeservice.Timeline(r.Shelf, state, price, r.AsOf), Services: financeservice.Timeline(r.Shelf, state, finance.LinkedServices, r.AsOf),
+		Record: state, Source: source, Price: price,
+		Prices: financeservice.Timeline(r.Cache, state, price, r.AsOf), Services: financeservice.Timeline(r.Cache, state, finance.LinkedServices, r.AsOf),
 	}
 }
 
 // partPrice returns the price on a day of the supply with a name, or 0 if there was none.
-func partPrice(r *api.Reading, name string, day sla.Date) int64 {
-	stocked := []*record.State{r.Shelf.One(cmp.Or(r.Tables.For(supply.Supply).Called(name)...))}
+func partPrice(r *api.ReadContext, name string, day sla.Date) int64 {
+	stocked := []*record.State{r.Cache.Get(cmp.Or(r.Tables.For(supply.Supply).FindByTitle(name)...))}
 	for _, state := range r.Archived {
 		if state.Kind == supply.Supply && strings.EqualFold(state.Text(trait.FieldTitle), name) {
 			stocked = append(stocked, state)
@@ -91,7 +91,7 @@ func partPrice(r *api.Reading, name string, day sla.Date) int64 {
 		if state == nil {
 			continue
 		}
-		if v, applies := financeservice.Timeline(r.Shelf, state, finance.SupplyPrice, r.AsOf).On(day); applies {
+		if v, applies := financeservice.Timeline(r.Cache, state, finance.SupplyPrice, r.AsOf).On(day); applies {
 			return v.Integer(contract.FieldPrice)
 		}
 	}
@@ -100,20 +100,20 @@ func partPrice(r *api.Reading, name string, day sla.Date) int64 {
 
 // visitPayments returns the cost of work, travel and stock parts for the visits that ended in a period, and the minutes without an
 // hourly rate.
-func visitPayments(r *api.Reading, p metrics.Period) (payments []finance.Payment, unpriced int64) {
+func visitPayments(r *api.ReadContext, p metrics.Period) (payments []finance.Payment, unpriced int64) {
 	budgets := CostModels(r, p.To.Location())
 	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {
-		job := cmp.Or(r.Shelf.One(state.Ref(visit.FieldFor)), state)
-		service := cmp.Or(r.Shelf.One(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
-		work := finance.Payment{Of: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
+		job := cmp.Or(r.Cache.Get(state.Ref(visit.FieldFor)), state)
+		service := cmp.Or(r.Cache.Get(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
+		work := finance.Payment{Record: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
 		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
-		if work.Cents = finance.Times(finance.ModelOn(budgets, service, work.On).Hourly, big.NewRat(minutes, 60)); work.Cents == 0 {
+		if work.Cents = finance.MultiplyCents(finance.CostModelOn(budgets, service, work.On).HourlyRate, big.NewRat(minutes, 60)); work.Cents == 0 {
 			unpriced += minutes
 		}
 		parts.Source = finance.Parts
 		for _, written := range state.Texts(visit.FieldParts) {
-			part := visit.PartIn(written)
-			parts.Cents += finance.Times(partPrice(r, part.Name, work.On), part.Amount)
+			part := visit.ParsePart(written)
+			parts.Cents += finance.MultiplyCents(partPrice(r, part.Name, work.On), part.Amount)
 		}
 		payments = append(payments, work, parts)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // Reference cases 21 and 22, computed from records.
-func TestABudgetAgainstWhatWasSpent(t *testing.T) {
+func TestBudgetIsComparedWithSpending(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})
 	on := func(day string) string { return "2025-" + day + "T00:00:00Z" }
@@ -18,7 +18,7 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	licence := p.Create(t, "licence", apptest.Fields{
 		"title": "DB", "program": "DB", "seats": 1, "price": 300000, "currency": "usd", "valid_from": on("02-10"), "valid_until": "2026-02-09T00:00:00Z",
 	})
-	for _, id := range []string{p.Tables().For("contract").Having(nil)[0].String(), licence} {
+	for _, id := range []string{p.Tables().For("contract").Matching(nil)[0].String(), licence} {
 		apptest.Post[any](t, p, "/records/"+id+"/links", apptest.Fields{"as": "relates_to", "to": service})
 	}
 	job := p.Create(t, "incident", apptest.Fields{"title": "Move", "caller_name": "Eva", "channel": "phone", "service": service})
@@ -45,7 +45,7 @@ func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	apptest.AssertContains(t, p.ReportText(t, "charge"+year+"&by=customer"), "|11,607.50 EUR|A 3,866.70 EUR|B 3,866.70 EUR|C 3,866.60 EUR|Not charged 7.50 EUR|")
 }
 
-func TestAnExpenseThatIsHereDoesNotComeAgain(t *testing.T) {
+func TestImportSkipsExistingExpense(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Create(t, "service", apptest.Fields{"title": "Scanning"})
 	p.Create(t, "expense", apptest.Fields{"title": "Toner", "amount": 10000, "paid_on": "2025-03-03T12:00:00Z", "service": p.Create(t, "service", apptest.Fields{"title": "Printing"})})
@@ -56,7 +56,7 @@ func TestAnExpenseThatIsHereDoesNotComeAgain(t *testing.T) {
 	apptest.AssertContains(t, p.ReportText(t, "cost?from=2025-01-01&to=2026-01-01&by=service"), "|320.00", "|Printing 220.00", "|Scanning 100.00")
 }
 
-func TestABudgetThatWasCorrectedDoesNotComeAgain(t *testing.T) {
+func TestImportSkipsBudgetEditedSinceExport(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Printing"})
 	id := p.Create(t, "budget", apptest.Fields{"title": "Toner", "amount": 10000, "valid_from": "2025-03-01T00:00:00Z", "service": service})

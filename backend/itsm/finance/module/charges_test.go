@@ -165,8 +165,8 @@ func TestAPriceRaisedOfflineLeavesPastMonthsAloneBeforeItIsSynced(t *testing.T) 
 	laptop.CatchUpWith(t, b.p)
 	laptop.GoOffline(t)
 	state, _ := laptop.Store().View(uuid.MustParse(b.contract))
-	rise := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting("price", record.Integer(12000))}}
-	if _, err := laptop.Desk().Change(t.Context(), laptop.Actor(), rise); err != nil {
+	rise := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation("price", record.Integer(12000))}}
+	if _, err := laptop.Desk().Edit(t.Context(), laptop.Actor(), rise); err != nil {
 		t.Fatal(err)
 	}
 	apptest.AssertContains(t, monthlyAmounts(t, laptop, "cost?"), "100 100 120")

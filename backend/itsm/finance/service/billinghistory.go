@@ -28,7 +28,7 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	if err != nil {
 		return nil
 	}
-	b := billingEdit{records: d.ShelfOn(r), before: before, after: state, zone: d.ZoneOf(state.Space), at: e.Time.Time()}
+	b := billingEdit{records: d.RecordsFrom(r), before: before, after: state, zone: d.ZoneOf(state.Space), at: e.Time.Time()}
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		if m.Record == state.ID && m.Field == trait.FieldBillingHistory {
@@ -42,14 +42,14 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	for _, input := range inputs {
 		_, dated := given[input.Date]
 		previous, revision, revised := b.revise(input, dated)
-		if revision.Keep {
+		if revision.KeepPrevious {
 			derived = append(derived, record.Mutation{
 				Op: record.OpAppend, Record: state.ID, Field: trait.FieldBillingHistory,
-				Item: uuid.NewSHA1(state.ID, []byte(input.Date+e.ID.String())), Value: input.Entry(state, previous),
+				Item: uuid.NewSHA1(state.ID, []byte(input.Date+e.ID.String())), Value: input.HistoryEntry(state, previous),
 			})
 		}
 		if revised && !dated {
-			derived = append(derived, state.Setting(input.Date, record.Instant(clock.At(revision.From.Stored(b.zone)))))
+			derived = append(derived, state.SetMutation(input.Date, record.Instant(clock.At(revision.From.Stored(b.zone)))))
 		}
 	}
 	return derived
@@ -57,7 +57,7 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 
 // billingEdit is a record before and after an edit. before is nil for a new record.
 type billingEdit struct {
-	records       *desk.Shelf
+	records       *desk.RecordCache
 	before, after *record.State
 	unlinked      []record.ID // records whose links the edit removes
 	zone          *time.Location
@@ -92,7 +92,7 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 func (b billingEdit) newLinksToUnknown() (ids []record.ID) {
 	before := record.LinksOf(b.before)
 	for _, added := range record.LinksOf(b.after) {
-		if !slices.Contains(before, added) && b.records.One(added.To) == nil {
+		if !slices.Contains(before, added) && b.records.Get(added.To) == nil {
 			ids = append(ids, added.To)
 		}
 	}
@@ -110,7 +110,7 @@ func (b billingEdit) settlesConflict(input finance.Input) bool {
 }
 
 // paidServices returns the services among a contract's or licence's links and some further records, oldest first.
-func paidServices(s *desk.Shelf, state *record.State, further []record.ID) (services []record.ID) {
+func paidServices(s *desk.RecordCache, state *record.State, further []record.ID) (services []record.ID) {
 	if !finance.PaysForServices(state.Kind) {
 		return nil
 	}
@@ -120,7 +120,7 @@ func paidServices(s *desk.Shelf, state *record.State, further []record.ID) (serv
 	for _, one := range links {
 		ids = append(ids, one.To)
 	}
-	for _, service := range slices.Compact(s.Among(catalog.Service, ids)) {
+	for _, service := range slices.Compact(s.OfKind(catalog.Service, ids)) {
 		services = append(services, service.ID)
 	}
 	return services
@@ -128,15 +128,15 @@ func paidServices(s *desk.Shelf, state *record.State, further []record.ID) (serv
 
 // Timeline returns the versions of one input of a record. Edits that are not committed yet are dated as the leader will date them, so
 // past months do not change on a device that is offline either.
-func Timeline(s *desk.Shelf, state *record.State, input finance.Input, now time.Time) finance.Timeline {
+func Timeline(s *desk.RecordCache, state *record.State, input finance.Input, now time.Time) finance.Timeline {
 	zone := s.ZoneOf(state.Space)
-	versions, current := input.Earlier(state), input.Current(state, paidServices(s, state, nil), zone)
+	versions, current := input.PastVersions(state), input.Current(state, paidServices(s, state, nil), zone)
 	if state.Pending > 0 {
 		committed, err := s.Desk().Store().Committed(state.ID)
 		s.Fail(err)
 		dated := state.Fields[input.Date].Pending && (committed != nil || !current.From.IsZero())
 		previous, revision, revised := billingEdit{records: s, before: committed, after: state, zone: zone, at: now}.revise(input, dated)
-		if revision.Keep {
+		if revision.KeepPrevious {
 			versions = append(versions, previous)
 		}
 		if revised {

@@ -24,7 +24,7 @@ func archivalFacts() map[string]func(*desk.FactContext, *metrics.Fact) error {
 		facts[kind] = func(c *desk.FactContext, f *metrics.Fact) error {
 			if c.State.Archived {
 				*f = metrics.Fact{ID: c.State.ID}
-				f.Note(metrics.InputArchived, c.State.Changed.At.Time(), 0)
+				f.AddValue(metrics.InputArchived, c.State.Changed.At.Time(), 0)
 			}
 			return nil
 		}

@@ -42,7 +42,7 @@ func Frameworks(c *config.Configuration) (all []governance.Framework, err error)
 		all = append(all, framework)
 	}
 	for _, custom := range config.SectionValue[[]governance.Framework](c, sectionName) {
-		all = governance.Laid(all, custom)
+		all = governance.MergeFramework(all, custom)
 	}
 	return all, nil
 }

@@ -23,11 +23,11 @@ type AccessReview struct {
 
 // ReviewLine is one access grant in a review.
 type ReviewLine struct {
-	Record   api.LinkedView `json:"record"`
-	Reviewer string         `json:"reviewer" doc:"who answered or is asked to; empty if nobody is eligible"`
-	May      bool           `json:"may" doc:"you may answer"`
-	Answer   string         `json:"answer,omitempty" enum:"keep,change,take_away"`
-	Note     string         `json:"note"`
+	Record   api.RecordSummary `json:"record"`
+	Reviewer string            `json:"reviewer" doc:"who answered or is asked to; empty if nobody is eligible"`
+	May      bool              `json:"may" doc:"you may answer"`
+	Answer   string            `json:"answer,omitempty" enum:"keep,change,take_away"`
+	Note     string            `json:"note"`
 }
 
 // ReviewAnswer is a decision on one access grant. The latest answer counts.
@@ -43,22 +43,22 @@ type reviewAnswerInput struct {
 }
 
 func (s routes) registerAccessReviews(router huma.API) {
-	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReading(s.Server, getAccessReview))
-	api.Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", api.WithReading(s.Server, answerReview))
+	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReadContext(s.Server, getAccessReview))
+	api.Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", api.WithReadContext(s.Server, answerReview))
 }
 
-func getAccessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessReview, error) {
+func getAccessReview(ctx context.Context, r *api.ReadContext, in *api.ByID) (AccessReview, error) {
 	campaign, err := r.Find(ctx, governance.KindCampaign, in.ID)
 	if err != nil {
 		return AccessReview{}, err
 	}
 	mine, others := []ReviewLine{}, []ReviewLine{}
-	for _, state := range r.Shelf.Naming(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
-		grant := governanceservice.GrantOf(r.Shelf, state)
-		answer, reviewers := grant.Answer(campaign.ID), grant.Reviewers(campaign.ID)
+	for _, state := range r.Cache.Referring(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
+		grant := governanceservice.GrantOf(r.Cache, state)
+		answer, reviewers := grant.LatestAnswer(campaign.ID), grant.Reviewers(campaign.ID)
 		asked := cmp.Or(reviewers...)
 		line := ReviewLine{
-			Record: r.LinkedView(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Word, Note: answer.Note,
+			Record: r.RecordSummary(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision, Note: answer.Note,
 			May: slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
 		}
 		if asked == r.Actor.Person {
@@ -70,7 +70,7 @@ func getAccessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessR
 	return AccessReview{append(mine, others...)}, nil
 }
 
-func answerReview(ctx context.Context, r *api.Reading, in *reviewAnswerInput) (api.RecordView, error) {
+func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput) (api.RecordView, error) {
 	campaign, unknown := r.Find(ctx, governance.KindCampaign, in.ID)
 	grant, err := r.Find(ctx, governance.KindGrant, in.Body.Access)
 	if err := cmp.Or(unknown, err); err != nil {
@@ -79,13 +79,13 @@ func answerReview(ctx context.Context, r *api.Reading, in *reviewAnswerInput) (a
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
 		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
 	}
-	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
+	return r.RecordResponse(r.Desk.AppendEntry(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
 }
 
-func awaitsMyAnswer(r *api.Reading, campaign *record.State) bool {
+func awaitsMyAnswer(r *api.ReadContext, campaign *record.State) bool {
 	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
-	return slices.ContainsFunc(r.Shelf.All(governance.KindGrant, granted), func(state *record.State) bool {
-		grant := governanceservice.GrantOf(r.Shelf, state)
-		return grant.Answer(campaign.ID).Word == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
+	return slices.ContainsFunc(r.Cache.Find(governance.KindGrant, granted), func(state *record.State) bool {
+		grant := governanceservice.GrantOf(r.Cache, state)
+		return grant.LatestAnswer(campaign.ID).Decision == "" && cmp.Or(grant.Reviewers(campaign.ID)...) == r.Actor.Person
 	})
 }

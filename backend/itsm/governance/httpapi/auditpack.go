@@ -23,7 +23,7 @@ import (
 
 // dossierBuilder collects the sheets of a dossier. It keeps the first error in err, for the caller to report at the end.
 type dossierBuilder struct {
-	*api.Reading
+	*api.ReadContext
 	localizer api.Localizer
 	audit.Dossier
 	bytes int64 // total size of the enclosed files
@@ -34,32 +34,32 @@ type dossierBuilder struct {
 // by name and hash.
 const maxDossierFileBytes = 100 << 20
 
-func downloadAuditPack(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	b := &dossierBuilder{Reading: r, localizer: api.Localizer{Location: localizer.Location}}
+	b := &dossierBuilder{ReadContext: r, localizer: api.Localizer{Location: localizer.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
 		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location),
 		"Check this file with: holdfast audit verify FILE. That needs no data folder and no network.",
 		"Behind these pages it holds the whole agreed history of the device that made it, also of records that are not shown.",
 	}
-	b.Begin("Plan and scope")
+	b.AddChapter("Plan and scope")
 	b.addRecord(ctx, state)
 	b.addControls(ctx, state)
 	for _, sample := range drawSamples(ctx, r, state, b.localizer) {
 		drawn := fmt.Sprintf("%d of %d: those with the lowest SHA-256 of “%s:NUMBER”.", len(sample.Records), sample.Population, state.Text(governance.FieldSeed))
-		b.Begin("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
+		b.AddChapter("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
 		b.Add(audit.Sheet{Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}}})
 		for _, one := range sample.Records {
-			b.addRecord(ctx, r.Shelf.One(uuid.MustParse(one.ID)))
+			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(one.ID)))
 		}
 	}
-	b.Begin("Findings and their actions")
-	for _, finding := range r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID) {
-		for _, one := range append([]*record.State{finding}, r.Shelf.Naming(task.Task, task.FieldFor, finding.ID)...) {
+	b.AddChapter("Findings and their actions")
+	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
+		for _, one := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
 			b.addRecord(ctx, one)
 		}
 	}
@@ -68,9 +68,9 @@ func downloadAuditPack(ctx context.Context, r *api.Reading, in *api.LocalizedByI
 }
 
 func (b *dossierBuilder) addControls(ctx context.Context, of *record.State) {
-	b.Begin("Controls and their evidence")
-	for _, control := range linkedControls(b.Reading, of) {
-		view := evaluateControl(ctx, b.Reading, control, b.localizer)
+	b.AddChapter("Controls and their evidence")
+	for _, control := range linkedControls(b.ReadContext, of) {
+		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
 		facts := []audit.Fact{{Label: "Light today", Text: auditorRating(view.Light)}}
 		for _, proof := range view.Proofs {
 			text := proof.Text + " (" + auditorRating(proof.Light) + ")"
@@ -80,7 +80,7 @@ func (b *dossierBuilder) addControls(ctx context.Context, of *record.State) {
 			facts = append(facts, audit.Fact{Label: proof.Label, Text: text})
 		}
 		b.addRecord(ctx, control, facts...)
-		for _, evidence := range b.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID) {
+		for _, evidence := range b.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID) {
 			b.addRecord(ctx, evidence)
 		}
 	}
@@ -103,11 +103,11 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
-			sheet.Say(passage.Field.Label, passageText(b.Reading, kind, &passage, b.localizer))
+			sheet.AddFact(passage.Field.Label, passageText(b.ReadContext, kind, &passage, b.localizer))
 		}
 	}
 	for _, vote := range approval.VotesOn(state) {
-		sheet.Say(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason))
+		sheet.AddFact(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason))
 	}
 	for _, file := range attachment.Of(state) {
 		sheet.Files = append(sheet.Files, b.enclose(file))
@@ -118,14 +118,14 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
 			sheet.Steps = append(sheet.Steps, audit.Step{
 				Entry: row.Commit, At: b.localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"), Result: string(row.Result),
-				Fact: audit.Fact{Label: field.Label, Text: passageText(b.Reading, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer)},
+				Fact: audit.Fact{Label: field.Label, Text: passageText(b.ReadContext, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer)},
 			})
 		}
 	}
 	b.Add(sheet)
 }
 
-func passageText(r *api.Reading, kind *record.Kind, p *governance.Passage, localizer api.Localizer) string {
+func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, localizer api.Localizer) string {
 	switch {
 	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
 		return p.Text()
@@ -138,13 +138,13 @@ func passageText(r *api.Reading, kind *record.Kind, p *governance.Passage, local
 }
 
 func (b *dossierBuilder) enclose(file attachment.File) audit.Enclosure {
-	content := readAttachment(b.Reading, file, maxDossierFileBytes-b.bytes)
+	content := readAttachment(b.ReadContext, file, maxDossierFileBytes-b.bytes)
 	b.bytes += int64(len(content))
 	return audit.Enclosure{Name: file.Name, Hash: file.Blob.String(), Content: content}
 }
 
 // readAttachment returns a file's content, or nil if it exceeds bytesMax or cannot be read on this device.
-func readAttachment(r *api.Reading, file attachment.File, bytesMax int64) []byte {
+func readAttachment(r *api.ReadContext, file attachment.File, bytesMax int64) []byte {
 	if file.Size > bytesMax {
 		return nil
 	}

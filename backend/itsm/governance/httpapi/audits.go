@@ -16,34 +16,34 @@ import (
 
 // AuditView has the samples and the findings of an audit.
 type AuditView struct {
-	Samples  []AuditSample    `json:"samples" doc:"empty if the audit has no seed"`
-	Findings []api.LinkedView `json:"findings"`
+	Samples  []AuditSample       `json:"samples" doc:"empty if the audit has no seed"`
+	Findings []api.RecordSummary `json:"findings"`
 }
 
 // AuditSample is a sample of the records in a list that were created in the audited period.
 type AuditSample struct {
-	List       string           `json:"list"`
-	Population int              `json:"population"`
-	Records    []api.LinkedView `json:"records"`
-	Mistake    string           `json:"mistake,omitempty"`
+	List       string              `json:"list"`
+	Population int                 `json:"population"`
+	Records    []api.RecordSummary `json:"records"`
+	Mistake    string              `json:"mistake,omitempty"`
 	numbers    []string
 }
 
 func (s routes) registerAudits(router huma.API) {
-	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReading(s.Server, api.Localized(getAudit)))
+	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReadContext(s.Server, api.Localized(getAudit)))
 	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, downloadAuditPack))
 }
 
-func getAudit(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (AuditView, error) {
+func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (AuditView, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return AuditView{}, err
 	}
-	return AuditView{drawSamples(ctx, r, state, localizer), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+	return AuditView{drawSamples(ctx, r, state, localizer), r.RecordSummaries(r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
 }
 
 // drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.
-func drawSamples(ctx context.Context, r *api.Reading, of *record.State, localizer api.Localizer) []AuditSample {
+func drawSamples(ctx context.Context, r *api.ReadContext, of *record.State, localizer api.Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
@@ -51,10 +51,10 @@ func drawSamples(ctx context.Context, r *api.Reading, of *record.State, localize
 	day := func(field string) string {
 		return governance.DayOf(of, field, localizer.Location).Format(time.DateOnly)
 	}
-	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
-	for _, list := range of.Texts(governance.FieldSampled) {
+	size := int(min(cmp.Or(of.Integer(governance.FieldSampleSize), governance.DefaultSampleSize), governance.MaxSampleSize))
+	for _, list := range of.Texts(governance.FieldSampleLists) {
 		ids, err := queryAllIDs(ctx, r, list, localizer, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
-		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.LinkedView{}}, map[string]record.ID{}
+		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.RecordSummary{}}, map[string]record.ID{}
 		if err != nil {
 			sample.Mistake = fault.SentenceOf(err)
 		}
@@ -63,8 +63,8 @@ func drawSamples(ctx context.Context, r *api.Reading, of *record.State, localize
 			number := cmp.Or(row.Number, id.String())
 			sample.numbers, idByNumber[number] = append(sample.numbers, number), id
 		}
-		for _, number := range governance.Draw(seed, sample.numbers, size) {
-			sample.Records = append(sample.Records, r.LinkedView(idByNumber[number]))
+		for _, number := range governance.DrawSample(seed, sample.numbers, size) {
+			sample.Records = append(sample.Records, r.RecordSummary(idByNumber[number]))
 		}
 		samples = append(samples, sample)
 	}

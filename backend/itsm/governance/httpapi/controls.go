@@ -19,15 +19,15 @@ import (
 
 // ControlView says whether a control is effective.
 type ControlView struct {
-	Record   api.LinkedView   `json:"record"`
-	Light    governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its results"`
-	LastHeld time.Time        `json:"lastHeld,omitzero"`
-	Owner    string           `json:"owner"`
-	Level    string           `json:"level"`
-	Aim      string           `json:"aim"`
-	Proofs   []Proof          `json:"proofs"`
-	Evidence []api.LinkedView `json:"evidence,omitempty" doc:"for a single control: all evidence, oldest first"`
-	Serves   []string         `json:"serves,omitempty" doc:"for a single control: the requirements that it covers"`
+	Record   api.RecordSummary   `json:"record"`
+	Light    governance.Light    `json:"light" enum:"none,green,amber,red" doc:"the worst of its results"`
+	LastHeld time.Time           `json:"lastHeld,omitzero"`
+	Owner    string              `json:"owner"`
+	Level    string              `json:"level"`
+	Aim      string              `json:"aim"`
+	Proofs   []ControlResult     `json:"proofs"`
+	Evidence []api.RecordSummary `json:"evidence,omitempty" doc:"for a single control: all evidence, oldest first"`
+	Serves   []string            `json:"serves,omitempty" doc:"for a single control: the requirements that it covers"`
 }
 
 // ControlList lists controls, worst first.
@@ -36,39 +36,39 @@ type ControlList struct {
 }
 
 type controlsInput struct {
-	api.Reader
+	api.LocaleParams
 	Of string `query:"of" doc:"a record's id: only the controls that it refers to"`
 }
 
 func (s routes) registerControls(router huma.API) {
-	api.Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", api.WithReading(s.Server, api.Localized(listControls)))
-	api.Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", api.WithReading(s.Server, api.Localized(getControl)))
+	api.Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", api.WithReadContext(s.Server, api.Localized(listControls)))
+	api.Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", api.WithReadContext(s.Server, api.Localized(getControl)))
 }
 
 // evaluationCache caches the indicators and controls that one request has evaluated.
 type evaluationCache struct {
-	proofs   map[string]Proof // by indicator
+	proofs   map[string]ControlResult // by indicator
 	controls map[record.ID]ControlView
 }
 
-func evaluationCacheOf(r *api.Reading) evaluationCache {
+func evaluationCacheOf(r *api.ReadContext) evaluationCache {
 	return api.Memo(r, func() evaluationCache {
-		return evaluationCache{proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}}
+		return evaluationCache{proofs: map[string]ControlResult{}, controls: map[record.ID]ControlView{}}
 	})
 }
 
-func lastTest(r *api.Reading, control *record.State, localizer api.Localizer) governance.Test {
-	return governance.LastTest(control, r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location))
+func lastTest(r *api.ReadContext, control *record.State, localizer api.Localizer) governance.Test {
+	return governance.LastTest(control, r.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location))
 }
 
-func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, localizer api.Localizer) ControlView {
+func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) ControlView {
 	if view, known := evaluationCacheOf(r).controls[state.ID]; known {
 		return view
 	}
 	test := lastTest(r, state, localizer)
 	view := ControlView{
-		Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
-		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: automatedTests(ctx, r, state, localizer),
+		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
+		Level: state.Text(governance.FieldMaturity), Aim: state.Text(governance.FieldTargetMaturity), Proofs: automatedTests(ctx, r, state, localizer),
 	}
 	if test.Light != governance.Unlit {
 		view.Proofs = append(view.Proofs, manualTestResult(r, test, localizer))
@@ -78,18 +78,18 @@ func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, l
 		lights = append(lights, proof.Light)
 	}
 	view.Light = governance.Worst(lights)
-	view.LastHeld = governance.LastHeld(state, view.Light, test, r.AsOf)
+	view.LastHeld = governance.LastEffective(state, view.Light, test, r.AsOf)
 	evaluationCacheOf(r).controls[state.ID] = view
 	return view
 }
 
 // automatedTests evaluates a control's indicator, metric target and must-be-empty list, where it has them.
-func automatedTests(ctx context.Context, r *api.Reading, control *record.State, localizer api.Localizer) []Proof {
-	proofs := []Proof{}
+func automatedTests(ctx context.Context, r *api.ReadContext, control *record.State, localizer api.Localizer) []ControlResult {
+	proofs := []ControlResult{}
 	if key := control.Text(governance.FieldIndicator); key != "" {
 		proofs = append(proofs, evaluateIndicator(ctx, r, key, localizer))
 	}
-	if g := reportingapi.ComputeGauge(ctx, r, control, reportingapi.QuestionOf(control), localizer); g.Figure != "" {
+	if g := reportingapi.ComputeGauge(ctx, r, control, reportingapi.ReportParamsOf(control), localizer); g.Figure != "" {
 		proofs = append(proofs, gaugeResult(&g, localizer))
 	}
 	if list := control.Text(governance.FieldEmptyList); list != "" {
@@ -98,12 +98,12 @@ func automatedTests(ctx context.Context, r *api.Reading, control *record.State, 
 	return proofs
 }
 
-func manualTestResult(r *api.Reading, test governance.Test, localizer api.Localizer) Proof {
-	proof := Proof{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
+func manualTestResult(r *api.ReadContext, test governance.Test, localizer api.Localizer) ControlResult {
+	proof := ControlResult{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
 	if test.Evidence == nil {
 		return proof
 	}
-	proof.Records, proof.Text = []api.LinkedView{r.LinkedView(test.Evidence.ID)}, localizer.Translatef("valid until %s", localizer.Date(test.Until))
+	proof.Records, proof.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)}, localizer.Translatef("valid until %s", localizer.Date(test.Until))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
 		proof.Text = localizer.Translate("not passed")
 	} else if test.Light == governance.Red {
@@ -113,17 +113,17 @@ func manualTestResult(r *api.Reading, test governance.Test, localizer api.Locali
 }
 
 // linkedControls returns the controls that a record refers to, except archived ones.
-func linkedControls(r *api.Reading, state *record.State) (controls []*record.State) {
+func linkedControls(r *api.ReadContext, state *record.State) (controls []*record.State) {
 	for _, id := range state.Refs(governance.FieldControls) {
-		if control := r.Shelf.One(id); control != nil && !control.Archived {
+		if control := r.Cache.Get(id); control != nil && !control.Archived {
 			controls = append(controls, control)
 		}
 	}
 	return controls
 }
 
-func listControls(ctx context.Context, r *api.Reading, in *controlsInput, localizer api.Localizer) (ControlList, error) {
-	list, controls := ControlList{[]ControlView{}}, r.Shelf.All(governance.KindControl, nil)
+func listControls(ctx context.Context, r *api.ReadContext, in *controlsInput, localizer api.Localizer) (ControlList, error) {
+	list, controls := ControlList{[]ControlView{}}, r.Cache.Find(governance.KindControl, nil)
 	if in.Of != "" {
 		of, err := r.FindAny(ctx, in.Of)
 		if err != nil {
@@ -141,29 +141,29 @@ func listControls(ctx context.Context, r *api.Reading, in *controlsInput, locali
 	return list, nil
 }
 
-func getControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (ControlView, error) {
+func getControl(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (ControlView, error) {
 	state, err := r.Find(ctx, governance.KindControl, in.ID)
 	if err != nil {
 		return ControlView{}, err
 	}
 	view := evaluateControl(ctx, r, state, localizer)
-	view.Evidence = r.LinkedViews(r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
-	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
-	for _, written := range governance.Served(state) {
+	view.Evidence = r.RecordSummaries(r.Cache.Referring(governance.KindEvidence, governance.FieldControl, state.ID))
+	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
+	for _, written := range governance.RequirementNumbers(state) {
 		view.Serves = append(view.Serves, describeRequirement(frameworks, written, localizer))
 	}
 	return view, err
 }
 
 // ControlStatusUpdates returns the status to record for each control that has become effective or ineffective.
-func TurnedControls(ctx context.Context, v *api.Services) (updates []desk.Creation, err error) {
-	r := v.NewReading()
-	for _, state := range r.Shelf.All(governance.KindControl, nil) {
-		effective := evaluateControl(ctx, r, state, api.Localizer{Location: r.Zone()}).Light.Holds()
-		if effective != (state.Text(governance.FieldNoted) == governance.Passed) {
+func ControlStatusUpdates(ctx context.Context, v *api.Services) (updates []desk.Creation, err error) {
+	r := v.NewReadContext()
+	for _, state := range r.Cache.Find(governance.KindControl, nil) {
+		effective := evaluateControl(ctx, r, state, api.Localizer{Location: r.Zone()}).Light.IsEffective()
+		if effective != (state.Text(governance.FieldRecordedResult) == governance.Passed) {
 			result := map[bool]string{true: governance.Passed, false: governance.Failed}[effective]
-			updates = append(updates, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})
+			updates = append(updates, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldRecordedResult: record.Text(result)}})
 		}
 	}
-	return updates, cmp.Or(ctx.Err(), r.Shelf.Err())
+	return updates, cmp.Or(ctx.Err(), r.Cache.Err())
 }

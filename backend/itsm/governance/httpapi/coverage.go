@@ -18,35 +18,35 @@ import (
 
 // FrameworkCoverage shows how each requirement of a framework is covered.
 type FrameworkCoverage struct {
-	Label      string           `json:"label"`
-	Frameworks []api.Choice     `json:"frameworks" doc:"all available frameworks"`
-	Tiers      []api.FacetCount `json:"tiers" doc:"the number of entries in each tier"`
-	Entries    []CoveredEntry   `json:"entries"`
+	Label      string                `json:"label"`
+	Frameworks []api.Choice          `json:"frameworks" doc:"all available frameworks"`
+	Tiers      []api.FacetCount      `json:"tiers" doc:"the number of entries in each tier"`
+	Entries    []RequirementCoverage `json:"entries"`
 }
 
 // RequirementCoverage is one requirement with its controls and indicator.
-type CoveredEntry struct {
+type RequirementCoverage struct {
 	Number    string           `json:"number"`
 	Title     string           `json:"title"`
 	Tier      string           `json:"tier" enum:"core,supporting,linked,data,register,reference"`
 	Light     governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its controls and its indicator"`
 	Indicator string           `json:"indicator"`
-	Proof     *Proof           `json:"proof,omitempty"`
+	Proof     *ControlResult   `json:"proof,omitempty"`
 	Kinds     []string         `json:"kinds"`
 	Controls  []ControlView    `json:"controls"`
 }
 
 type coverageInput struct {
 	Name string `path:"name" doc:"itil, cobit, iso27001, or the key of your own"`
-	api.Reader
+	api.LocaleParams
 }
 
 func (s routes) registerCoverage(router huma.API) {
-	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReading(s.Server, api.Localized(getCoverage)))
+	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReadContext(s.Server, api.Localized(getCoverage)))
 }
 
-func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
-	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
+func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
+	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	var keys []string
 	for _, one := range frameworks {
 		keys, view.Frameworks = append(keys, one.Key), append(view.Frameworks, api.Choice{Key: one.Key, Label: one.Label})
@@ -55,11 +55,11 @@ func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, localiz
 	if at < 0 {
 		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, api.Enumerate(keys)))
 	}
-	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []CoveredEntry{}, []api.FacetCount{}
-	controls, counts := r.Shelf.All(governance.KindControl, nil), map[string]int{}
+	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []RequirementCoverage{}, []api.FacetCount{}
+	controls, counts := r.Cache.Find(governance.KindControl, nil), map[string]int{}
 	for _, entry := range frameworks[at].Entries {
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
-			return !slices.ContainsFunc(governance.Served(control), func(reference string) bool { return frameworks[at].Means(reference, entry.Number) })
+			return !slices.ContainsFunc(governance.RequirementNumbers(control), func(reference string) bool { return frameworks[at].MatchesNumber(reference, entry.Number) })
 		})
 		covered := requirementCoverage(ctx, r, entry, serving, localizer)
 		view.Entries = append(view.Entries, covered)
@@ -78,8 +78,8 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
-func requirementCoverage(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, localizer api.Localizer) CoveredEntry {
-	view := CoveredEntry{
+func requirementCoverage(ctx context.Context, r *api.ReadContext, entry governance.Requirement, controls []*record.State, localizer api.Localizer) RequirementCoverage {
+	view := RequirementCoverage{
 		Number: entry.Number, Title: requirementTitle(localizer, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
@@ -107,7 +107,7 @@ func requirementTitle(s api.Localizer, entry governance.Requirement) string {
 func describeRequirement(frameworks []governance.Framework, reference string, localizer api.Localizer) string {
 	for _, framework := range frameworks {
 		for _, entry := range framework.Entries {
-			if framework.Means(reference, entry.Number) {
+			if framework.MatchesNumber(reference, entry.Number) {
 				return framework.Label + " " + entry.Number + ": " + requirementTitle(localizer, entry)
 			}
 		}

@@ -22,25 +22,25 @@ type DueList struct {
 
 // DueRecord is a record that needs an action by a date.
 type DueRecord struct {
-	Record api.LinkedView `json:"record"`
-	What   string         `json:"what" doc:"the required action, as text"`
-	On     time.Time      `json:"on,omitzero"`
+	Record api.RecordSummary `json:"record"`
+	What   string            `json:"what" doc:"the required action, as text"`
+	On     time.Time         `json:"on,omitzero"`
 }
 
 // daysAhead is how many days before its date a review is shown.
 const daysAhead = 14
 
 func (s routes) registerDue(router huma.API) {
-	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReading(s.Server, listDue))
+	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReadContext(s.Server, listDue))
 }
 
-func listDue(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
+func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error) {
 	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
-	for _, kind := range r.Kinds.Having(trait.Reviewed) {
-		for _, state := range r.Shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
+	for _, kind := range r.Kinds.Having(trait.HasReviewDate) {
+		for _, state := range r.Cache.Referring(kind, trait.FieldOwner, r.Actor.Person) {
 			on := governance.DayOf(state, trait.FieldReviewOn, zone)
 			if !on.IsZero() && on.Before(r.AsOf.AddDate(0, 0, daysAhead)) && r.Desk.PhaseOf(state) != string(workflow.Closed) {
-				list.Due = append(list.Due, DueRecord{r.LinkedView(state.ID), "To be reviewed", on})
+				list.Due = append(list.Due, DueRecord{r.RecordSummary(state.ID), "To be reviewed", on})
 			}
 		}
 	}
@@ -49,27 +49,27 @@ func listDue(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
 	return list, nil
 }
 
-func governanceDue(r *api.Reading) (due []DueRecord) {
+func governanceDue(r *api.ReadContext) (due []DueRecord) {
 	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
 	add := func(condition bool, state *record.State, what string, on time.Time) {
 		if condition && r.Desk.PhaseOf(state) != string(workflow.Closed) {
-			due = append(due, DueRecord{r.LinkedView(state.ID), what, on})
+			due = append(due, DueRecord{r.RecordSummary(state.ID), what, on})
 		}
 	}
-	for _, state := range r.Shelf.All(governance.KindPolicy, nil) {
-		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state, "To be read", time.Time{})
+	for _, state := range r.Cache.Find(governance.KindPolicy, nil) {
+		add(governance.CurrentPolicyVersion(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state, "To be read", time.Time{})
 	}
-	for _, state := range r.Shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
+	for _, state := range r.Cache.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
 		add(awaitsMyAnswer(r, state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
-	for _, state := range r.Shelf.Naming(governance.KindControl, trait.FieldOwner, me) {
+	for _, state := range r.Cache.Referring(governance.KindControl, trait.FieldOwner, me) {
 		test := lastTest(r, state, api.Localizer{Location: zone})
 		add(test.Light == governance.Amber || test.Light == governance.Red, state, "To be tested", test.Until)
 	}
-	for _, state := range r.Shelf.Naming(governance.KindFinding, trait.FieldOwner, me) {
+	for _, state := range r.Cache.Referring(governance.KindFinding, trait.FieldOwner, me) {
 		add(state.Time(trait.FieldDueOn).Before(soon), state, "To be mended", governance.DayOf(state, trait.FieldDueOn, zone))
 	}
-	for _, state := range r.Shelf.Naming(governance.KindBreach, trait.FieldOwner, me) {
+	for _, state := range r.Cache.Referring(governance.KindBreach, trait.FieldOwner, me) {
 		add(true, state, "To be reported", state.Time(governance.FieldReportBy))
 	}
 	return due

@@ -15,42 +15,42 @@ import (
 )
 
 // ErasureTarget names a field or list entry to erase.
-type RemovedPlace struct {
+type ErasureTarget struct {
 	Record string `json:"record"`
 	Field  string `json:"field"`
 	Item   string `json:"item,omitempty"`
 	Former bool   `json:"former,omitempty" doc:"erase only the field's former values, and keep the current one"`
 }
 
-type removalsInput struct {
+type erasureInput struct {
 	Body struct {
-		Places []RemovedPlace `json:"places" maxItems:"2000"`
-		Why    string         `json:"why" doc:"the reason, which stays in the history"`
+		Places []ErasureTarget `json:"places" maxItems:"2000"`
+		Why    string          `json:"why" doc:"the reason, which stays in the history"`
 	}
 }
 
 // ErasureResult says how many targets were erased.
-type Removals struct {
+type ErasureResult struct {
 	Removed int `json:"removed"`
 }
 
 // isErasable reports whether users may erase a passage. A site code is excluded: it says nothing about a person, and many look-ups
 // depend on it.
 func isErasable(kind string, p *governance.Passage) bool {
-	return desk.Removable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
+	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
-func canErase(r *api.Reading) (bool, error) {
+func canErase(r *api.ReadContext) (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
 }
 
-func erasePersonalData(ctx context.Context, r *api.Reading, in *removalsInput) (Removals, error) {
+func erasePersonalData(ctx context.Context, r *api.ReadContext, in *erasureInput) (ErasureResult, error) {
 	return eraseAll(ctx, r, in.Body.Places, in.Body.Why)
 }
 
 // eraseAll erases the targets in order and stops at the first error. A file is deleted from disk together with its last attachment.
-func eraseAll(ctx context.Context, r *api.Reading, targets []RemovedPlace, why string) (done Removals, err error) {
+func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, why string) (done ErasureResult, err error) {
 	targets = slices.Compact(targets)
 	shared, err := sharedFiles(ctx, r, targets)
 	if err != nil {
@@ -61,8 +61,8 @@ func eraseAll(ctx context.Context, r *api.Reading, targets []RemovedPlace, why s
 		if err != nil {
 			return done, err
 		}
-		removal := desk.Removal{Field: target.Field, Item: entry.item, Why: why, Sparing: target.Former && target.Item == "" || shared[entry]}
-		if _, err := r.Desk.Redact(ctx, r.Actor, entry.record, removal); err != nil {
+		removal := desk.ErasureRequest{Field: target.Field, Item: entry.item, Why: why, KeepInUse: target.Former && target.Item == "" || shared[entry]}
+		if _, err := r.Desk.Erase(ctx, r.Actor, entry.record, removal); err != nil {
 			return done, err
 		}
 		done.Removed++
@@ -73,7 +73,7 @@ func eraseAll(ctx context.Context, r *api.Reading, targets []RemovedPlace, why s
 // listEntry is an entry of a record's list.
 type listEntry struct{ record, item record.ID }
 
-func (p RemovedPlace) entry() (entry listEntry, err error) {
+func (p ErasureTarget) entry() (entry listEntry, err error) {
 	if entry.record, err = api.ParseID(p.Record); err == nil && p.Item != "" {
 		entry.item, err = api.ParseID(p.Item)
 	}
@@ -81,8 +81,8 @@ func (p RemovedPlace) entry() (entry listEntry, err error) {
 }
 
 // sharedFiles reports for each target whether its file stays attached somewhere else.
-func sharedFiles(ctx context.Context, r *api.Reading, targets []RemovedPlace) (map[listEntry]bool, error) {
-	if !slices.ContainsFunc(targets, func(target RemovedPlace) bool { return target.Field == attachment.Field }) {
+func sharedFiles(ctx context.Context, r *api.ReadContext, targets []ErasureTarget) (map[listEntry]bool, error) {
+	if !slices.ContainsFunc(targets, func(target ErasureTarget) bool { return target.Field == attachment.Field }) {
 		return nil, nil
 	}
 	leaving := pendingErasures(r)
@@ -113,7 +113,7 @@ func sharedFiles(ctx context.Context, r *api.Reading, targets []RemovedPlace) (m
 
 // pendingErasures returns the entries whose erasure is still tentative. If they counted as staying, two records could each keep a file
 // for the other.
-func pendingErasures(r *api.Reading) map[listEntry]bool {
+func pendingErasures(r *api.ReadContext) map[listEntry]bool {
 	entries := map[listEntry]bool{}
 	for _, space := range r.Store.Spaces() {
 		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {

@@ -20,23 +20,23 @@ import (
 )
 
 // ControlResult is the result of one test or indicator of a control.
-type Proof struct {
-	Label   string           `json:"label"`
-	Light   governance.Light `json:"light" enum:"none,green,amber,red"`
-	Text    string           `json:"text"`
-	Records []api.LinkedView `json:"records,omitempty" doc:"up to 20 records: failing ones, then those without data; or the evidence of the last test"`
-	Unknown int              `json:"unknown" doc:"how many records had no data; they never count as passed"`
+type ControlResult struct {
+	Label   string              `json:"label"`
+	Light   governance.Light    `json:"light" enum:"none,green,amber,red"`
+	Text    string              `json:"text"`
+	Records []api.RecordSummary `json:"records,omitempty" doc:"up to 20 records: failing ones, then those without data; or the evidence of the last test"`
+	Unknown int                 `json:"unknown" doc:"how many records had no data; they never count as passed"`
 }
 
 const maxFailingShown = 20
 
 // listQuery converts a list expression, which is a kind followed by filters, to a query. Dates use the localizer's time zone.
-func listQuery(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer, more ...string) (*query.Table, query.Request, error) {
-	kind, filters := governance.ReadList(expression)
-	if called, known := r.Kinds.Called(kind); known {
+func listQuery(ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer, more ...string) (*query.Table, query.Request, error) {
+	kind, filters := governance.ParseListQuery(expression)
+	if called, known := r.Kinds.KindByWord(kind); known {
 		kind = called.Name
 	}
-	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: localizer.Location.String()})
+	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordSelection{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: localizer.Location.String()})
 	if err != nil {
 		return nil, q, err
 	}
@@ -45,7 +45,7 @@ func listQuery(ctx context.Context, r *api.Reading, expression string, localizer
 }
 
 // queryAllIDs returns all records that match a list expression and the additional filters.
-func queryAllIDs(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer, more ...string) ([]record.ID, error) {
+func queryAllIDs(ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer, more ...string) ([]record.ID, error) {
 	table, q, err := listQuery(ctx, r, expression, localizer, more...)
 	if err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func queryAllIDs(ctx context.Context, r *api.Reading, expression string, localiz
 }
 
 // queryFirstPage returns the first maxFailingShown records that match a list expression, and the total.
-func queryFirstPage(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer) (first []api.LinkedView, all int, err error) {
+func queryFirstPage(ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer) (first []api.RecordSummary, all int, err error) {
 	table, q, err := listQuery(ctx, r, expression, localizer)
 	if err != nil {
 		return nil, 0, err
@@ -64,24 +64,24 @@ func queryFirstPage(ctx context.Context, r *api.Reading, expression string, loca
 		return nil, 0, err
 	}
 	for _, row := range page.Rows {
-		first = append(first, r.LinkedView(row.ID))
+		first = append(first, r.RecordSummary(row.ID))
 	}
 	return first, page.Total, nil
 }
 
 // evaluateIndicator evaluates an indicator once per request. If the evaluation fails, the result is red and gives the reason.
-func evaluateIndicator(ctx context.Context, r *api.Reading, key string, localizer api.Localizer) Proof {
+func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, localizer api.Localizer) ControlResult {
 	if result, known := evaluationCacheOf(r).proofs[key]; known {
 		return result
 	}
 	at := slices.Index(governance.IndicatorKeys(), key)
 	if at < 0 {
-		return Proof{Label: key, Light: governance.Unlit}
+		return ControlResult{Label: key, Light: governance.Unlit}
 	}
 	indicator := governance.Indicators()[at]
 	result, err := computeIndicator(ctx, r, indicator, localizer)
 	if err != nil {
-		result = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
+		result = ControlResult{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
 	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
 		result.Text = localizer.Translate("nothing to judge yet")
@@ -90,16 +90,16 @@ func evaluateIndicator(ctx context.Context, r *api.Reading, key string, localize
 	return result
 }
 
-func computeIndicator(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (result Proof, err error) {
+func computeIndicator(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (result ControlResult, err error) {
 	switch {
-	case indicator.Figure != "":
-		report, err := reportingapi.ComputeReport(ctx, r, indicator.Figure, reportingapi.Asking{Period: reportingapi.TrendPeriod}, reportingapi.Tracing{}, localizer)
+	case indicator.Metric != "":
+		report, err := reportingapi.ComputeReport(ctx, r, indicator.Metric, reportingapi.ReportParams{Period: reportingapi.TrendPeriod}, reportingapi.DrillDown{}, localizer)
 		g := reportingapi.Gauge{Report: &report, Target: strconv.Itoa(indicator.Target) + " %"}
 		if report.Total != nil {
 			g.Reached = new(*report.Total >= float64(indicator.Target))
 		}
 		return gaugeResult(&g, localizer), err
-	case indicator.Of == "":
+	case indicator.Population == "":
 		return backupResult(ctx, r, localizer), nil
 	}
 	var found indicatorTally
@@ -108,8 +108,8 @@ func computeIndicator(ctx context.Context, r *api.Reading, indicator governance.
 	} else {
 		found, err = tallyByInspection(ctx, r, indicator, localizer)
 	}
-	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && hasCompletedAudit(r) {
-		return Proof{Light: governance.Green, Text: localizer.Translate("no open findings after a completed audit")}, err
+	if kind, _ := governance.ParseListQuery(indicator.Population); kind == governance.KindFinding && found.all == 0 && hasCompletedAudit(r) {
+		return ControlResult{Light: governance.Green, Text: localizer.Translate("no open findings after a completed audit")}, err
 	}
 	return tallyResult(r, found, localizer), err
 }
@@ -121,8 +121,8 @@ type indicatorTally struct {
 }
 
 // tallyByFilter evaluates an indicator that list filters can decide.
-func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
-	judged, err := queryAllIDs(ctx, r, indicator.Of, localizer)
+func tallyByFilter(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+	judged, err := queryAllIDs(ctx, r, indicator.Population, localizer)
 	if err == nil && len(judged) > 0 {
 		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, localizer)
 	}
@@ -132,7 +132,7 @@ func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Ind
 			hasData[id] = true
 		}
 		var classes []string
-		for _, class := range asset.Sorts(assetconfig.Classes(r.Config.Words().Configuration()), indicator.Class) {
+		for _, class := range asset.WithSubclasses(assetconfig.Classes(r.Config.Published().Configuration()), indicator.Class) {
 			classes = append(classes, asset.FieldClass+":"+class)
 		}
 		found.unknown, err = queryAllIDs(ctx, r, indicator.Expected, localizer, classes...)
@@ -142,9 +142,9 @@ func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Ind
 	return found, err
 }
 
-func tallyResult(r *api.Reading, found indicatorTally, localizer api.Localizer) Proof {
+func tallyResult(r *api.ReadContext, found indicatorTally, localizer api.Localizer) ControlResult {
 	failing, unknown := len(found.failing), len(found.unknown)
-	result := Proof{
+	result := ControlResult{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
 		Text: localizer.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
 	}
@@ -152,29 +152,29 @@ func tallyResult(r *api.Reading, found indicatorTally, localizer api.Localizer) 
 		result.Text += ", " + localizer.Translatef("no data for %d", unknown)
 	}
 	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, maxFailingShown)] {
-		result.Records = append(result.Records, r.LinkedView(id))
+		result.Records = append(result.Records, r.RecordSummary(id))
 	}
 	return result
 }
 
 // hasCompletedAudit reports whether an audit was completed. Until then, having no findings proves nothing.
-func hasCompletedAudit(r *api.Reading) bool {
-	return len(r.Tables.For(governance.KindAudit).Having(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
+func hasCompletedAudit(r *api.ReadContext) bool {
+	return len(r.Tables.For(governance.KindAudit).Matching(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
 }
 
 // emptyListResult evaluates a list that must be empty. If no record of its kind exists at all, an empty list is no evidence.
-func emptyListResult(ctx context.Context, r *api.Reading, list string, localizer api.Localizer) Proof {
+func emptyListResult(ctx context.Context, r *api.ReadContext, list string, localizer api.Localizer) ControlResult {
 	first, count, err := queryFirstPage(ctx, r, list, localizer)
 	if err != nil {
-		return Proof{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
+		return ControlResult{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	result := Proof{Label: list, Light: governance.Red, Text: localizer.Labelled("Count", strconv.Itoa(count)), Records: first}
+	result := ControlResult{Label: list, Light: governance.Red, Text: localizer.Labelled("Count", strconv.Itoa(count)), Records: first}
 	if count > 0 {
 		return result
 	}
-	kind, _ := governance.ReadList(list)
+	kind, _ := governance.ParseListQuery(list)
 	_, recorded, err := queryFirstPage(ctx, r, kind, localizer)
-	called, known := r.Kinds.Called(kind)
+	called, known := r.Kinds.KindByWord(kind)
 	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && hasCompletedAudit(r) {
 		result.Light = governance.Green
 	} else {
@@ -183,11 +183,11 @@ func emptyListResult(ctx context.Context, r *api.Reading, list string, localizer
 	return result
 }
 
-func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) Proof {
+func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	if g.Mistake != "" {
-		return Proof{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
+		return ControlResult{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
-	result := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	result := ControlResult{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {
 		result.Light = governance.Red
@@ -198,12 +198,12 @@ func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) Proof {
 }
 
 // backupResult checks the newest backup that a node announced. Nodes announce only backups that passed a trial restore.
-func backupResult(ctx context.Context, r *api.Reading, localizer api.Localizer) Proof {
+func backupResult(ctx context.Context, r *api.ReadContext, localizer api.Localizer) ControlResult {
 	var last clock.Stamp
-	for _, cluster := range r.Shelf.All(clusterrecovery.Cluster, nil) {
+	for _, cluster := range r.Cache.Find(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)
 		if err != nil {
-			return Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
+			return ControlResult{Light: governance.Red, Text: fault.SentenceOf(err)}
 		}
 		for _, row := range rows {
 			if row.Field == clusterrecovery.FieldCovered {
@@ -213,9 +213,9 @@ func backupResult(ctx context.Context, r *api.Reading, localizer api.Localizer) 
 	}
 	switch {
 	case last == 0:
-		return Proof{Light: governance.Red, Text: localizer.Translate("no node has made one")}
+		return ControlResult{Light: governance.Red, Text: localizer.Translate("no node has made one")}
 	case last.Time().Before(r.AsOf.AddDate(0, 0, -7)):
-		return Proof{Light: governance.Red, Text: localizer.Date(last.Time())}
+		return ControlResult{Light: governance.Red, Text: localizer.Date(last.Time())}
 	}
-	return Proof{Light: governance.Green, Text: localizer.Date(last.Time())}
+	return ControlResult{Light: governance.Green, Text: localizer.Date(last.Time())}
 }

@@ -25,8 +25,8 @@ import (
 )
 
 // tallyByInspection evaluates an indicator that no list filter can decide, record by record.
-func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
-	ids, err := queryAllIDs(ctx, r, indicator.Of, localizer)
+func tallyByInspection(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+	ids, err := queryAllIDs(ctx, r, indicator.Population, localizer)
 	if err != nil || len(ids) == 0 {
 		return found, err
 	}
@@ -35,7 +35,7 @@ func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance
 		return found, err
 	}
 	for _, id := range ids {
-		verdict, err := inspect(cmp.Or(r.Shelf.One(id), &record.State{}))
+		verdict, err := inspect(cmp.Or(r.Cache.Get(id), &record.State{}))
 		switch {
 		case err != nil:
 			return found, err
@@ -52,13 +52,13 @@ func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance
 }
 
 // newInspector loads the data that an indicator needs, and returns the function that evaluates one record.
-func newInspector(ctx context.Context, r *api.Reading, indicator string, localizer api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
+func newInspector(ctx context.Context, r *api.ReadContext, indicator string, localizer api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
 	switch indicator {
 	case "plans_exercised":
 		all, err := continuityapi.ComputeReadiness(ctx, r, nil)
 		return func(state *record.State) (governance.Verdict, error) {
 			at := slices.IndexFunc(all.Plans, func(p continuityapi.PlanReadiness) bool { return p.Plan.ID == state.ID.String() })
-			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.IsOver(all.Plans[at].Due, r.AsOf))
+			overdue := at >= 0 && (all.Plans[at].Exercised.IsZero() || governance.HasDayEnded(all.Plans[at].Due, r.AsOf))
 			return governance.VerdictOf(overdue, at >= 0), nil
 		}, err
 	case "budgets_kept":
@@ -74,7 +74,7 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, localiz
 		installed := r.Tables.For(asset.Asset).Keys(asset.FieldSoftware)
 		inventoried := slices.ContainsFunc(installed, func(key string) bool { return key != query.None })
 		return func(state *record.State) (governance.Verdict, error) {
-			position, err := contractapi.ComputeLicencePosition(r.Services, state, api.Zoned{})
+			position, err := contractapi.ComputeLicencePosition(r.Services, state, api.ZoneParam{})
 			return governance.VerdictOf(position.Short > 0, position.Used > 0 || inventoried), err
 		}, nil
 	case "suppliers_reliable":
@@ -83,11 +83,11 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, localiz
 			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
 		}, nil
 	case "duties_apart":
-		defined := slices.ContainsFunc(r.Shelf.All(governance.KindRight, nil), func(right *record.State) bool {
+		defined := slices.ContainsFunc(r.Cache.Find(governance.KindRight, nil), func(right *record.State) bool {
 			return len(right.Refs(governance.FieldExcludes)) > 0
 		})
 		return func(state *record.State) (governance.Verdict, error) {
-			return governance.VerdictOf(governanceservice.HasConflictingRight(r.Shelf, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+			return governance.VerdictOf(governanceservice.HasConflictingRight(r.Cache, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
@@ -96,47 +96,47 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, localiz
 }
 
 // inspectRecord evaluates a record for the indicators that need no shared data. An unknown indicator fails.
-func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state *record.State, localizer api.Localizer) governance.Verdict {
+func inspectRecord(ctx context.Context, r *api.ReadContext, indicator string, state *record.State, localizer api.Localizer) governance.Verdict {
 	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
 		decided := r.ApprovalView(state)
 		fails = state.Text(change.FieldType) != change.Standard && (decided == nil || decided.Outcome != string(approval.Approved))
 	case "access_reviewed":
-		fails = governanceservice.GrantOf(r.Shelf, state).Confirmed().Before(r.AsOf.AddDate(-1, 0, 0))
+		fails = governanceservice.GrantOf(r.Cache, state).LastConfirmed().Before(r.AsOf.AddDate(-1, 0, 0))
 	case "access_removed":
 		since := state.Origin(trait.FieldStatus).When().Time()
 		fails = state.Text(trait.FieldStatus) == governance.Revoking && since.Before(r.AsOf.AddDate(0, 0, -2))
 	case "services_valued":
 		fails = len(state.Shown(catalog.FieldValue)) == 0
 	case "targets_reached":
-		g := reportingapi.ComputeGauge(ctx, r, state, reportingapi.QuestionOf(state), localizer)
+		g := reportingapi.ComputeGauge(ctx, r, state, reportingapi.ReportParamsOf(state), localizer)
 		fails, hasData = g.Missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
 		light := lastTest(r, state, localizer).Light
-		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldFigure)) != ""
+		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldMetric)) != ""
 		if light == governance.Unlit && live {
 			return governance.NotApplicable // it relies on automated evidence and needs no manual tests
 		}
 		fails, hasData = light == governance.Red, light != governance.Unlit
 	case "policies_read":
-		fails = governance.InForceOf(state).ID == (record.ID{}) || len(pendingReaders(r, state)) > 0
-		hasData = len(governance.Readings(state)) > 0
+		fails = governance.CurrentPolicyVersion(state).ID == (record.ID{}) || len(pendingReaders(r, state)) > 0
+		hasData = len(governance.Acknowledgements(state)) > 0
 	case "breaches_reported":
-		fails = governance.ReportedLate(state, r.AsOf)
+		fails = governance.IsReportedLate(state, r.AsOf)
 	}
 	return governance.VerdictOf(fails, hasData)
 }
 
 // supplierMisses counts a supplier's missed and total targets and deliveries, in the same way as its scorecard.
-func supplierMisses(ctx context.Context, r *api.Reading, of *record.State, localizer api.Localizer) (missed, all int, err error) {
-	var score contractapi.ScoreView
+func supplierMisses(ctx context.Context, r *api.ReadContext, of *record.State, localizer api.Localizer) (missed, all int, err error) {
+	var score contractapi.SupplierScorecard
 	today := sla.DateOf(r.AsOf.In(localizer.Location))
 	since := today.Add(-contractapi.ScoredDays).Midnight(localizer.Location)
 	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
 		err = contractapi.ScoreTickets(r.Services, &score, team, since)
 	}
 	err = cmp.Or(err, contractapi.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, localizer.Location))
-	missed = score.Broken + score.Late
-	return missed, missed + score.Kept + score.OnTime, err
+	missed = score.Breached + score.Late
+	return missed, missed + score.Met + score.OnTime, err
 }

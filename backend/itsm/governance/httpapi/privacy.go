@@ -23,29 +23,29 @@ import (
 
 // PersonalData lists where a person appears in the records and files on this device.
 type PersonalData struct {
-	Names     []string        `json:"names" doc:"the names that were searched for"`
-	Places    []PersonalPlace `json:"places" doc:"at most 2,000 matches, erasable ones first"`
-	Total     int             `json:"total"`
-	Unread    int             `json:"unread" doc:"the number of files that could not be searched: images, scans, large or password-protected files, and files that are not on this device"`
-	MayRemove bool            `json:"mayRemove"`
+	Names     []string            `json:"names" doc:"the names that were searched for"`
+	Places    []PersonalDataMatch `json:"places" doc:"at most 2,000 matches, erasable ones first"`
+	Total     int                 `json:"total"`
+	Unread    int                 `json:"unread" doc:"the number of files that could not be searched: images, scans, large or password-protected files, and files that are not on this device"`
+	MayRemove bool                `json:"mayRemove"`
 }
 
 // PersonalDataMatch is a field, entry or file in which a person appears.
-type PersonalPlace struct {
-	Record    api.LinkedView `json:"record"`
-	Field     string         `json:"field"`
-	Label     string         `json:"label"`
-	Item      string         `json:"item,omitempty"`
-	How       string         `json:"how" enum:"own,named,wrote,filed,linked,former,unread" doc:"filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched"`
-	Text      string         `json:"text"`
-	Removable bool           `json:"removable"`
-	Shared    bool           `json:"shared,omitempty" doc:"the file is also attached to other people's records, where it stays"`
+type PersonalDataMatch struct {
+	Record    api.RecordSummary `json:"record"`
+	Field     string            `json:"field"`
+	Label     string            `json:"label"`
+	Item      string            `json:"item,omitempty"`
+	How       string            `json:"how" enum:"own,named,wrote,filed,linked,former,unread" doc:"filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched"`
+	Text      string            `json:"text"`
+	Removable bool              `json:"removable"`
+	Shared    bool              `json:"shared,omitempty" doc:"the file is also attached to other people's records, where it stays"`
 	file      *attachment.File
 	created   time.Time // when its record was created
 }
 
 type personalInput struct {
-	api.Reader
+	api.LocaleParams
 	Person string   `query:"person" doc:"the id of their record, where they have one"`
 	Also   []string `query:"also,explode" doc:"further spellings, former names, numbers"`
 }
@@ -53,17 +53,17 @@ type personalInput struct {
 const maxMatchesShown = 2000
 
 func (s routes) registerPrivacy(router huma.API) {
-	api.Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", api.WithReading(s.Server, api.Localized(getPersonalData)))
+	api.Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", api.WithReadContext(s.Server, api.Localized(getPersonalData)))
 	api.HandleDownload(router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", api.WithDocument(s.Server, exportSubjectAccess))
-	api.Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", api.WithReading(s.Server, erasePersonalData))
+	api.Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", api.WithReadContext(s.Server, erasePersonalData))
 }
 
 // personalDataSearch searches all records for one person.
 type personalDataSearch struct {
-	*api.Reading
+	*api.ReadContext
 	localizer api.Localizer
 	person    record.ID
-	names     governance.Names
+	names     governance.NameMatcher
 	found     PersonalData
 	files     textextract.Reader
 	searched  map[record.Hash]searchedFile
@@ -71,19 +71,19 @@ type personalDataSearch struct {
 	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
-func searchPersonalData(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (s *personalDataSearch, err error) {
+func searchPersonalData(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (s *personalDataSearch, err error) {
 	person := &record.State{}
 	if id := cmp.Or(in.Person, findPersonByName(r, in.Also)); id != "" {
 		if person, err = r.Find(ctx, identity.Person, id); err != nil {
 			return nil, err
 		}
 	}
-	s = &personalDataSearch{Reading: r, localizer: localizer, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s = &personalDataSearch{ReadContext: r, localizer: localizer, person: person.ID, names: governance.NewNameMatcher(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
 		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
 	}
-	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalPlace{}}
+	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalDataMatch{}}
 	defer s.files.Close()
 	if err := s.searchHistories(ctx); err != nil {
 		return nil, err
@@ -101,10 +101,10 @@ func searchPersonalData(ctx context.Context, r *api.Reading, in *personalInput, 
 
 // findPersonByName returns the id of the only person whose full name is in names, so that references to their record are found too. It
 // returns "" for none or several.
-func findPersonByName(r *api.Reading, names []string) string {
+func findPersonByName(r *api.ReadContext, names []string) string {
 	var ids []record.ID
 	for _, name := range names {
-		ids = append(ids, r.Tables.For(identity.Person).Called(strings.TrimSpace(name))...)
+		ids = append(ids, r.Tables.For(identity.Person).FindByTitle(strings.TrimSpace(name))...)
 	}
 	if ids = slices.Compact(ids); len(ids) != 1 {
 		return ""
@@ -130,7 +130,7 @@ func (s *personalDataSearch) markSharedFiles() {
 func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 	s.former = map[record.ID][]record.Change{}
 	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
-		if s.names.In(change.From.AsText()) {
+		if s.names.Matches(change.From.AsText()) {
 			s.former[id] = append(s.former[id], *change)
 		}
 		return nil
@@ -138,16 +138,16 @@ func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 }
 
 // formerMatches returns the fields of a record that once named the person and are not among the present matches.
-func (s *personalDataSearch) formerMatches(kind *record.Kind, state *record.State, present []PersonalPlace) (matches []PersonalPlace) {
+func (s *personalDataSearch) formerMatches(kind *record.Kind, state *record.State, present []PersonalDataMatch) (matches []PersonalDataMatch) {
 	for _, change := range s.former[state.ID] {
 		field, known := kind.Field(change.Field)
-		listed := func(match PersonalPlace) bool { return match.Field == change.Field }
+		listed := func(match PersonalDataMatch) bool { return match.Field == change.Field }
 		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(matches, listed) {
 			continue
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
-			matches = append(matches, PersonalPlace{
-				Record: s.LinkedView(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: isErasable(kind.Name, &p),
+			matches = append(matches, PersonalDataMatch{
+				Record: s.RecordSummary(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: isErasable(kind.Name, &p),
 			})
 		}
 	}
@@ -159,20 +159,20 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 	if !known {
 		return
 	}
-	var matches []PersonalPlace
+	var matches []PersonalDataMatch
 	for _, p := range governance.Passages(kind, state) {
 		how, file := s.matchType(ctx, state, &p)
 		if how != "" {
-			if text := passageText(s.Reading, kind, &p, s.localizer); text != "" && text != record.Removed {
-				matches = append(matches, PersonalPlace{
-					Record: s.LinkedView(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: api.IDOrEmpty(p.Item),
+			if text := passageText(s.ReadContext, kind, &p, s.localizer); text != "" && text != record.Removed {
+				matches = append(matches, PersonalDataMatch{
+					Record: s.RecordSummary(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: api.IDOrEmpty(p.Item),
 					How: how, Text: text, Removable: isErasable(kind.Name, &p), file: file,
 				})
 			}
 		}
 	}
 	matches = append(matches, s.formerMatches(kind, state, matches)...)
-	if slices.ContainsFunc(matches, func(p PersonalPlace) bool { return p.How != "unread" }) {
+	if slices.ContainsFunc(matches, func(p PersonalDataMatch) bool { return p.How != "unread" }) {
 		for _, match := range matches {
 			match.created = state.Created.When().Time()
 			s.found.Places = append(s.found.Places, match)
@@ -187,9 +187,9 @@ type searchedFile struct{ named, whole bool }
 func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.File) searchedFile {
 	searched, known := s.searched[file.Blob]
 	if !known {
-		content := readAttachment(s.Reading, file, textextract.BytesMax)
+		content := readAttachment(s.ReadContext, file, textextract.BytesMax)
 		words, whole := s.files.Words(ctx, content)
-		searched = searchedFile{named: s.names.In(words), whole: whole && content != nil}
+		searched = searchedFile{named: s.names.Matches(words), whole: whole && content != nil}
 		s.searched[file.Blob] = searched
 	}
 	return searched
@@ -197,7 +197,7 @@ func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.Fil
 
 // matchType returns how a passage relates to the person, or "" if it does not. It also returns the passage's attachment, if any.
 func (s *personalDataSearch) matchType(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
-	named := s.names.In(p.Text())
+	named := s.names.Matches(p.Text())
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {
 			s.attached[attached.Blob]++
@@ -220,7 +220,7 @@ func (s *personalDataSearch) matchType(ctx context.Context, state *record.State,
 		return "linked", file
 	case named:
 		return "named", file
-	case p.By == s.person && p.Written(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(trait.FieldCaller) == s.person:
+	case p.By == s.person && p.IsFreeText(state.Kind), p.Field.Name == trait.FieldDescription && state.Ref(trait.FieldCaller) == s.person:
 		return "wrote", file
 	case file != nil && state.Ref(trait.FieldCaller) == s.person:
 		return "filed", file
@@ -228,13 +228,15 @@ func (s *personalDataSearch) matchType(ctx context.Context, state *record.State,
 	return how, file
 }
 
-func getPersonalData(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (PersonalData, error) {
+func getPersonalData(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (PersonalData, error) {
 	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {
 		return PersonalData{}, err
 	}
 	found := s.found
-	slices.SortStableFunc(found.Places, func(a, b PersonalPlace) int { return int(metrics.Whether(b.Removable) - metrics.Whether(a.Removable)) })
+	slices.SortStableFunc(found.Places, func(a, b PersonalDataMatch) int {
+		return int(metrics.BoolValue(b.Removable) - metrics.BoolValue(a.Removable))
+	})
 	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), maxMatchesShown)]
 	found.MayRemove, err = canErase(r)
 	return found, err

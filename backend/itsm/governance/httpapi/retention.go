@@ -22,18 +22,18 @@ import (
 )
 
 // RetentionDryRun reports what a retention rule would erase now.
-type DryRun struct {
-	Before    time.Time        `json:"before" doc:"the cut-off: records closed, or people made inactive, before this time"`
-	Total     int              `json:"total"`
-	Records   []api.LinkedView `json:"records" doc:"the oldest 100, which one run processes"`
-	Texts     int              `json:"texts" doc:"the number of texts and files in those records"`
-	MayRemove bool             `json:"mayRemove"`
-	places    []RemovedPlace
+type RetentionDryRun struct {
+	Before    time.Time           `json:"before" doc:"the cut-off: records closed, or people made inactive, before this time"`
+	Total     int                 `json:"total"`
+	Records   []api.RecordSummary `json:"records" doc:"the oldest 100, which one run processes"`
+	Texts     int                 `json:"texts" doc:"the number of texts and files in those records"`
+	MayRemove bool                `json:"mayRemove"`
+	places    []ErasureTarget
 }
 
 type retentionInput struct {
 	api.ByID
-	api.Reader
+	api.LocaleParams
 	Body struct {
 		Records []string `json:"records" doc:"the records from the dry run; nothing else is erased"`
 	}
@@ -42,16 +42,16 @@ type retentionInput struct {
 const maxRecordsPerRun = 100
 
 func (s routes) registerRetention(router huma.API) {
-	api.Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", api.WithReading(s.Server, api.Localized(dryRunRetention)))
-	api.Handle(router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", api.WithReading(s.Server, api.Localized(runRetention)))
+	api.Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", api.WithReadContext(s.Server, api.Localized(dryRunRetention)))
+	api.Handle(router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", api.WithReadContext(s.Server, api.Localized(runRetention)))
 }
 
 // retentionStart returns when a record went out of use, or the zero time if it is still in use.
-func retentionStart(r *api.Reading, state *record.State) time.Time {
+func retentionStart(r *api.ReadContext, state *record.State) time.Time {
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):
 		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
-	case state.Kind == identity.Person && !identity.Works(state):
+	case state.Kind == identity.Person && !identity.IsActive(state):
 		return state.Origin(identity.FieldActive).When().Time()
 	case state.Kind == visit.Visit || state.Kind == connection.KindMail:
 		return state.Created.When().Time()
@@ -59,17 +59,17 @@ func retentionStart(r *api.Reading, state *record.State) time.Time {
 	return time.Time{}
 }
 
-func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (run DryRun, err error) {
+func dryRunRetention(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (run RetentionDryRun, err error) {
 	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err != nil {
 		return run, err
 	}
-	months := rule.Integer(governance.FieldKeepMonths)
+	months := rule.Integer(governance.FieldRetentionMonths)
 	if months < 1 || months > 1200 {
 		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
 	}
-	run.Before, run.Records = r.AsOf.In(localizer.Location).AddDate(0, -int(months), 0), []api.LinkedView{}
-	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRecords), localizer)
+	run.Before, run.Records = r.AsOf.In(localizer.Location).AddDate(0, -int(months), 0), []api.RecordSummary{}
+	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRetainedKind), localizer)
 	if err != nil {
 		return run, err
 	}
@@ -79,7 +79,7 @@ func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID,
 	}
 	run.Total = len(due)
 	for _, one := range due[:min(len(due), maxRecordsPerRun)] {
-		run.Records = append(run.Records, r.LinkedView(one.id))
+		run.Records = append(run.Records, r.RecordSummary(one.id))
 		run.places = append(run.places, one.places...)
 	}
 	run.Texts = len(run.places)
@@ -90,11 +90,11 @@ func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID,
 // expiredRecord is a record past its retention period, with the content to erase.
 type expiredRecord struct {
 	id     record.ID
-	places []RemovedPlace
+	places []ErasureTarget
 }
 
 // findExpired returns the records among ids that went out of use before a time and have content to erase, in the order of ids.
-func findExpired(ctx context.Context, r *api.Reading, ids []record.ID, before time.Time) ([]expiredRecord, error) {
+func findExpired(ctx context.Context, r *api.ReadContext, ids []record.ID, before time.Time) ([]expiredRecord, error) {
 	all, order := make([]expiredRecord, len(ids)), make(map[record.ID]int, len(ids))
 	for i, id := range ids {
 		order[id] = i
@@ -109,22 +109,22 @@ func findExpired(ctx context.Context, r *api.Reading, ids []record.ID, before ti
 }
 
 // erasableContent returns the texts and files that people added to a record.
-func erasableContent(r *api.Reading, state *record.State) (places []RemovedPlace) {
+func erasableContent(r *api.ReadContext, state *record.State) (places []ErasureTarget) {
 	kind, _ := r.Kinds.Kind(state.Kind)
 	for _, p := range governance.Passages(kind, state) {
-		if p.Written(kind.Name) && isErasable(kind.Name, &p) {
-			places = append(places, RemovedPlace{Record: state.ID.String(), Field: p.Field.Name, Item: api.IDOrEmpty(p.Item)})
+		if p.IsFreeText(kind.Name) && isErasable(kind.Name, &p) {
+			places = append(places, ErasureTarget{Record: state.ID.String(), Field: p.Field.Name, Item: api.IDOrEmpty(p.Item)})
 		}
 	}
 	return places
 }
 
-func runRetention(ctx context.Context, r *api.Reading, in *retentionInput, localizer api.Localizer) (Removals, error) {
+func runRetention(ctx context.Context, r *api.ReadContext, in *retentionInput, localizer api.Localizer) (ErasureResult, error) {
 	run, err := dryRunRetention(ctx, r, &api.LocalizedByID{ByID: in.ByID}, localizer)
 	if err != nil {
-		return Removals{}, err
+		return ErasureResult{}, err
 	}
-	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
+	seen := slices.DeleteFunc(run.places, func(p ErasureTarget) bool { return !slices.Contains(in.Body.Records, p.Record) })
 	why := localizer.Translatef("Retention rule: ended before %s", localizer.Date(run.Before))
 	done, err := eraseAll(ctx, r, seen, why)
 	if done.Removed > 0 {
@@ -135,7 +135,7 @@ func runRetention(ctx context.Context, r *api.Reading, in *retentionInput, local
 
 // logRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
 // erased.
-func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed []RemovedPlace, localizer api.Localizer) error {
+func logRetentionRun(ctx context.Context, r *api.ReadContext, rule string, removed []ErasureTarget, localizer api.Localizer) error {
 	state, err := r.Find(ctx, governance.KindRetention, rule)
 	if err != nil {
 		return err
@@ -146,9 +146,9 @@ func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed [
 		if err != nil {
 			return err
 		}
-		numbers = append(numbers, cmp.Or(r.LinkedView(entry.record).Number, place.Record))
+		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, place.Record))
 	}
 	note := localizer.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
-	_, err = r.Desk.Append(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
+	_, err = r.Desk.AppendEntry(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
 	return err
 }

@@ -25,21 +25,21 @@ import (
 
 // RatedRisk is a risk with its inherent and residual exposure.
 type RatedRisk struct {
-	Record       api.LinkedView      `json:"record"`
+	Record       api.RecordSummary   `json:"record"`
 	Owner        string              `json:"owner"`
-	Before       governance.Exposure `json:"before"`
-	Now          governance.Exposure `json:"now" doc:"the residual risk, given its effective controls"`
-	Alternatives []Alternative       `json:"alternatives,omitempty" doc:"for a single risk: its treatment options; the first is to do nothing"`
+	Inherent     governance.Exposure `json:"before"`
+	Residual     governance.Exposure `json:"now" doc:"the residual risk, given its effective controls"`
+	Alternatives []TreatmentOption   `json:"alternatives,omitempty" doc:"for a single risk: its treatment options; the first is to do nothing"`
 	Currency     string              `json:"currency,omitempty"`
 }
 
 // TreatmentOption is one way to treat a risk. Amounts are in cents per year.
-type Alternative struct {
-	Record api.LinkedView      `json:"record"`
-	Cost   int64               `json:"cost"`
-	Yearly *int64              `json:"yearly" doc:"the annual cost including the remaining expected losses; null without a loss or a rate"`
-	Left   governance.Exposure `json:"left"`
-	Chosen bool                `json:"chosen"`
+type TreatmentOption struct {
+	Record   api.RecordSummary   `json:"record"`
+	Cost     int64               `json:"cost"`
+	Yearly   *int64              `json:"yearly" doc:"the annual cost including the remaining expected losses; null without a loss or a rate"`
+	Residual governance.Exposure `json:"left"`
+	Chosen   bool                `json:"chosen"`
 }
 
 // HeatMap holds the open risks, highest first.
@@ -49,49 +49,49 @@ type HeatMap struct {
 }
 
 func (s routes) registerRisks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls", api.WithReading(s.Server, api.Localized(getHeatMap)))
-	api.Handle(router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests", api.WithReading(s.Server, api.Localized(riskProposals)))
-	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReading(s.Server, api.Localized(getRisk)))
+	api.Handle(router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls", api.WithReadContext(s.Server, api.Localized(getHeatMap)))
+	api.Handle(router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests", api.WithReadContext(s.Server, api.Localized(riskProposals)))
+	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReadContext(s.Server, api.Localized(getRisk)))
 }
 
-func rateRisk(ctx context.Context, r *api.Reading, state *record.State, localizer api.Localizer) RatedRisk {
+func rateRisk(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) RatedRisk {
 	before := governance.ExposureOf(state)
-	view := RatedRisk{Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Before: before, Now: before}
+	view := RatedRisk{Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: before, Residual: before}
 	for _, control := range linkedControls(r, state) {
-		if evaluateControl(ctx, r, control, localizer).Light.Holds() {
-			view.Now = view.Now.Lowered(control)
+		if evaluateControl(ctx, r, control, localizer).Light.IsEffective() {
+			view.Residual = view.Residual.AfterControl(control)
 		}
 	}
 	return view
 }
 
-func getHeatMap(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (HeatMap, error) {
+func getHeatMap(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (HeatMap, error) {
 	view := HeatMap{Risks: []RatedRisk{}}
 	for cell := range 25 {
-		view.Cells = append(view.Cells, governance.Exposed(5-cell/5, 1+cell%5))
+		view.Cells = append(view.Cells, governance.NewExposure(5-cell/5, 1+cell%5))
 	}
-	for _, state := range r.Shelf.All(governance.KindRisk, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+	for _, state := range r.Cache.Find(governance.KindRisk, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
 		view.Risks = append(view.Risks, rateRisk(ctx, r, state, localizer))
 	}
-	slices.SortStableFunc(view.Risks, func(a, b RatedRisk) int { return b.Now.Score - a.Now.Score })
+	slices.SortStableFunc(view.Risks, func(a, b RatedRisk) int { return b.Residual.Score - a.Residual.Score })
 	return view, nil
 }
 
-func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (RatedRisk, error) {
+func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (RatedRisk, error) {
 	state, err := r.Find(ctx, governance.KindRisk, in.ID)
 	if err != nil {
 		return RatedRisk{}, err
 	}
 	view := rateRisk(ctx, r, state, localizer)
-	books := financeconfig.BooksOf(r.Config.Words().Configuration())
+	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	view.Currency = books.Currency
-	for _, one := range append([]*record.State{state}, r.Shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
-		left := view.Now // doing nothing keeps the effective controls
+	for _, one := range append([]*record.State{state}, r.Cache.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
+		left := view.Residual // doing nothing keeps the effective controls
 		if one != state {
-			left = left.After(one)
+			left = left.AfterTreatment(one)
 		}
-		view.Alternatives = append(view.Alternatives, Alternative{
-			Record: r.LinkedView(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.Yearly(state, one), Left: left,
+		view.Alternatives = append(view.Alternatives, TreatmentOption{
+			Record: r.RecordSummary(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, one), Residual: left,
 			Chosen: one.ID == state.Ref(governance.FieldChosen),
 		})
 	}
@@ -101,17 +101,17 @@ func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localiz
 // minRecurrences is how often something must go wrong before it suggests a risk.
 const minRecurrences = 3
 
-func riskProposals(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (reportingapi.Proposals, error) {
+func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (reportingapi.Proposals, error) {
 	p := reportingapi.NewProposer(r, localizer, governance.KindRisk)
 	proposeOutageRisks(p)
-	for _, state := range r.Shelf.All(governance.KindControl, nil) {
+	for _, state := range r.Cache.Find(governance.KindControl, nil) {
 		control := evaluateControl(ctx, r, state, localizer)
-		if at := slices.IndexFunc(control.Proofs, func(proof Proof) bool { return proof.Light == governance.Red }); at >= 0 {
+		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text, map[string]any{governance.FieldControls: []string{control.Record.ID}}
 			p.Add(control.Record.ID, p.Translatef("A control fails: %s", control.Record.Title), reason, fields)
 		}
 	}
-	for _, state := range r.Shelf.All(supplier.Supplier, nil) {
+	for _, state := range r.Cache.Find(supplier.Supplier, nil) {
 		missed, all, err := supplierMisses(ctx, r, state, localizer)
 		if err != nil {
 			return p.All, err
@@ -133,7 +133,7 @@ func proposeOutageRisks(p *reportingapi.Proposer) {
 			}
 		}
 	}
-	for _, service := range continuityapi.ServicesInUse(p.Reading) {
+	for _, service := range continuityapi.ServicesInUse(p.ReadContext) {
 		if id, count := service.ID.String(), outages[service.ID]; count >= minRecurrences {
 			fields := map[string]any{trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner))}
 			p.Add(id, p.Translatef("Repeated outages: %s", service.Text(trait.FieldTitle)), p.Translatef("%d outages in 90 days.", count), fields)

@@ -15,15 +15,15 @@ import (
 )
 
 // exportSubjectAccess writes the response to a subject access request: the purposes and retention periods, then every match.
-func exportSubjectAccess(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+func exportSubjectAccess(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {
 		return nil, err
 	}
-	b := &dossierBuilder{Reading: r, localizer: localizer}
+	b := &dossierBuilder{ReadContext: r, localizer: localizer}
 	b.Title, b.Language, b.Notes = localizer.Translate("Personal data"), in.Language, []string{localizer.DateTime(r.AsOf)}
 	b.addProcessingActivities()
-	b.Begin(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
+	b.AddChapter(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
 		count := 1
 		for count < len(rest) && rest[count].Record.ID == rest[0].Record.ID {
@@ -38,33 +38,33 @@ func exportSubjectAccess(ctx context.Context, r *api.Reading, in *personalInput,
 // addProcessingActivities adds the parts of the record of processing activities that Article 15 of the GDPR requires.
 func (b *dossierBuilder) addProcessingActivities() {
 	kind, _ := b.Kinds.Kind(governance.KindProcessing)
-	for i, activity := range b.Shelf.All(governance.KindProcessing, nil) {
+	for i, activity := range b.Cache.Find(governance.KindProcessing, nil) {
 		if i == 0 {
-			b.Begin(b.localizer.Translate("What data is kept for"))
+			b.AddChapter(b.localizer.Translate("What data is kept for"))
 		}
 		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
 		for _, name := range []string{governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor} {
 			field, _ := kind.Field(name)
-			sheet.Say(b.localizer.Translate(field.Label), activity.Text(name))
+			sheet.AddFact(b.localizer.Translate(field.Label), activity.Text(name))
 		}
 		b.Add(sheet)
 	}
 }
 
 // addMatches adds a sheet with the matches of one record.
-func (b *dossierBuilder) addMatches(all []PersonalPlace) {
+func (b *dossierBuilder) addMatches(all []PersonalDataMatch) {
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
-	sheet.Say(b.localizer.Translate("Created"), b.localizer.DateTime(all[0].created))
+	sheet.AddFact(b.localizer.Translate("Created"), b.localizer.DateTime(all[0].created))
 	for _, place := range all {
 		switch label := b.localizer.Translate(place.Label); {
 		case place.How == "former":
-			sheet.Say(b.localizer.Translatef("%s, formerly", label), place.Text)
+			sheet.AddFact(b.localizer.Translatef("%s, formerly", label), place.Text)
 		case place.How == "unread":
-			sheet.Say(b.localizer.Translate("File that could not be searched, not enclosed"), place.Text)
+			sheet.AddFact(b.localizer.Translate("File that could not be searched, not enclosed"), place.Text)
 		case place.file != nil:
 			sheet.Files = append(sheet.Files, b.enclose(*place.file))
 		default:
-			sheet.Say(label, place.Text)
+			sheet.AddFact(label, place.Text)
 		}
 	}
 	b.Add(sheet)

@@ -21,23 +21,23 @@ func TestRescoringAnAcceptedRiskReopensTheDecision(t *testing.T) {
 	accept := func(before ...record.Mutation) {
 		t.Helper()
 		step := record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("accepted")}
-		_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: append(before, step)})
+		_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: append(before, step)})
 		desktest.Must(t, err)
 	}
-	accept(h.States[id].Setting("risk_impact", record.Text("3")))
-	h.Force("b", desktest.Ben, id, "edit", h.States[id].Setting("title", record.Text("Flood in the cellar")))
-	h.Force("b", desktest.Ben, id, desk.ActionImport, h.States[id].Setting("likelihood", record.Text("5")))
+	accept(h.States[id].SetMutation("risk_impact", record.Text("3")))
+	h.Force("b", desktest.Ben, id, "edit", h.States[id].SetMutation("title", record.Text("Flood in the cellar")))
+	h.Force("b", desktest.Ben, id, desk.ActionImport, h.States[id].SetMutation("likelihood", record.Text("5")))
 	h.Expect(record.Parked, "forbidden")
 	if got := h.Status(id); got != "accepted" {
 		t.Fatalf("the risk is %s, want accepted", got)
 	}
-	h.Force("b", desktest.Ben, id, "edit", h.States[id].Setting("likelihood", record.Text("5")))
+	h.Force("b", desktest.Ben, id, "edit", h.States[id].SetMutation("likelihood", record.Text("5")))
 	if got := h.Status(id); got != "identified" {
 		t.Errorf("the rescored risk is %s, want identified", got)
 	}
 
 	seen := h.States[id]
-	h.Force("b", desktest.Ben, id, "edit", seen.Setting("risk_impact", record.Text("5")))
+	h.Force("b", desktest.Ben, id, "edit", seen.SetMutation("risk_impact", record.Text("5")))
 	h.Tentative = map[record.ID]*record.State{id: seen} // Ana accepts offline what she saw
 	accept()
 	h.Expect(record.Parked, "judged_changed")
@@ -52,13 +52,13 @@ func TestPostponingOrHandingOverAnAcceptedRiskReopensTheDecision(t *testing.T) {
 		})
 		h.MustCreate(desktest.Admin, "risk_alternative", map[string]record.Value{"title": record.Text("Move upstairs"), "of_risk": record.Ref(id)})
 		h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("accepted")})
-		h.Force("a", desktest.Ana, id, "edit", h.States[id].Setting("review_on", record.Instant(clock.At(h.Clock.AddDate(2, 0, 0)))))
-		h.Force("b", desktest.Ben, id, desk.ActionImport, h.States[id].Setting(field, value))
+		h.Force("a", desktest.Ana, id, "edit", h.States[id].SetMutation("review_on", record.Instant(clock.At(h.Clock.AddDate(2, 0, 0)))))
+		h.Force("b", desktest.Ben, id, desk.ActionImport, h.States[id].SetMutation(field, value))
 		h.Expect(record.Parked, "forbidden")
 		if got := h.Status(id); got != "accepted" {
 			t.Fatalf("after an edit by the person who accepted it, the risk is %s", got)
 		}
-		h.Force("b", desktest.Ben, id, "edit", h.States[id].Setting(field, value))
+		h.Force("b", desktest.Ben, id, "edit", h.States[id].SetMutation(field, value))
 		if got := h.Status(id); got != "identified" {
 			t.Errorf("after a technician changed %s, the risk is %s, want identified", field, got)
 		}
@@ -77,11 +77,11 @@ func TestAControlTestAndAFindingBelongToTheirAuthor(t *testing.T) {
 		"title": record.Text("No restores"), "of_audit": record.Ref(audit), "finding_grade": record.Text("major"),
 	})
 	for _, m := range []record.Mutation{
-		h.States[test].Setting("test_result", record.Text("passed")),
-		h.States[test].Setting("tested_on", record.Instant(clock.At(h.Clock.AddDate(-1, 0, 0)))),
-		h.States[test].Setting("of_control", record.Ref(audit)),
+		h.States[test].SetMutation("test_result", record.Text("passed")),
+		h.States[test].SetMutation("tested_on", record.Instant(clock.At(h.Clock.AddDate(-1, 0, 0)))),
+		h.States[test].SetMutation("of_control", record.Ref(audit)),
 		{Op: record.OpArchive, Record: test},
-		h.States[finding].Setting("finding_grade", record.Text("observation")),
+		h.States[finding].SetMutation("finding_grade", record.Text("observation")),
 		{Op: record.OpArchive, Record: finding},
 	} {
 		for _, action := range []string{"edit", desk.ActionImport} {
@@ -89,9 +89,9 @@ func TestAControlTestAndAFindingBelongToTheirAuthor(t *testing.T) {
 			h.Expect(record.Parked, "forbidden")
 		}
 	}
-	h.Force("b", desktest.Ben, finding, "edit", h.States[finding].Setting("remedy", record.Text("Monthly restores")))
+	h.Force("b", desktest.Ben, finding, "edit", h.States[finding].SetMutation("remedy", record.Text("Monthly restores")))
 	h.Expect(record.Applied, "")
-	h.Force("a", desktest.Ana, test, "edit", h.States[test].Setting("test_result", record.Text("passed")))
+	h.Force("a", desktest.Ana, test, "edit", h.States[test].SetMutation("test_result", record.Text("passed")))
 	h.Expect(record.Applied, "")
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 // Reference cases 25 and 26.
-func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
+func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	backup := p.Create(t, "control", apptest.Fields{"title": "Backup", "lowers": "risk_impact", "lowers_steps": 2})
 	patching := p.Create(t, "control", apptest.Fields{"title": "Patching", "lowers": "likelihood"})
@@ -33,13 +33,13 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 	rated := func() governanceapi.RatedRisk {
 		return apptest.Get[governanceapi.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC")
 	}
-	apptest.AssertContains(t, fmt.Sprint(rated().Before, rated().Now), "{4 5 20 critical} {4 3 12 high}")
+	apptest.AssertContains(t, fmt.Sprint(rated().Inherent, rated().Residual), "{4 5 20 critical} {4 3 12 high}")
 	apptest.AssertContains(t, apptest.Get[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), p.Clock.Day(-1))
 	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "A control fails: Patching")
 	tested(patching, "passed", -1, 90)
-	apptest.AssertContains(t, fmt.Sprint(rated().Now), "9 moderate")
+	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "9 moderate")
 	tested(backup, "failed", 0, 90)
-	apptest.AssertContains(t, fmt.Sprint(rated().Now), "15 high")
+	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "15 high")
 
 	path, decision := "/records/"+risk+"/changes", apptest.Fields{"owner": p.Actor().Person, "review_on": p.Clock.Day(7), "decision_reason": "Too dear"}
 	p.AssertRefused(t, path, apptest.TransitionBody("accepted", decision), "only beside an alternative")
@@ -47,14 +47,14 @@ func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 	p.Create(t, "risk_alternative", apptest.Fields{"title": "B", "of_risk": risk, "alternative_cost": 200000, "risk_loss": 2500000})
 	all := rated().Alternatives
 	apptest.AssertContains(t, fmt.Sprint(*all[0].Yearly, *all[1].Yearly, *all[2].Yearly), "1200000 900000 950000")
-	apptest.AssertContains(t, fmt.Sprint(all[0].Left, all[1].Left, all[2].Left), "{3 5 15 high} {3 2 6 moderate} {3 5 15 high}")
+	apptest.AssertContains(t, fmt.Sprint(all[0].Residual, all[1].Residual, all[2].Residual), "{3 5 15 high} {3 2 6 moderate} {3 5 15 high}")
 	p.AssertRefused(t, path, apptest.TransitionBody("accepted", apptest.Fields{"decision_reason": "Too dear"}), "wner")
 	p.AssertRefused(t, path, apptest.TransitionBody("accepted", apptest.Fields{"owner": decision["owner"], "review_on": p.Clock.Day(-2), "decision_reason": "Too dear"}), "review is over")
 	apptest.Post[any](t, p, path, apptest.TransitionBody("accepted", decision))
 	p.WaitForText(t, "/due", "Ransom")
 }
 
-func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
+func TestLiveEvidenceRecordsWhenItLastPassed(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	laptop := p.Create(t, "asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": p.Clock.Day(-29), "user": p.Actor().Person})
 	p.Transition(t, laptop, "in_use")
@@ -67,7 +67,7 @@ func TestLiveEvidenceKnowsWhenItLastHeld(t *testing.T) {
 	apptest.AssertContains(t, fmt.Sprint(view, view.LastHeld.UTC()), " red ", "LT-1", p.Clock.Day(-5)[:10], "COBIT 2019 DSS05", "A.8.8: Management of technical")
 }
 
-func TestCoverageAddsUpAndEveryIndicatorCanBeJudged(t *testing.T) {
+func TestCoverageAddsUpAndEveryIndicatorEvaluates(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	for name, want := range map[string]string{"itil": "34 20 10 4", "cobit": "40 25 13 2", "iso27001": "93 17 76"} {
 		coverage := apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/"+name)
@@ -86,13 +86,13 @@ func TestCoverageAddsUpAndEveryIndicatorCanBeJudged(t *testing.T) {
 		}
 	}
 	for _, indicator := range governance.Indicators() {
-		if kind, filters := governance.ReadList(indicator.Failing); kind != "" {
+		if kind, filters := governance.ParseListQuery(indicator.Failing); kind != "" {
 			apptest.Get[any](t, p, "/records?"+url.Values{"kind": {kind}, "filter": filters}.Encode())
 		}
 	}
 }
 
-func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
+func TestAccessFromRequestToRevocation(t *testing.T) {
 	p, ben, cem := apptest.NewOffice(t)
 	enter := p.Create(t, "access_right", apptest.Fields{"title": "Enter", "owner": ben.Actor().Person})
 	release := p.Create(t, "access_right", apptest.Fields{"title": "Release", "excludes": []string{enter}})
@@ -136,7 +136,7 @@ func TestAnAccessFromItsRequestToItsEnd(t *testing.T) {
 	p.WaitForStatus(t, kept, "revoking")
 }
 
-func TestAccessesFromATableShowTheirClashes(t *testing.T) {
+func TestImportedAccessesShowSegregationConflicts(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	enter := p.Create(t, "access_right", apptest.Fields{"title": "Enter"})
 	p.Create(t, "access_right", apptest.Fields{"title": "Release", "excludes": []string{enter}})
@@ -181,7 +181,7 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 	apptest.AssertContains(t, fmt.Sprint(err, refusal), "has written nothing")
 }
 
-func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
+func TestEachPolicyVersionMustBeAcknowledged(t *testing.T) {
 	p, ben, _ := apptest.NewOffice(t)
 	id := p.Create(t, "policy", apptest.Fields{"title": "Passwords", "must_read": []any{ben.Actor().Person}})
 	for i, text := range []string{"Twelve letters", "Sixteen letters"} {
@@ -195,13 +195,13 @@ func TestEachVersionOfAPolicyIsReadAnew(t *testing.T) {
 	}
 }
 
-func TestARiskRegisterAsPeopleKeepIt(t *testing.T) {
+func TestTypicalRiskRegisterIsImported(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
 	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
 }
 
-func TestRisksAreProposedAtTheThirdTime(t *testing.T) {
+func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})
 	p.Create(t, "supplier", apptest.Fields{"title": "Slowpost"})

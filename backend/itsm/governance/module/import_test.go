@@ -13,7 +13,7 @@ func TestAnImportChangesNoDecidedRiskScoreOrTestResult(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	const register = "Risk ID;Risk;Likelihood;Impact;Status;Created\nR-1;Flood;%d;2;Open;2026-01-05\n"
 	first := ana.ImportTable(t, "risk", fmt.Sprintf(register, 2), api.ImportCorrections{})
-	ids, err := ana.Services().Exchange.Brought(first.ID)
+	ids, err := ana.Services().Exchange.ImportedRecords(first.ID)
 	if err != nil || len(ids) != 1 {
 		t.Fatalf("the import brought %v: %v", ids, err)
 	}

@@ -67,7 +67,7 @@ func (a indicatorSite) grantAccess() string {
 	a.create("access_right", apptest.Fields{"title": "Enter"})
 	a.importTable("access", "Person,Right,Status\nEva Lund,Enter,Granted\n")
 	a.p.AwaitLists(a.Context())
-	return a.p.Tables().For("access").Having(nil)[0].String()
+	return a.p.Tables().For("access").Matching(nil)[0].String()
 }
 
 // importClosedChange imports a standard change that was closed two days ago with the given closure code.
@@ -132,7 +132,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 	"duties_apart": func(a indicatorSite) {
 		a.grantAccess()
-		a.create("access_right", apptest.Fields{"title": "Release", "excludes": a.p.Tables().For("access_right").Having(nil)})
+		a.create("access_right", apptest.Fields{"title": "Release", "excludes": a.p.Tables().For("access_right").Matching(nil)})
 		a.assertGreen()
 		a.importTable("access", "Person,Right,Status\nEva Lund,Release,Granted\n")
 		a.assertRed("true of 0 of 2")

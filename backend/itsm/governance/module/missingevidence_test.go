@@ -86,7 +86,7 @@ func TestTheWorstEvidenceWins(t *testing.T) {
 	a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-90), "user": a.me()}, "in_use")
 	a.createTestedControl(apptest.Fields{"title": "Patch policy", "serves": []string{"A.8.8"}})
 	entries := apptest.Get[governanceapi.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
-	entry := entries[slices.IndexFunc(entries, func(one governanceapi.CoveredEntry) bool { return one.Number == "A.8.8" })]
+	entry := entries[slices.IndexFunc(entries, func(one governanceapi.RequirementCoverage) bool { return one.Number == "A.8.8" })]
 	if entry.Light != governance.Red || entry.Controls[0].Light != governance.Green {
 		t.Errorf("a green control and red live evidence give %+v", entry)
 	}

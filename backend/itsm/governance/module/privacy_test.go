@@ -25,7 +25,7 @@ import (
 )
 
 //holdfast:slow
-func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
+func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva Lünd", "email": "eva@n.example", "login": "elund77"})
 	hers := p.Create(t, "incident", apptest.Fields{"title": "Printer", "caller": eva, "channel": "phone", "description": "My salary slip", "tags": []string{"elund77", "hr"}})
@@ -59,7 +59,7 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	}
 	p.WaitForText(t, "/records/"+other, "Ask Eva Lündgren")
 	p.WaitForText(t, "/records/"+corrected, "A mailbox")
-	waittest.Len(t, "files that contain the login", 0, func() []string { return diskfiletest.Holding(t, p.DataFolder(), "elund77") })
+	waittest.Len(t, "files that contain the login", 0, func() []string { return diskfiletest.FilesContaining(t, p.DataFolder(), "elund77") })
 	if !p.Store().Blobs().Has(sha256.Sum256(form)) {
 		t.Error("a file is gone that another record has too")
 	}
@@ -69,17 +69,17 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 }
 
 // findPersonalData searches for a person's data. It returns a summary of all places found, and the places that can be erased.
-func findPersonalData(t *testing.T, p *apptest.App, query string) (summary string, places []governanceapi.RemovedPlace) {
+func findPersonalData(t *testing.T, p *apptest.App, query string) (summary string, places []governanceapi.ErasureTarget) {
 	t.Helper()
 	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?"+query).Places {
 		if summary += place.Field + " " + place.How + "|"; place.Removable {
-			places = append(places, governanceapi.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
+			places = append(places, governanceapi.ErasureTarget{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
 		}
 	}
 	return summary, places
 }
 
-func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
+func TestFileIsErasedWithItsLastReference(t *testing.T) {
 	p, ben, _ := apptest.NewOffice(t)
 	p.Edit(t, ben.Actor().Person.String(), apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
 	staff := []byte("Eva Lund;7")
@@ -91,7 +91,7 @@ func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
 	_, places := findPersonalData(t, ben, "also=Eva+Lund")
 	ben.GoOffline(t)
 	for _, place := range places {
-		apptest.Post[any](t, ben, "/removals", apptest.Fields{"places": []governanceapi.RemovedPlace{place}, "why": "Asked for"})
+		apptest.Post[any](t, ben, "/removals", apptest.Fields{"places": []governanceapi.ErasureTarget{place}, "why": "Asked for"})
 	}
 	ben.GoOnline(t)
 	waittest.For(t, "the file to be erased from both places", func() (any, bool) {
@@ -112,20 +112,20 @@ func pdfLetter(t *testing.T, name string) []byte {
 	return file.Bytes()
 }
 
-func TestRetentionTakesWhatItsDryRunShowed(t *testing.T) {
+func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Number,Title,Status,Opened,Closed\n1,Old,Closed,2020-01-01,2020-01-02\n2,Open,New,2020-01-01,\n3,Young,Closed,2020-01-01,"+p.Clock.Day(-9))
 	p.AwaitLists(t.Context())
 	logo, letter := []byte("A logo"), []byte("A letter")
-	old := p.Tables().For("incident").Called("Old")[0].String()
+	old := p.Tables().For("incident").FindByTitle("Old")[0].String()
 	p.Attach(t, old, "logo.txt", "text/plain", logo)
 	p.Attach(t, old, "letter.txt", "text/plain", letter)
-	p.Attach(t, p.Tables().For("incident").Called("Young")[0].String(), "logo.txt", "text/plain", logo)
+	p.Attach(t, p.Tables().For("incident").FindByTitle("Young")[0].String(), "logo.txt", "text/plain", logo)
 	p.WaitCommitted(t)
 	p.AssertRefused(t, "/records/retention_rule", apptest.Fields{"fields": apptest.Fields{"title": "All", "retained_list": "Tickets", "retained_months": 1}}, "such as incident")
 	path := "/retention-rules/" + p.Create(t, "retention_rule", apptest.Fields{"title": "Year", "retained_list": "incident", "retained_months": 12}) + "/run"
 	apptest.Post[any](t, p, path, apptest.Fields{"records": []string{}})
-	run := apptest.Get[governanceapi.DryRun](t, p, path)
+	run := apptest.Get[governanceapi.RetentionDryRun](t, p, path)
 	if run.Total != 1 || run.Records[0].Title != "Old" {
 		t.Fatalf("%+v", run)
 	}
@@ -150,13 +150,13 @@ func TestABreachIsDueAfter72Hours(t *testing.T) {
 	apptest.Post[any](t, p, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-25T16:00:00Z"}))
 }
 
-func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
+func TestAuditHistoryVerifiesAfterManyErasures(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Title\n"+strings.ReplaceAll(fmt.Sprint(rand.Perm(300)), " ", " jams\n"))
 	p.AwaitLists(t.Context())
-	var places []governanceapi.RemovedPlace
-	for some := range slices.Chunk(p.Tables().For("incident").Having(nil), 30) {
-		places = append(places, governanceapi.RemovedPlace{Record: some[0].String(), Field: "title"})
+	var places []governanceapi.ErasureTarget
+	for some := range slices.Chunk(p.Tables().For("incident").Matching(nil), 30) {
+		places = append(places, governanceapi.ErasureTarget{Record: some[0].String(), Field: "title"})
 	}
 	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": places, "why": "Old"})
 	p.WaitCommitted(t)
@@ -165,20 +165,20 @@ func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
 }
 
 // Areas lock records that are closed, signed or decided. No such lock may block an erasure.
-func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
+func TestErasureWorksInEveryArea(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	p.WaitCommitted(t)
-	services, places := p.Services(), map[string]governanceapi.RemovedPlace{}
+	services, places := p.Services(), map[string]governanceapi.ErasureTarget{}
 	err := services.Store.EachView(t.Context(), func(state *record.State) error {
 		kind, known := services.Kinds.Kind(state.Kind)
 		if !known {
 			return nil
 		}
 		for _, passage := range governance.Passages(kind, state) {
-			if !desk.Removable(kind.Name, passage.Field) || passage.Text() == "" {
+			if !desk.IsErasable(kind.Name, passage.Field) || passage.Text() == "" {
 				continue
 			}
-			place := governanceapi.RemovedPlace{Record: state.ID.String(), Field: passage.Field.Name}
+			place := governanceapi.ErasureTarget{Record: state.ID.String(), Field: passage.Field.Name}
 			if passage.Item != (record.ID{}) {
 				place.Item = passage.Item.String()
 			}
@@ -190,7 +190,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 		t.Fatal(len(places), err)
 	}
 	for name, place := range places {
-		if answer := p.Request(t, "POST", "/removals", apptest.Fields{"places": []governanceapi.RemovedPlace{place}, "why": "Asked for"}); answer.Code != http.StatusOK {
+		if answer := p.Request(t, "POST", "/removals", apptest.Fields{"places": []governanceapi.ErasureTarget{place}, "why": "Asked for"}); answer.Code != http.StatusOK {
 			t.Errorf("%s: %s", name, answer.Body)
 		}
 	}
@@ -200,7 +200,7 @@ func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 	}
 }
 
-func TestALateReportOfABreachSaysWhy(t *testing.T) {
+func TestLateBreachReportNeedsAReason(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	breach := "/records/" + p.Create(t, "data_breach", apptest.Fields{"title": "Lost stick", "aware_at": "2025-10-24T14:00:00Z"})
 	p.WaitForText(t, breach, `"offered":[{"name":"why_told_late"`)

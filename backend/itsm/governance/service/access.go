@@ -15,41 +15,41 @@ import (
 )
 
 // GrantOf wraps the record of an access grant so that it can look up the records that it refers to.
-func GrantOf(s *desk.Shelf, state *record.State) governance.Grant {
-	return governance.Grant{State: state, Find: s.One}
+func GrantOf(s *desk.RecordCache, state *record.State) governance.Grant {
+	return governance.Grant{State: state, Find: s.Get}
 }
 
 // HasConflictingRight reports whether a person holds or has requested a right that is mutually exclusive with the given one.
-func HasConflictingRight(s *desk.Shelf, holder, right record.ID) bool {
-	return s.One(right) != nil && slices.ContainsFunc(s.Naming(governance.KindGrant, governance.FieldHolder, holder), func(other *record.State) bool {
-		return slices.Contains(governance.InForce(), other.Text(trait.FieldStatus)) && governance.Exclude(s.One(right), GrantOf(s, other).Right())
+func HasConflictingRight(s *desk.RecordCache, holder, right record.ID) bool {
+	return s.Get(right) != nil && slices.ContainsFunc(s.Referring(governance.KindGrant, governance.FieldHolder, holder), func(other *record.State) bool {
+		return slices.Contains(governance.OpenGrantStates(), other.Text(trait.FieldStatus)) && governance.AreMutuallyExclusive(s.Get(right), GrantOf(s, other).Right())
 	})
 }
 
 // AccessEdits returns the system edits that end expired access grants, add grants to running review campaigns, and create and finish
 // their tasks. site takes the tasks for people who have no site.
 func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draft, err error) {
-	records := d.AgreedShelf()
-	campaigns := records.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})
+	records := d.CommittedRecords()
+	campaigns := records.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})
 	sites := map[record.ID]string{}
-	for _, state := range records.All(governance.KindGrant, map[string][]string{trait.FieldStatus: governance.InForce()}) {
+	for _, state := range records.Find(governance.KindGrant, map[string][]string{trait.FieldStatus: governance.OpenGrantStates()}) {
 		grant, holder := GrantOf(records, state), state.Ref(governance.FieldHolder)
 		if sites[holder] == "" {
-			sites[holder] = records.SiteOf(cmp.Or(records.One(holder), state), site)
+			sites[holder] = records.SiteOf(cmp.Or(records.Get(holder), state), site)
 		}
-		if to, ending := grant.Next(now.In(d.ZoneOf(record.SiteSpace(sites[holder])))); to != "" {
-			drafts = append(drafts, accessTransition(state, to, state.Setting(governance.FieldEnding, record.Text(ending))))
+		if to, ending := grant.AutomaticTransition(now.In(d.ZoneOf(record.SiteSpace(sites[holder])))); to != "" {
+			drafts = append(drafts, accessTransition(state, to, state.SetMutation(governance.FieldEndReason, record.Text(ending))))
 			continue
 		}
 		for _, campaign := range campaigns {
-			if campaign.Text(trait.FieldStatus) == governance.UnderWay && grant.Joins(campaign) {
+			if campaign.Text(trait.FieldStatus) == governance.UnderWay && grant.ShouldJoin(campaign) {
 				joins := record.Mutation{Op: record.OpAdd, Record: state.ID, Field: governance.FieldCampaigns, Value: record.Ref(campaign.ID)}
 				drafts = append(drafts, record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: []record.Mutation{joins}})
 			}
 		}
 		for _, wanted := range accessTasks(records, grant) {
-			if wanted.Site = sites[holder]; records.One(wanted.ID) == nil {
-				draft, _, err := d.DraftOf(desk.Actor{}, wanted)
+			if wanted.Site = sites[holder]; records.Get(wanted.ID) == nil {
+				draft, _, err := d.CreationDraft(desk.Actor{}, wanted)
 				if err != nil {
 					return nil, err
 				}
@@ -62,14 +62,14 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 
 func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
 	step := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to)}
-	state.Complete(&step)
+	state.FillSeen(&step)
 	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
 }
 
 // accessTasks returns the tasks that an access grant currently needs. Their ids are derived from the edits that caused them.
-func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) {
+func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Creation) {
 	right := grant.Right()
-	owner := s.One(right.Ref(trait.FieldOwner))
+	owner := s.Get(right.Ref(trait.FieldOwner))
 	add := func(cause record.EditID, verb, text string) {
 		fields := map[string]record.Value{
 			trait.FieldTitle: record.Text(verb + ": " + grant.Text(trait.FieldTitle)), trait.FieldDescription: record.Text(text),
@@ -88,7 +88,7 @@ func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) 
 		add(step, desk.InLanguage(owner, "Take away", "Entziehen"), proof)
 	}
 	for _, campaign := range grant.Refs(governance.FieldCampaigns) {
-		if answer := grant.Answer(campaign); answer.Word == governance.Change {
+		if answer := grant.LatestAnswer(campaign); answer.Decision == governance.Change {
 			add(answer.Edit, desk.InLanguage(owner, "Change", "Ändern"), answer.Note)
 		}
 	}
@@ -97,13 +97,13 @@ func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) 
 
 // finishObsoleteAccessTasks closes the access tasks that are no longer needed: as done if the proof was recorded after their creation,
 // and otherwise as dropped.
-func finishObsoleteAccessTasks(s *desk.Shelf) (drafts []record.Draft) {
+func finishObsoleteAccessTasks(s *desk.RecordCache) (drafts []record.Draft) {
 	grants := uuid.UUIDs(s.Desk().Having(governance.KindGrant, nil)).Strings()
 	if len(grants) == 0 {
 		return nil
 	}
-	for _, one := range s.All(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
-		grant := GrantOf(s, s.One(one.Ref(task.FieldFor)))
+	for _, one := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
+		grant := GrantOf(s, s.Get(one.Ref(task.FieldFor)))
 		if grant.State == nil || one.Created.Author != (record.ID{}) || slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == one.ID }) {
 			continue
 		}

@@ -8,18 +8,18 @@ import (
 )
 
 // attestationRefusal returns why the author may not overwrite or archive what another person has attested, or "" if they may.
-func attestationRefusal(s *desk.Shelf, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
+func attestationRefusal(s *desk.RecordCache, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
 	switch {
 
 	case state.Kind == governance.KindEvidence && state.Created.Author != author:
 		fields := []string{governance.FieldControl, governance.FieldResult, governance.FieldTestedOn, governance.FieldValidUntil}
-		if desk.Overwrites(state, m, fields...) || s.ArchivesWithoutRight(author, m) {
+		if desk.Overwrites(state, m, fields...) || s.ArchivesWithoutPermission(author, m) {
 			return "Only the person who recorded this control test can change it. Record a new test instead."
 		}
 	case state.Kind == governance.KindFinding && state.Created.Author != author:
-		audit := s.One(state.Ref(governance.FieldAudit))
+		audit := s.Get(state.Ref(governance.FieldAudit))
 		ownsAudit := audit != nil && audit.Ref(trait.FieldOwner) == author
-		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) || s.ArchivesWithoutRight(author, m)) {
+		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) || s.ArchivesWithoutPermission(author, m)) {
 			return "Only the author of this finding or the owner of its audit can regrade, move or archive it."
 		}
 	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
@@ -43,6 +43,6 @@ func attestationRefusal(s *desk.Shelf, state *record.State, author record.ID, m 
 }
 
 func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
-	why := attestationRefusal(c.Shelf, c.Shelf.One(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
+	why := attestationRefusal(c.Records, c.Records.Get(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
 	return desk.Forbidden(why), nil
 }

@@ -17,17 +17,17 @@ import (
 
 // transitionObjection returns why a risk, an audit or an access grant cannot enter a state, or "".
 func transitionObjection(d *desk.Desk, state *record.State, to string) string {
-	switch records := d.Shelf(); {
-	case state.Kind == governance.KindRisk && to == governance.Accepted && len(records.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
+	switch records := d.Records(); {
+	case state.Kind == governance.KindRisk && to == governance.Accepted && len(records.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
 		return "A risk is accepted only beside an alternative. Add what could be done instead."
-	case state.Kind == governance.KindRisk && to == governance.Treated && records.One(state.Ref(governance.FieldChosen)) == nil:
+	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
 		return "Choose one of the alternatives first."
 	case state.Kind == governance.KindAudit && to == governance.Closed:
-		if slices.ContainsFunc(records.Naming(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
+		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
 			return "Close its findings first."
 		}
 	case state.Kind == governance.KindGrant && to == governance.Granted:
-		if state.Text(governance.FieldEnding) != "" {
+		if state.Text(governance.FieldEndReason) != "" {
 			return "A rule ends this access. Its reviewer can answer anew, or it is requested again."
 		}
 		if HasConflictingRight(records, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
@@ -41,27 +41,27 @@ const conflictingRightsMessage = "This person has, or has asked for, a right tha
 
 // validateMutation returns why a person may not make a mutation of a governance record, or "". given holds all values that the edit
 // sets on that record.
-func validateMutation(s *desk.Shelf, author record.ID, m *record.Mutation, given map[string]record.Value) string {
+func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation, given map[string]record.Value) string {
 	if rate := given[governance.FieldRate].AsText(); rate != "" {
-		if _, readable := governance.Rate(rate); !readable {
+		if _, readable := governance.ParseAnnualRate(rate); !readable {
 			return "Write the times a year as a number, such as 0.3."
 		}
 	}
 	if isReportedBeforeKnown(s, m.Record, given) {
 		return "Nobody can have been told before the breach was known. Correct one of the two times."
 	}
-	if list := given[governance.FieldRecords].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
+	if list := given[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
 		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
 	}
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && HasConflictingRight(s, given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
 		return conflictingRightsMessage
 	}
 	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns,
-		governance.FieldEnding, record.FieldArchived}
-	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.One(m.Record) == nil || s.One(m.Record).Kind != governance.KindGrant {
+		governance.FieldEndReason, record.FieldArchived}
+	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.Get(m.Record) == nil || s.Get(m.Record).Kind != governance.KindGrant {
 		return ""
 	}
-	switch grant := GrantOf(s, s.One(m.Record)); {
+	switch grant := GrantOf(s, s.Get(m.Record)); {
 	case m.Field == governance.FieldAnswers:
 		if !slices.Contains(grant.Reviewers(governance.CampaignOf(m.Value)), author) {
 			return "Somebody else reviews this access."
@@ -75,39 +75,39 @@ func validateMutation(s *desk.Shelf, author record.ID, m *record.Mutation, given
 
 // isReportedBeforeKnown reports whether an edit dates the notification of a data breach before its discovery, which would count as on
 // time.
-func isReportedBeforeKnown(s *desk.Shelf, id record.ID, given map[string]record.Value) bool {
-	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityAt])+len(given[governance.FieldPeopleAt]) == 0 {
+func isReportedBeforeKnown(s *desk.RecordCache, id record.ID, given map[string]record.Value) bool {
+	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityNotifiedAt])+len(given[governance.FieldSubjectsNotifiedAt]) == 0 {
 		return false
 	}
 	at := func(field string) time.Time {
 		value, changed := given[field]
 		if !changed {
-			value = cmp.Or(s.One(id), &record.State{}).Shown(field)
+			value = cmp.Or(s.Get(id), &record.State{}).Shown(field)
 		}
 		if len(value) == 0 {
 			return time.Time{}
 		}
 		return value.AsInstant().Time().Truncate(time.Minute) // people enter no seconds
 	}
-	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityAt), at(governance.FieldPeopleAt)}, func(notified time.Time) bool {
+	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityNotifiedAt), at(governance.FieldSubjectsNotifiedAt)}, func(notified time.Time) bool {
 		return !notified.IsZero() && notified.Before(at(governance.FieldAwareAt))
 	})
 }
 
 // supportsRetention reports whether the record selection of a retention rule names a kind to which retention can apply.
 func supportsRetention(d *desk.Desk, list string) bool {
-	word, _ := governance.ReadList(list)
-	kind, known := d.Kinds().Called(word)
+	word, _ := governance.ParseListQuery(list)
+	kind, known := d.Kinds().KindByWord(word)
 	if !known {
 		return false
 	}
-	_, hasStates := d.Machine(kind.Name)
+	_, hasStates := d.Workflow(kind.Name)
 	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
 }
 
 func guardValues(c *desk.GuardContext) (*record.Reason, error) {
-	why := validateMutation(c.Shelf, c.Author, c.Mutation, c.Given)
-	return desk.Invalid(why), c.Shelf.Err()
+	why := validateMutation(c.Records, c.Author, c.Mutation, c.Given)
+	return desk.Invalid(why), c.Records.Err()
 }
 
 func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
@@ -119,7 +119,7 @@ func riskObjection(d *desk.Desk, state *record.State, to string, value desk.Fiel
 	if why := transitionObjection(d, state, to); why != "" || d.Tables() == nil {
 		return nil, why
 	}
-	return nil, governance.AgainstRiskStep(to, value, d.Now())
+	return nil, governance.RiskTransitionRefusal(to, value, d.Now())
 }
 
 // breachObjection checks the notification times of a data breach against the present time.
@@ -127,13 +127,13 @@ func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldV
 	if d.Tables() == nil {
 		return nil, ""
 	}
-	return nil, governance.AgainstBreachStep(to, value, d.Now())
+	return nil, governance.BreachTransitionRefusal(to, value, d.Now())
 }
 
 // participantPermission lets everybody who may create a ticket answer an access review or confirm that they have read a policy.
 func participantPermission(kind string) func(*record.Mutation) string {
 	return func(m *record.Mutation) string {
-		if governance.TakesPart(kind, m) {
+		if governance.IsParticipantMutation(kind, m) {
 			return policy.TicketCreate
 		}
 		return ""

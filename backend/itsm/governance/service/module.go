@@ -10,7 +10,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     governance.Kinds(),
-		Workflows: governance.Lifecycles(),
+		Workflows: governance.Workflows(),
 		Rules: map[string]desk.KindRules{
 			governance.KindRisk:   {Objection: riskObjection},
 			governance.KindAudit:  {Objection: recordObjection},
@@ -20,17 +20,17 @@ func Module() desk.Module {
 				Objection:       recordObjection,
 				Permission:      participantPermission(governance.KindGrant),
 				Approval: desk.ApprovalRules{
-					Default: governance.UsualApproval, RequesterField: governance.FieldHolder, SubjectField: governance.FieldRight,
+					Default: governance.DefaultApproval, RequesterField: governance.FieldHolder, SubjectField: governance.FieldRight,
 				},
 			},
 			governance.KindBreach: {
-				Derived:        governance.BreachImplied,
+				Derived:        governance.BreachDerivedFields,
 				Objection:      breachObjection,
-				TransitionForm: governance.BreachStepAsks,
+				TransitionForm: governance.BreachTransitionFields,
 				Approval:       desk.ApprovalRules{OwnerRequests: true},
 			},
 		},
-		Fields: desk.FieldRules{Personal: []string{governance.FieldReadings, governance.FieldAnswers}},
+		Fields: desk.FieldRules{Personal: []string{governance.FieldAcknowledgements, governance.FieldAnswers}},
 		Guards: []desk.Guard{{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues}},
 	}
 }

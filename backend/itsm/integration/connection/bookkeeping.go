@@ -22,21 +22,21 @@ const (
 
 // Fields of these kinds.
 const (
-	FieldConnection = "connection"
-	FieldSealed     = "sealed"
-	FieldTrouble    = "trouble"
-	FieldAnswer     = "last_answer" // the remote system's last response, verbatim
-	FieldPosition   = "position"    // the job's cursor as JSON, in a format of the job's choosing
-	FieldAbout      = "about"
-	FieldRecipient  = "recipient"
-	FieldTells      = "tells" // the key of a notice, or the names of the edited fields
-	FieldStanding   = "delivery_status"
-	FieldTries      = "tries"
-	FieldNextTry    = "next_try"
-	FieldSender     = "sender"
-	FieldMessageID  = "message_id"
-	FieldOutcome    = "mail_outcome"
-	FieldNoReceipt  = "no_receipt"
+	FieldConnection     = "connection"
+	FieldSealed         = "sealed"
+	FieldError          = "trouble"
+	FieldLastResponse   = "last_answer" // the remote system's last response, verbatim
+	FieldPosition       = "position"    // the job's cursor as JSON, in a format of the job's choosing
+	FieldAbout          = "about"
+	FieldRecipient      = "recipient"
+	FieldTopic          = "tells" // the key of a notice, or the names of the edited fields
+	FieldDeliveryStatus = "delivery_status"
+	FieldAttempts       = "tries"
+	FieldNextAttempt    = "next_try"
+	FieldSender         = "sender"
+	FieldMessageID      = "message_id"
+	FieldOutcome        = "mail_outcome"
+	FieldNoReceipt      = "no_receipt"
 )
 
 // Delivery statuses.
@@ -61,30 +61,30 @@ func bookkeepingKinds() []record.Kind {
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConnection, Label: "Connection", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		}, fields...)
-		return trait.Compose(record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Operating, trait.Clerical)
+		return trait.Compose(record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Privileged, trait.Internal)
 	}
 	return []record.Kind{
 		define(KindSecret, "Secret", true, []record.Definition{
 			{Name: FieldSealed, Label: "Sealed", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
 		define(KindProgress, "Progress", true, []record.Definition{
-			{Name: FieldTrouble, Label: "Trouble", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldAnswer, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldError, Label: "Trouble", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldLastResponse, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldPosition, Label: "Position", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
 		define(KindDelivery, "Delivery", false, []record.Definition{
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldRecipient, Label: "Recipient", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Filter: true},
-			{Name: FieldTells, Label: "Tells", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldStanding, Label: "Delivery", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
+			{Name: FieldTopic, Label: "Tells", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldDeliveryStatus, Label: "Delivery", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: Waiting, Label: "Waits"},
 				{Key: Sent, Label: "Sent"},
 				{Key: Failed, Label: "Not delivered"},
 				{Key: Dropped, Label: "No longer needed"},
 			}},
-			{Name: FieldTries, Label: "Tries", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldNextTry, Label: "Next try", Rule: record.RuleRegister, Type: record.TypeInstant},
-			{Name: FieldAnswer, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
+			{Name: FieldAttempts, Label: "Tries", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldNextAttempt, Label: "Next try", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: FieldLastResponse, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
 		define(KindMail, "Mail", false, []record.Definition{
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
@@ -105,21 +105,21 @@ func bookkeepingKinds() []record.Kind {
 }
 
 // SecretID returns the id of the record that holds a connection's secret.
-func SecretOf(connection record.ID) record.ID { return uuid.NewSHA1(connection, []byte("secret")) }
+func SecretID(connection record.ID) record.ID { return uuid.NewSHA1(connection, []byte("secret")) }
 
 // The jobs of a connection.
 const (
-	In  = "in"
-	Out = "out"
+	Inbound  = "in"
+	Outbound = "out"
 )
 
 // ProgressID returns the id of the progress record of a connection's job.
-func ProgressOf(connection record.ID, job string) record.ID {
+func ProgressID(connection record.ID, job string) record.ID {
 	return uuid.NewSHA1(connection, []byte("progress "+job))
 }
 
 // MailID returns the id of the record for the mail with the given Message-ID.
-func MailCalled(messageID string) record.ID {
+func MailID(messageID string) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("mid:"+messageID))
 }
 
@@ -136,14 +136,14 @@ func Backoff(tries int64) (time.Duration, bool) {
 }
 
 // EncodePosition encodes a job's cursor for FieldPosition. The cursor must be encodable as JSON.
-func Position(cursor any) record.Value {
+func EncodePosition(cursor any) record.Value {
 	raw, _ := json.Marshal(cursor)
 	return record.Text(string(raw))
 }
 
 // DecodePosition returns the cursor of a progress record. If it is missing or unreadable, the result is the zero value and the job
 // starts over.
-func PositionIn[T any](progress *record.State) (position T) {
+func DecodePosition[T any](progress *record.State) (position T) {
 	if progress != nil && json.Unmarshal([]byte(progress.Text(FieldPosition)), &position) != nil {
 		return *new(T)
 	}
@@ -151,6 +151,6 @@ func PositionIn[T any](progress *record.State) (position T) {
 }
 
 // WaitingDeliveriesFilter returns the filter that selects a connection's waiting deliveries.
-func WaitingAt(connection record.ID) map[string][]string {
-	return map[string][]string{FieldConnection: {connection.String()}, FieldStanding: {Waiting}}
+func WaitingDeliveriesFilter(connection record.ID) map[string][]string {
+	return map[string][]string{FieldConnection: {connection.String()}, FieldDeliveryStatus: {Waiting}}
 }

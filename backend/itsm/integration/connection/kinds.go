@@ -25,31 +25,31 @@ const (
 
 // Fields of these kinds.
 const (
-	FieldCertificate = "trusted_certificate" // PEM
-	FieldPaused      = "paused"
-	FieldSignIn      = "sign_in"
-	FieldIMAP        = "imap_server"
-	FieldSMTP        = "smtp_server"
-	FieldUser        = "account"
-	FieldTenant      = "tenant"
-	FieldClient      = "client_id"
-	FieldFolder      = "mail_folder"
-	FieldSite        = "for_site"
-	FieldNoSurveys   = "no_surveys"
-	FieldMachines    = "machine_senders"
-	FieldURL         = "url"
-	FieldBase        = "search_base"
-	FieldFilter      = "search_filter"
-	FieldApplies     = "applies" // if false, a directory sync is a dry run
-	FieldLeavers     = "leavers_allowed"
-	FieldKinds       = "hook_kinds" // empty means tickets
-	FieldColour      = "house_colour"
-	FieldDomains     = "house_domains"
-	FieldNoLinks     = "no_mail_links"
-	FieldDirectory   = "portal_directory"
-	FieldIssuer      = "oidc_issuer"
-	FieldActsAs      = "acts_as"
-	FieldRights      = "token_rights"
+	FieldCertificate    = "trusted_certificate" // PEM
+	FieldPaused         = "paused"
+	FieldSignIn         = "sign_in"
+	FieldIMAP           = "imap_server"
+	FieldSMTP           = "smtp_server"
+	FieldUser           = "account"
+	FieldTenant         = "tenant"
+	FieldClient         = "client_id"
+	FieldFolder         = "mail_folder"
+	FieldSite           = "for_site"
+	FieldNoSurveys      = "no_surveys"
+	FieldMachineSenders = "machine_senders"
+	FieldURL            = "url"
+	FieldBase           = "search_base"
+	FieldFilter         = "search_filter"
+	FieldApplyUpdates   = "applies" // if false, a directory sync is a dry run
+	FieldMaxLeavers     = "leavers_allowed"
+	FieldKinds          = "hook_kinds" // empty means tickets
+	FieldColour         = "house_colour"
+	FieldDomains        = "house_domains"
+	FieldNoLinks        = "no_mail_links"
+	FieldDirectory      = "portal_directory"
+	FieldIssuer         = "oidc_issuer"
+	FieldActsAs         = "acts_as"
+	FieldRights         = "token_rights"
 )
 
 // Sign-in methods of a mailbox.
@@ -61,8 +61,8 @@ const (
 
 // Rights of a script token.
 const (
-	ReadOnly = "read"
-	Writes   = "write"
+	ReadOnly  = "read"
+	ReadWrite = "write"
 )
 
 // Kinds returns the record kinds of this package.
@@ -88,7 +88,7 @@ func Kinds() []record.Kind {
 			{Name: FieldFolder, Label: "Folder", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldSite, Label: "For the site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
-			{Name: FieldMachines, Label: "Machines that may open tickets", Rule: record.RuleSet, Type: record.TypeText},
+			{Name: FieldMachineSenders, Label: "Machines that may open tickets", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldNoSurveys, Label: "Sends no surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			identity.LanguageField(),
 		}),
@@ -97,8 +97,8 @@ func Kinds() []record.Kind {
 			{Name: FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldBase, Label: "Search base", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldFilter, Label: "Search filter", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldApplies, Label: "Take over changes", Rule: record.RuleRegister, Type: record.TypeFlag},
-			{Name: FieldLeavers, Label: "Leavers allowed in one run", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldApplyUpdates, Label: "Take over changes", Rule: record.RuleRegister, Type: record.TypeFlag},
+			{Name: FieldMaxLeavers, Label: "Leavers allowed in one run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),
 		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
@@ -118,7 +118,7 @@ func Kinds() []record.Kind {
 			{Name: FieldActsAs, Label: "Acts as", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true},
 			{Name: FieldRights, Label: "May", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Choices: []record.Choice{
 				{Key: ReadOnly, Label: "Only read"},
-				{Key: Writes, Label: "Read and write"},
+				{Key: ReadWrite, Label: "Read and write"},
 			}},
 			{Name: alert.FieldTokenUntil, Label: "Token holds until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
@@ -129,17 +129,17 @@ func Kinds() []record.Kind {
 // connectionKind defines a kind of connection whose own fields are followed by those in last.
 func connectionKind(name, label string, last, fields []record.Definition) record.Kind {
 	kind := record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Fields: append(fields, last...)}
-	return trait.Compose(kind, trait.Titled, trait.Operating)
+	return trait.Compose(kind, trait.Titled, trait.Privileged)
 }
 
 // IsActive reports whether a connection exists and is neither archived nor paused.
-func Runs(state *record.State) bool {
+func IsActive(state *record.State) bool {
 	return state != nil && !state.Archived && !state.Shown(FieldPaused).AsFlag()
 }
 
 // SecretAudience identifies the servers to which a connection's secret is presented. It is sealed together with the secret, so whoever
 // points the connection elsewhere must enter the secret again.
-func Audience(state *record.State) string {
+func SecretAudience(state *record.State) string {
 	audience := []string{state.ID.String()}
 	fields := map[string][]string{
 		KindMailbox: {FieldSignIn, FieldIMAP, FieldSMTP, FieldCertificate}, KindDirectory: {FieldURL, FieldCertificate}, KindPortal: {FieldIssuer, FieldCertificate},
@@ -151,7 +151,7 @@ func Audience(state *record.State) string {
 }
 
 // MailServers returns a mailbox's IMAP and SMTP servers. Either is empty if the mailbox does not receive or send.
-func Servers(mailbox *record.State) (imap, smtp string) {
+func MailServers(mailbox *record.State) (imap, smtp string) {
 	switch mailbox.Text(FieldSignIn) {
 	case Microsoft:
 		return "outlook.office365.com", "smtp.office365.com"
@@ -163,22 +163,22 @@ func Servers(mailbox *record.State) (imap, smtp string) {
 
 // Jobs returns the jobs that the leader runs for a connection: Inbound, Outbound, both or neither.
 func Jobs(state *record.State) (jobs []string) {
-	imap, smtp := Servers(state)
+	imap, smtp := MailServers(state)
 	if imap != "" || state.Kind == KindDirectory {
-		jobs = append(jobs, In)
+		jobs = append(jobs, Inbound)
 	}
 	if smtp != "" || state.Kind == KindWebhook {
-		jobs = append(jobs, Out)
+		jobs = append(jobs, Outbound)
 	}
 	return jobs
 }
 
 // ServedKinds returns the kinds of connection that nodes serve.
-func Served() []string { return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook} }
+func ServedKinds() []string { return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook} }
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.
-func Means(word string, kind *record.Kind) bool {
-	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.Several(), kind.Prefix}, func(name string) bool { return strings.EqualFold(word, name) })
+func MatchesKind(word string, kind *record.Kind) bool {
+	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.PluralLabel(), kind.Prefix}, func(name string) bool { return strings.EqualFold(word, name) })
 }
 
 // PortalPath is the URL path at which a gateway serves the portal.

@@ -11,7 +11,7 @@ import (
 const tokenPrefix = "HS1_"
 
 // FormatToken builds a script token from the id of its record and a random secret.
-func Token(id record.ID, secret string) string { return tokenPrefix + id.String() + "_" + secret }
+func FormatToken(id record.ID, secret string) string { return tokenPrefix + id.String() + "_" + secret }
 
 // TokenRecord returns the record id in a token, or zero if the token is malformed.
 func TokenRecord(token string) record.ID {

@@ -33,7 +33,7 @@ type ConnectionBoard struct {
 
 // ConnectionView is the status of a connection, as last reported by the leader.
 type ConnectionView struct {
-	Connection api.LinkedView       `json:"connection"`
+	Connection api.RecordSummary    `json:"connection"`
 	Paused     bool                 `json:"paused"`
 	HasSecret  bool                 `json:"hasSecret"`
 	Jobs       []ConnectionJob      `json:"jobs"`
@@ -82,44 +82,44 @@ type secretInput struct {
 const maxTrafficLines = 20
 
 func (s routes) registerConnections(router huma.API) {
-	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReading(s.Server, listConnections))
-	api.Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", api.WithReading(s.Server, setSecret))
-	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReading(s.Server, listTraffic))
+	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReadContext(s.Server, listConnections))
+	api.Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", api.WithReadContext(s.Server, setSecret))
+	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReadContext(s.Server, listTraffic))
 }
 
-func listConnections(_ context.Context, r *api.Reading, _ *api.None) (ConnectionBoard, error) {
+func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
-	for _, state := range integrationservice.Connections(r.Shelf) {
+	for _, state := range integrationservice.Connections(r.Cache) {
 		view := ConnectionView{
-			Connection: r.LinkedView(state.ID), Paused: !connection.Runs(state), HasSecret: r.Shelf.One(connection.SecretOf(state.ID)) != nil,
-			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Having(connection.WaitingAt(state.ID))),
+			Connection: r.RecordSummary(state.ID), Paused: !connection.IsActive(state), HasSecret: r.Cache.Get(connection.SecretID(state.ID)) != nil,
+			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Matching(connection.WaitingDeliveriesFilter(state.ID))),
 		}
 		for _, direction := range connection.Jobs(state) {
 			view.Jobs = append(view.Jobs, connectionJob(r, state, direction))
 		}
 		if state.Kind == connection.KindDirectory {
-			view.Run = connection.PositionIn[*people.DirectoryRun](r.Shelf.One(connection.ProgressOf(state.ID, connection.In)))
+			view.Run = connection.DecodePosition[*people.DirectoryRun](r.Cache.Get(connection.ProgressID(state.ID, connection.Inbound)))
 		}
 		board.Connections = append(board.Connections, view)
 	}
 	return board, nil
 }
 
-func connectionJob(r *api.Reading, of *record.State, direction string) ConnectionJob {
-	progress := r.Shelf.One(connection.ProgressOf(of.ID, direction))
+func connectionJob(r *api.ReadContext, of *record.State, direction string) ConnectionJob {
+	progress := r.Cache.Get(connection.ProgressID(of.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
-	if job.Tried && progress.Text(connection.FieldTrouble) != "" {
-		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldTrouble), progress.Text(connection.FieldAnswer), progress.Origin(connection.FieldTrouble).At.Time()
+	if job.Tried && progress.Text(connection.FieldError) != "" {
+		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldError), progress.Text(connection.FieldLastResponse), progress.Origin(connection.FieldError).At.Time()
 		return job
 	}
 	for _, word := range of.Texts(connection.FieldKinds) {
-		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.Means(word, &kind) }) {
+		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.MatchesKind(word, &kind) }) {
 			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.", word
 		}
 	}
-	deferred := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
-	if one := r.Shelf.One(cmp.Or(deferred...)); one != nil && direction == connection.Out {
-		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldAnswer), one.Created.At.Time()
+	deferred := r.Tables.For(connection.KindDelivery).WithDate(connection.FieldNextAttempt, connection.WaitingDeliveriesFilter(of.ID))
+	if one := r.Cache.Get(cmp.Or(deferred...)); one != nil && direction == connection.Outbound {
+		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldLastResponse), one.Created.At.Time()
 		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
 			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
 		}
@@ -127,61 +127,61 @@ func connectionJob(r *api.Reading, of *record.State, direction string) Connectio
 	return job
 }
 
-func setSecret(ctx context.Context, r *api.Reading, in *secretInput) (generated ConnectionSecret, err error) {
+func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (generated ConnectionSecret, err error) {
 	const op = "api.setSecret"
 	id, err := api.ParseID(in.ID)
 	if err != nil {
 		return generated, err
 	}
-	of := r.Shelf.One(id)
+	of := r.Cache.Get(id)
 	switch {
 	case of == nil:
 		return generated, r.NotFoundError(ctx, op, id)
 	case of.Kind == connection.KindToken:
-		generated.Secret = connection.Token(id, rand.Text())
-		_, err = r.Edit(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(generated.Secret)))
+		generated.Secret = connection.FormatToken(id, rand.Text())
+		_, err = r.Edit(ctx, id, "edit", of.SetMutation(alert.FieldToken, alert.HashToken(generated.Secret)))
 		return generated, err
 	case of.Kind == connection.KindWebhook:
 		generated.Secret = remote.NewWebhookSecret()
-	case !slices.Contains(connection.Served(), of.Kind) || in.Body.Secret == "":
+	case !slices.Contains(connection.ServedKinds(), of.Kind) || in.Body.Secret == "":
 		return generated, fault.New(fault.Invalid, op, "Name a mailbox, a directory or a portal, and give its secret.")
 	}
 	sealed, err := r.Seal(of, cmp.Or(generated.Secret, in.Body.Secret))
 	if err != nil {
 		return generated, err
 	}
-	if existing := r.Shelf.One(connection.SecretOf(id)); existing != nil {
-		_, err = r.Edit(ctx, existing.ID, "edit", existing.Setting(connection.FieldSealed, sealed))
+	if existing := r.Cache.Get(connection.SecretID(id)); existing != nil {
+		_, err = r.Edit(ctx, existing.ID, "edit", existing.SetMutation(connection.FieldSealed, sealed))
 		return generated, err
 	}
-	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretOf(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
+	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretID(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
 		trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
 	}})
 	return generated, err
 }
 
-func listTraffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
+func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, error) {
 	all := Traffic{Lines: []TrafficLine{}}
 	id, err := api.ParseID(in.ID)
 	if err != nil {
 		return all, err
 	}
-	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Having(nil)).Strings()
+	mailboxes := uuid.UUIDs(r.Tables.For(connection.KindMailbox).Matching(nil)).Strings()
 	about := []string{id.String()}
-	for _, merged := range ticketservice.MergedTickets(r.Shelf, r.Shelf.One(id)) {
+	for _, merged := range ticketservice.MergedTickets(r.Cache, r.Cache.Get(id)) {
 		about = append(about, merged.ID.String())
 	}
 	filters := map[string][]string{connection.FieldAbout: about, connection.FieldConnection: append(mailboxes, query.None)}
-	if slices.Contains(connection.Served(), r.KindOf(id)) {
+	if slices.Contains(connection.ServedKinds(), r.KindOf(id)) {
 		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}
-	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldStanding} {
+	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldDeliveryStatus} {
 		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: maxTrafficLines})
 		if err != nil {
 			return all, err
 		}
 		for _, row := range page.Rows {
-			if one := r.Shelf.One(row.ID); one != nil {
+			if one := r.Cache.Get(row.ID); one != nil {
 				all.Lines = append(all.Lines, trafficLine(r, one, outcome))
 			}
 		}
@@ -190,11 +190,11 @@ func listTraffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, erro
 	return all, nil
 }
 
-func trafficLine(r *api.Reading, one *record.State, outcome string) TrafficLine {
+func trafficLine(r *api.ReadContext, one *record.State, outcome string) TrafficLine {
 	return TrafficLine{
 		Record: *r.Ref(one.ID), About: r.Ref(one.Ref(connection.FieldAbout)), At: one.Created.At.Time(),
 		Who:     cmp.Or(one.Text(connection.FieldSender), r.Ref(one.Ref(connection.FieldRecipient)).TitleOrEmpty()),
-		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed, Answer: one.Text(connection.FieldAnswer),
-		NextTry: one.Time(connection.FieldNextTry), Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed, Answer: one.Text(connection.FieldLastResponse),
+		NextTry: one.Time(connection.FieldNextAttempt), Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
 	}
 }

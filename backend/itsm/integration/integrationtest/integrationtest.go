@@ -63,12 +63,12 @@ func (s *MailSite) Receive(t testing.TB, mails ...string) []*record.State {
 	if s.Services().Sync.Status().Decisions > 0 {
 		t.Errorf("the system's own edits need a person's review: %s", s.Body(t, "/conflicts"))
 	}
-	return s.Desk().Shelf().All("incident", nil)
+	return s.Desk().Records().Find("incident", nil)
 }
 
 // CountDeliveries returns the number of outgoing deliveries with a status such as "waiting", "sent" or "failed".
 func (s *MailSite) CountDeliveries(status string) int {
-	return len(s.Tables().For("delivery").Having(map[string][]string{"delivery_status": {status}}))
+	return len(s.Tables().For("delivery").Matching(map[string][]string{"delivery_status": {status}}))
 }
 
 // WaitForDeliveries waits until exactly want deliveries have the given status.

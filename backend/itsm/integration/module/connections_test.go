@@ -27,7 +27,7 @@ func connectDirectory(t *testing.T, p *apptest.App, people int) string {
 	return integrationtest.Connect(t, p, "directory", apptest.Fields{"url": "ldap://" + remotetest.StartLDAP(t, people).Address, "account": remotetest.Reader, "search_base": remotetest.Base})
 }
 
-func TestPeopleFromADirectory(t *testing.T) {
+func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	known := p.Create(t, "person", apptest.Fields{"title": "Seven", "email": "USER7@northlake.example"})
 	p.Create(t, "asset", apptest.Fields{"name": "Her laptop", "class": "laptop", "user": known})
@@ -44,7 +44,7 @@ func TestPeopleFromADirectory(t *testing.T) {
 	p.Set(t, id, "search_filter", "(&(uid=user7*)(!(uid=user7)))")
 	p.WaitForText(t, "/tickets", "Leaver: User 7")
 	p.WaitCommitted(t)
-	checklists := p.Desk().Shelf().All("request", nil)
+	checklists := p.Desk().Records().Find("request", nil)
 	if tasks, _ := p.Desk().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 || len(record.LinksOf(checklists[0])) != 1 {
 		t.Errorf("%d people, %d checklists with %d tasks", everybody.Len(), len(checklists), len(tasks))
 	}
@@ -77,7 +77,7 @@ func TestAWebhookIsCalledUntilItAnswers(t *testing.T) {
 	apptest.AssertContains(t, <-calls, `"number":"PRB-LYO-00001"`, `"changed":["title"]`)
 }
 
-func TestATokenHasItsRightsAndItsTime(t *testing.T) {
+func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	robot := p.Create(t, "person", apptest.Fields{"title": "Backup script", "roles": []string{"technician"}})
 	id := p.Create(t, "script_token", apptest.Fields{"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour)})
@@ -109,7 +109,7 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 	answers(http.StatusUnauthorized, "GET", "/kinds", token)
 }
 
-func TestALeaverByCSV(t *testing.T) {
+func TestImportedLeaverGetsAChecklist(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	const list = "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"
 	p.Import(t, list+"yes")

@@ -31,8 +31,8 @@ func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.
 	p.WaitForText(t, "/connections", `"applied":true`)
 	p.WaitCommitted(t)
 	active := map[string]bool{}
-	for _, person := range p.Desk().Shelf().All(identity.Person, nil) {
-		active[person.Text(identity.FieldTitle)] = identity.Works(person)
+	for _, person := range p.Desk().Records().Find(identity.Person, nil) {
+		active[person.Text(identity.FieldTitle)] = identity.IsActive(person)
 		if person.ID.String() == eva && person.Text(identity.FieldLogin)+person.Text(identity.FieldDirectoryID) != "" {
 			t.Errorf("Eva was linked to the account %s", person.Text(identity.FieldLogin))
 		}
@@ -52,7 +52,7 @@ func TestADirectoryLeavesTheLastAdministratorActive(t *testing.T) {
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
 	p.WaitForText(t, "/connections", "The last active administrator has left the directory")
-	if review := apptest.Get[api.Review](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[api.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -63,7 +63,7 @@ func portalLogin(t *testing.T, o *integrationtest.MailSite) func(address string)
 }
 
 func requesterOf(o *integrationtest.MailSite, state *record.State) string {
-	return o.Desk().Shelf().One(state.Ref("caller")).Text("email")
+	return o.Desk().Records().Get(state.Ref("caller")).Text("email")
 }
 
 func TestInternalMailStaysInternal(t *testing.T) {

@@ -24,7 +24,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-func TestTheSampleMails(t *testing.T) {
+func TestSampleMailsBecomeTickets(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p := o.App
 	p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "Ben.Adeyemi@northlake.example", "roles": []string{"technician"}})
@@ -39,7 +39,7 @@ func TestTheSampleMails(t *testing.T) {
 	first := o.Receive(t, mails[0])[0].ID.String()
 	p.Edit(t, first, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	held := o.Receive(t, mails[2:5]...)[0]
-	if held.Text("status") != "on_hold" || ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0].Condition == sla.Met {
+	if held.Text("status") != "on_hold" || ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0].Status == sla.Met {
 		t.Errorf("a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"), ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0])
 	}
 	all := o.Receive(t, append(mails, integrationtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
@@ -55,7 +55,7 @@ func TestTheSampleMails(t *testing.T) {
 	}
 	apptest.AssertContains(t, p.Desk().NameOf(all[6].Ref("caller"))+" by "+p.Desk().NameOf(all[6].Created.Author), "Jonas Weiß by Ben")
 	apptest.AssertContains(t, p.Body(t, "/records/"+all[7].ID.String()+"/traffic"), `"start":"2026-12-21T13:00:00Z"`)
-	if receipts := o.Sent(t, 9); len(receipts) != 9 || identity.Address(p.Desk().Shelf().One(uuid.MustParse(gone))) != "" {
+	if receipts := o.Sent(t, 9); len(receipts) != 9 || identity.Address(p.Desk().Records().Get(uuid.MustParse(gone))) != "" {
 		t.Errorf("%d mails went out, or the bounce marked nobody", len(receipts))
 	}
 }
@@ -88,7 +88,7 @@ func TestAConversationByMail(t *testing.T) {
 	}
 }
 
-func TestAMachineThatAnswersEveryReceiptGetsTen(t *testing.T) {
+func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	for range 12 {
 		o.IMAP.Deliver(t, integrationtest.Message("desk@supplier.example", "Subject: We have your mail", "x"))

@@ -137,7 +137,7 @@ func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
 	if got := fmt.Sprint(entriesOf(state, "replies"), entriesOf(state, "notes")); got != "[] [By number By thread]" {
 		t.Errorf("replies and notes: %s", got)
 	}
-	if first := ticketservice.Clocks(o.Desk(), state, o.Clock.Now())[0]; first.Condition == sla.Met {
+	if first := ticketservice.Clocks(o.Desk(), state, o.Clock.Now())[0]; first.Status == sla.Met {
 		t.Errorf("the first response is %+v", first)
 	}
 }

@@ -86,7 +86,7 @@ func TestAThrottledMailboxWaitsAsLongAsTheServerAsks(t *testing.T) {
 	}
 }
 
-func TestASendersQuotaDelaysMailAndCondemnsNobody(t *testing.T) {
+func TestSendingQuotaDelaysMailWithoutMarkingTheRecipient(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	o.SMTP.Respond(t, "DATA", "550 5.4.5 Daily user sending limit exceeded.")
 	requester := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].Ref("caller")
@@ -94,7 +94,7 @@ func TestASendersQuotaDelaysMailAndCondemnsNobody(t *testing.T) {
 	o.Clock.Advance(time.Minute)
 	o.WaitForText(t, "/connections", "limits sending from this mailbox")
 	o.SMTP.Respond(t, "DATA", "")
-	if out := o.Sent(t, 1); len(out) != 1 || identity.Address(o.Desk().Shelf().One(requester)) != "eva@k.example" {
+	if out := o.Sent(t, 1); len(out) != 1 || identity.Address(o.Desk().Records().Get(requester)) != "eva@k.example" {
 		t.Errorf("%d mails went out after the quota was reset, or the requester counts as bounced", len(out))
 	}
 }

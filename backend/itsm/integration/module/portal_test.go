@@ -51,7 +51,7 @@ func (v *visitor) open(page, form string, wanted ...string) string {
 	return string(html)
 }
 
-func TestThePortalShowsEachTheirOwn(t *testing.T) {
+func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p := o.App
 	team := p.Create(t, "team", apptest.Fields{"title": "Billing"})
@@ -77,7 +77,7 @@ func TestThePortalShowsEachTheirOwn(t *testing.T) {
 	if p.WaitCommitted(t); p.Tables().For("incident").Len() != 1 {
 		t.Fatal("a double click reports twice")
 	}
-	id := p.Services().Numbered("INC-LYO-00001").ID.String()
+	id := p.Services().RecordByNumber("INC-LYO-00001").ID.String()
 	p.Comment(t, id, "notes", "She broke it")
 	p.Comment(t, id, "replies", "Which tray?")
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
@@ -107,7 +107,7 @@ func TestThePortalShowsEachTheirOwn(t *testing.T) {
 	colleague.open("", "", "Mail me a link")
 }
 
-func TestACutOffPortalTakesReports(t *testing.T) {
+func TestPortalAcceptsTicketsWithoutQuorum(t *testing.T) {
 	first, second := apptest.NewNodePair(t)
 	integrationtest.Connect(t, first, "portal", apptest.Fields{"portal_directory": connectDirectory(t, first, 2)})
 	second.CatchUpWith(t, first)

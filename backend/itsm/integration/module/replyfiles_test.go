@@ -23,8 +23,8 @@ import (
 // announceFile attaches a file whose bytes this node does not have, as if they were still on the author's laptop.
 func announceFile(t *testing.T, p *apptest.App, id string, file attachment.File) string {
 	t.Helper()
-	file.ID, file.Media = uuid.New(), attachment.Anything
-	_, err := p.Desk().Change(t.Context(), p.Actor(), desk.Intent{Record: uuid.MustParse(id), Mutations: []record.Mutation{{
+	file.ID, file.Media = uuid.New(), attachment.OctetStream
+	_, err := p.Desk().Edit(t.Context(), p.Actor(), desk.Intent{Record: uuid.MustParse(id), Mutations: []record.Mutation{{
 		Op: record.OpAppend, Field: attachment.Field, Item: file.ID, Value: file.Value(),
 	}}})
 	if err != nil {

@@ -7,9 +7,9 @@ import (
 )
 
 // Connections returns all connections that nodes serve, such as mailboxes.
-func Connections(s *desk.Shelf) (all []*record.State) {
-	for _, kind := range connection.Served() {
-		all = append(all, s.All(kind, nil)...)
+func Connections(s *desk.RecordCache) (all []*record.State) {
+	for _, kind := range connection.ServedKinds() {
+		all = append(all, s.Find(kind, nil)...)
 	}
 	return all
 }

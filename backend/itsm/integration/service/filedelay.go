@@ -10,7 +10,7 @@ import (
 )
 
 // FileDelayNote returns the text, in a mailbox's language, which says that a reply is waiting for one of its files.
-func FileDelay(mailbox *record.State, file string) string {
+func FileDelayNote(mailbox *record.State, file string) string {
 	return fmt.Sprintf(desk.InLanguage(mailbox,
 		"A reply has not been mailed yet, because its file %s has not reached the node. It goes out once the author's device has synced.",
 		"Eine Antwort wurde noch nicht gesendet, weil ihre Datei %s den Knoten nicht erreicht hat. "+

@@ -28,23 +28,23 @@ import (
 const maxMailWatchers = 10
 
 // IncomingMail is a received mail whose files are already stored.
-type Arrival struct {
+type IncomingMail struct {
 	*mail.Mail
 	Mailbox  *record.State
 	Site     string
 	Original attachment.File
 	Stored   []attachment.File // one for each of Files
 	Own      []string          // the addresses of all mailboxes, in lower case
-	Book     identity.Book
+	Book     identity.AddressBook
 	Numbered func(number string) *record.State
 	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
 }
 
 // mailRouter decides what one mail becomes: a new ticket, a reply, a note or a rating.
 type mailRouter struct {
-	*Arrival
+	*IncomingMail
 	desk        *desk.Desk
-	records     *desk.Shelf
+	records     *desk.RecordCache
 	id          record.ID
 	personEdits []record.Draft // edits of people, which are saved first
 	seenPeople  []record.ID
@@ -53,9 +53,9 @@ type mailRouter struct {
 
 // ReceiveMail returns the system edits for a mail. One of them creates the mail's own record together with the ticket or entry that it
 // becomes, so that neither exists without the other.
-func ReceiveMail(d *desk.Desk, a *Arrival) ([]record.Draft, error) {
-	s := &mailRouter{Arrival: a, desk: d, records: d.Shelf(), id: connection.MailCalled(a.ID)}
-	if s.records.One(s.id) != nil {
+func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
+	s := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: connection.MailID(a.ID)}
+	if s.records.Get(s.id) != nil {
 		s.id = furtherCopyID(a.ID, a.Mailbox.ID)
 	}
 	outcome, drafts := s.route()
@@ -72,7 +72,7 @@ func ReceiveMail(d *desk.Desk, a *Arrival) ([]record.Draft, error) {
 	if !a.Invitation.From.IsZero() {
 		mailRecord.Fields[trait.FieldStart], mailRecord.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)), record.Instant(clock.At(a.Invitation.To))
 	}
-	both, err := ticketservice.OpeningEdit(d, mailRecord, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
+	both, err := ticketservice.CreationFromMessage(d, mailRecord, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
 	both.Mutations = append(both.Mutations, drafts[0].Mutations...)
 	both.Blobs = attachment.Blobs(both.Mutations)
 	drafts[0] = both
@@ -82,7 +82,7 @@ func ReceiveMail(d *desk.Desk, a *Arrival) ([]record.Draft, error) {
 // route returns the outcome to record for the mail, and the edits that carry it out. There is always at least one draft.
 func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 	t := s.findThread()
-	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachines), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
+	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
 	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
 	case s.isLoop(), recorded, t.about == nil && s.Reaction && !machine:
@@ -97,7 +97,7 @@ func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 		return connection.Noted, []record.Draft{draft}
 	}
 	// Anybody can forge a sender. An agent's mail is passed on to the requester only if it answers a mail that was sent to that agent.
-	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.At(s.From.Email).ID
+	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.ByAddress(s.From.Email).ID
 	internal := s.isInternal(t, proven)
 	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
 	if (t.about.Archived || s.isClosed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
@@ -112,8 +112,8 @@ func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 	switch {
 	case !internal:
 		return connection.Replied, drafts
-	case proven && t.occasion() == notification.CallOut && assignee == (record.ID{}):
-		taking := t.about.Setting(trait.FieldAssignee, record.Ref(m.From))
+	case proven && t.occasion() == notification.Page && assignee == (record.ID{}):
+		taking := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
 		taking.By = m.From
 		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{taking}})
 	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}): // a note notifies only whom it mentions, and somebody outside awaits an answer
@@ -146,7 +146,7 @@ func (s *mailRouter) personID(who mail.Address) record.ID {
 // markBounced records on a person the address whose mail bounced. An empty address clears it.
 func (s *mailRouter) markBounced(person *record.State, address string) {
 	if person != nil {
-		s.addPersonEdits(s.desk.Keeping(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
+		s.addPersonEdits(s.desk.UpsertDrafts(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
 	}
 }
 
@@ -161,7 +161,7 @@ func entryID(received record.ID) record.ID { return uuid.NewSHA1(received, nil) 
 // A file that the record has already, such as a logo, is not added again.
 func (s *mailRouter) message(t thread) *ticketservice.Message {
 	m := &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: s.personID(s.author(t))}
-	m.Text, m.Quoted = s.Said(t.about != nil)
+	m.Text, m.Quoted = s.SplitReply(t.about != nil)
 	on := m.ID
 	var there []attachment.File
 	if t.about != nil {
@@ -173,10 +173,10 @@ func (s *mailRouter) message(t thread) *ticketservice.Message {
 		} else {
 			m.Files = append(m.Files, file)
 		}
-		m.ShowPicture(s.Files[i].Place, attachment.Path(on, file.ID))
+		m.ShowPicture(s.Files[i].Placeholder, attachment.Path(on, file.ID))
 	}
 	s.attachIfPartial(m)
-	if sender := s.Book.At(s.From.Email); sender != nil && !s.Automatic && sender.Text(identity.FieldBounced) == s.From.Email {
+	if sender := s.Book.ByAddress(s.From.Email); sender != nil && !s.Automatic && sender.Text(identity.FieldBounced) == s.From.Email {
 		s.markBounced(sender, "")
 	}
 	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
@@ -220,7 +220,7 @@ func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	for _, one := range others[:min(len(others), maxMailWatchers)] {
 		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.personID(one)))
 	}
-	draft, err := ticketservice.OpeningEdit(s.desk, c, m)
+	draft, err := ticketservice.CreationFromMessage(s.desk, c, m)
 	if s.err = cmp.Or(s.err, err); len(others) > maxMailWatchers {
 		format := desk.InLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
 		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
@@ -231,34 +231,34 @@ func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	creditDescription(&draft, s.personID(requester))
 	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
 	note := record.Draft{Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)}}
-	return []record.Draft{draft, remark.Sign(note, m.ID)}
+	return []record.Draft{draft, remark.ApplyTo(note, m.ID)}
 }
 
 // automaticMailDrafts adds an out-of-office reply or a bounce as a note, without changing the status. A bounce mentions the assignee.
 func (s *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
 	for _, bounce := range s.Bounces {
-		lines = append(lines, Undelivered(s.Mailbox, bounce))
-		if bounce.Lasting() {
-			s.markBounced(s.Book.At(bounce.Email), bounce.Email)
+		lines = append(lines, BounceNote(s.Mailbox, bounce))
+		if bounce.IsBadAddress() {
+			s.markBounced(s.Book.ByAddress(bounce.Email), bounce.Email)
 		}
 	}
 	if len(lines) > 0 {
-		return []record.Draft{Warning(about, entryID(s.id), strings.Join(lines, "\n"))}
+		return []record.Draft{AssigneeNote(about, entryID(s.id), strings.Join(lines, "\n"))}
 	}
-	body, below := s.Said(true)
+	body, below := s.SplitReply(true)
 	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + body
 	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
 }
 
 // BounceNote returns the text, in a mailbox's language, which says that a mail was not delivered.
-func Undelivered(mailbox *record.State, bounce mail.Bounce) string {
+func BounceNote(mailbox *record.State, bounce mail.Bounce) string {
 	format := desk.InLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
 	return markdown.Escape(fmt.Sprintf(format, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
 }
 
 // AssigneeNote returns the system edit that adds a note to a record and mentions its assignee.
-func Warning(about *record.State, item record.ID, text string) record.Draft {
+func AssigneeNote(about *record.State, item record.ID, text string) record.Draft {
 	return record.Draft{Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee))}
 }
 
@@ -267,6 +267,6 @@ func (s *mailRouter) rating(t thread) *ticket.Rating {
 	if t.occasion() != notification.Survey || !ticketservice.IsRateable(s.desk, t.about) {
 		return nil
 	}
-	body, _ := s.Said(true)
-	return ticket.RatingIn(markdown.Unescape(body))
+	body, _ := s.SplitReply(true)
+	return ticket.ParseRating(markdown.Unescape(body))
 }

@@ -20,11 +20,11 @@ func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
 	if len(ticketservice.MergedTickets(s.records, t.about)) == 0 {
 		return nil
 	}
-	own := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool { return ticketservice.TakesPart(one, author) })
+	own := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool { return ticketservice.IsParticipant(one, author) })
 	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
 	addressed := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool {
 		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
-			person := s.Book.At(to.Email)
+			person := s.Book.ByAddress(to.Email)
 			return person != nil && person.ID == one.Ref(trait.FieldCaller)
 		})
 	})
@@ -43,11 +43,11 @@ func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
 // audienceOfMailRecord returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
 // it became or announced, or else the record that it is about.
 func (s *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID {
-	about := s.afterMoves(s.records.One(mailRecord.Ref(connection.FieldAbout)))
+	about := s.afterMoves(s.records.Get(mailRecord.Ref(connection.FieldAbout)))
 	if about == nil {
 		return nil
 	}
-	entry, notice := entryID(mailRecord.ID), mailRecord.Text(connection.FieldTells)
+	entry, notice := entryID(mailRecord.ID), mailRecord.Text(connection.FieldTopic)
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
 		if reply.ID == entry || strings.HasSuffix(notice, reply.ID.String()) {
 			if audience := ticket.AudienceOf(about.ID, reply); len(audience) > 0 && !slices.Contains(audience, about.ID) {
@@ -63,7 +63,7 @@ func (s *mailRouter) afterMoves(state *record.State) *record.State {
 	if state == nil || sitemove.MovedTo(state) == "" {
 		return state
 	}
-	_, landed, err := sitemove.Landing(s.records.Reader(), state)
+	_, landed, err := sitemove.Destination(s.records.Reader(), state)
 	s.err = cmp.Or(s.err, err)
 	return cmp.Or(landed, state)
 }

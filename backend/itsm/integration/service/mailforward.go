@@ -38,18 +38,20 @@ func (s *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (des
 	note = &ticketservice.Message{ID: forwardNoteID(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
 	note.Text = cmp.Or(note.Text, desk.InLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
 	for i, file := range s.Files {
-		same := func(one mail.File) bool { return one.Place == file.Place && bytes.Equal(one.Content, file.Content) }
-		if file.Place == "" || !slices.ContainsFunc(forward.Files, same) {
+		same := func(one mail.File) bool {
+			return one.Placeholder == file.Placeholder && bytes.Equal(one.Content, file.Content)
+		}
+		if file.Placeholder == "" || !slices.ContainsFunc(forward.Files, same) {
 			note.Files = append(note.Files, s.Stored[i])
-			note.ShowPicture(file.Place, attachment.Path(description.ID, s.Stored[i].ID))
+			note.ShowPicture(file.Placeholder, attachment.Path(description.ID, s.Stored[i].ID))
 		}
 	}
 	for _, file := range forward.Files {
 		stored, err := s.Store(file)
 		s.err = cmp.Or(s.err, err)
 		description.Files = append(description.Files, stored)
-		description.ShowPicture(file.Place, attachment.Path(description.ID, stored.ID))
-		note.ShowPicture(file.Place, attachment.Path(description.ID, stored.ID))
+		description.ShowPicture(file.Placeholder, attachment.Path(description.ID, stored.ID))
+		note.ShowPicture(file.Placeholder, attachment.Path(description.ID, stored.ID))
 	}
 	s.attachIfPartial(note)
 	return description, note

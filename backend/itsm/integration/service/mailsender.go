@@ -12,7 +12,7 @@ import (
 // and never give access to an existing ticket or an agent's rights.
 
 func (s *mailRouter) isAgent(who mail.Address) bool {
-	person := s.Book.At(who.Email)
+	person := s.Book.ByAddress(who.Email)
 	return person != nil && s.desk.IsAgent(person.ID)
 }
 
@@ -51,7 +51,7 @@ func (s *mailRouter) sender() mail.Address {
 // Message-ID of a delivery, so an answer to one confirms the address that the mail claims.
 func (s *mailRouter) author(t thread) mail.Address {
 	claimed := s.requester()
-	person := s.Book.At(claimed.Email)
+	person := s.Book.ByAddress(claimed.Email)
 	confirmed := t.answered != nil && person != nil && t.answered.Ref(connection.FieldRecipient) == person.ID
 	if (t.about == nil || confirmed) && !s.isAgent(claimed) && !s.isAgent(s.From) {
 		return claimed

@@ -29,7 +29,7 @@ func (t thread) occasion() string {
 	if t.answered == nil {
 		return ""
 	}
-	return notification.OccasionIn(t.answered.Text(connection.FieldTells))
+	return notification.OccasionOfKey(t.answered.Text(connection.FieldTopic))
 }
 
 // findThread follows the references, nearest first, and then the number in the subject.
@@ -37,7 +37,7 @@ func (s *mailRouter) findThread() thread {
 	var nearest thread
 	for _, reference := range s.References {
 		found := s.threadByMessageID(reference)
-		if found.about == nil || found.about.Space == record.Organisation || !s.desk.Kinds().Has(found.about.Kind, trait.Discussed) {
+		if found.about == nil || found.about.Space == record.Organisation || !s.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
 			continue
 		}
 		if nearest.about == nil {
@@ -52,19 +52,19 @@ func (s *mailRouter) findThread() thread {
 		return thread{related: nearest.about}
 	}
 	named := s.threadByNumber(s.Subject)
-	if sender := s.Book.At(s.sender().Email); named.about != nil && sender != nil && s.mayWriteOn(named.about, sender.ID) {
+	if sender := s.Book.ByAddress(s.sender().Email); named.about != nil && sender != nil && s.mayWriteOn(named.about, sender.ID) {
 		return named
 	}
 	return thread{related: named.about}
 }
 
 func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
-	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool { return ticketservice.TakesPart(one, person) })
+	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool { return ticketservice.IsParticipant(one, person) })
 }
 
 // threadByMessageID returns the thread of the delivery or received mail with a Message-ID.
 func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
-	if found.answered = s.records.One(mail.DeliveryIn(messageID)); found.answered == nil {
+	if found.answered = s.records.Get(mail.DeliveryIn(messageID)); found.answered == nil {
 		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool { return one.Ref(connection.FieldAbout) == record.ID{} })
 		if len(copies) > 0 {
 			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
@@ -73,7 +73,7 @@ func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
 	if known := cmp.Or(found.answered, found.earlier); known != nil {
 		// After a merge is undone, the conversation with its requester returns to their own ticket.
 		found.audience = s.audienceOfMailRecord(known)
-		found.about = ticketservice.CurrentTicket(s.records, s.records.One(cmp.Or(found.audience...)))
+		found.about = ticketservice.CurrentTicket(s.records, s.records.Get(cmp.Or(found.audience...)))
 	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
 		found = s.threadByNumber(messageID)
 		if found.about != nil && s.Automatic && s.isClosed(found.about) { // the number may be that of another tool
@@ -89,7 +89,7 @@ func (s *mailRouter) threadByNumber(text string) thread {
 		return thread{}
 	}
 	for _, prefix := range []string{"", "INC-", "REQ-"} {
-		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
+		if found := s.Numbered(prefix + number); found != nil && ticket.IsTicket(found.Kind) {
 			return thread{about: ticketservice.CurrentTicket(s.records, found), audience: []record.ID{s.afterMoves(found).ID}}
 		}
 	}
@@ -99,12 +99,12 @@ func (s *mailRouter) threadByNumber(text string) thread {
 // inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
 func (s *mailRouter) inInternalThread(t thread) bool {
 	if t.answered != nil {
-		return t.occasion() != notification.Reply && !notification.ForCaller(t.occasion())
+		return t.occasion() != notification.Reply && !notification.IsForRequester(t.occasion())
 	}
 	if t.earlier == nil {
 		return false
 	}
-	return slices.ContainsFunc(s.records.One(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+	return slices.ContainsFunc(s.records.Get(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
 		byPerson := note.ID == entryID(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
 		return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !s.isRequester(t.about, s.sender())
 	})
@@ -137,7 +137,7 @@ func (s *mailRouter) quotesNote(about *record.State) bool {
 	}
 	text := letters(s.Text)
 	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		body, _ := trait.Said(note.Value)
+		body, _ := trait.SplitComment(note.Value)
 		start := letters(body)
 		start = start[:min(len(start), lettersCompared)]
 		return len(start) >= lettersMin && strings.Contains(text, start) && !strings.Contains(public.String(), start)
@@ -150,6 +150,6 @@ func letters(text string) string {
 }
 
 func (s *mailRouter) isRequester(state *record.State, who mail.Address) bool {
-	person := s.Book.At(who.Email)
+	person := s.Book.ByAddress(who.Email)
 	return person != nil && ticketservice.IsRequester(s.records, state, person.ID)
 }

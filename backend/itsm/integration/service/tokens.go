@@ -15,14 +15,14 @@ import (
 // fault.Forbidden if the token is unknown or has expired, or if the person is inactive.
 func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID, writes bool, err error) {
 	const op = "program.ScriptOf"
-	records := d.AgreedShelf()
-	state := records.One(connection.TokenRecord(token))
-	if !alert.Admits(connection.KindToken, state, token, now) {
+	records := d.CommittedRecords()
+	state := records.Get(connection.TokenRecord(token))
+	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
 		return actsAs, false, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
 	}
-	person := records.One(state.Ref(connection.FieldActsAs))
-	if person == nil || !identity.Works(person) {
+	person := records.Get(state.Ref(connection.FieldActsAs))
+	if person == nil || !identity.IsActive(person) {
 		return actsAs, false, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
 	}
-	return person.ID, state.Text(connection.FieldRights) == connection.Writes, nil
+	return person.ID, state.Text(connection.FieldRights) == connection.ReadWrite, nil
 }

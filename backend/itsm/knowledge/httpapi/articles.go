@@ -14,10 +14,10 @@ import (
 type ArticleView struct {
 	api.RecordView
 	HTML      string            `json:"html"`
-	Next      []api.Step        `json:"next"`
+	Next      []api.Transition  `json:"next"`
 	Helped    int               `json:"helped" doc:"the number of tickets resolved with it"`
 	ReviewDue bool              `json:"reviewDue" doc:"the article is due for review"`
-	Remarks   []RemarkView      `json:"remarks" doc:"reader feedback, oldest first"`
+	Remarks   []ArticleFeedback `json:"remarks" doc:"reader feedback, oldest first"`
 	Approval  *api.ApprovalView `json:"approval,omitempty" doc:"the approvers and their votes"`
 }
 
@@ -31,13 +31,13 @@ func (s routes) getArticle(ctx context.Context, in *api.ByID) (*api.Body[Article
 	if err != nil {
 		return nil, err
 	}
-	steps, err := v.Desk.StepsAt(state, "status", v.Actor.Person, v.Now())
+	steps, err := v.Desk.OfferedTransitionsAt(state, "status", v.Actor.Person, v.Now())
 	if err != nil {
 		return nil, err
 	}
 	helped, err := countHelpedTickets(v, state)
 	return api.Respond(ArticleView{
-		RecordView: v.RecordView(state), HTML: v.RenderMarkdown(state.Shown("body").AsText()), Next: v.StepViews(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: feedbackViews(v, state), Approval: v.ApprovalView(state),
+		RecordView: v.RecordView(state), HTML: v.RenderMarkdown(state.Shown("body").AsText()), Next: v.TransitionViews(state.Kind, steps),
+		Helped: helped, ReviewDue: knowledge.IsReviewDue(state, v.Now().In(v.Zone())), Remarks: feedbackViews(v, state), Approval: v.ApprovalView(state),
 	}, err)
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // ArticleFeedback is a reader's feedback on an article.
-type RemarkView struct {
+type ArticleFeedback struct {
 	Item     string    `json:"item"`
 	Text     string    `json:"text"`
 	Helped   bool      `json:"helped"`
@@ -28,55 +28,55 @@ type RemarkView struct {
 }
 
 // ArticleToReview is an article that is due for review or has unanswered feedback.
-type WaitingArticle struct {
-	Article   api.Ref      `json:"article"`
-	ReviewOn  *time.Time   `json:"reviewOn,omitempty" doc:"since when its review is due"`
-	Remarks   []RemarkView `json:"remarks" doc:"unanswered feedback"`
-	ChangedAt time.Time    `json:"changedAt"`
+type ArticleToReview struct {
+	Article   api.Ref           `json:"article"`
+	ReviewOn  *time.Time        `json:"reviewOn,omitempty" doc:"since when its review is due"`
+	Remarks   []ArticleFeedback `json:"remarks" doc:"unanswered feedback"`
+	ChangedAt time.Time         `json:"changedAt"`
 }
 
 // ArticlesToReview lists the user's articles that need attention.
-type WaitingArticles struct {
-	Articles []WaitingArticle `json:"articles"`
+type ArticlesToReview struct {
+	Articles []ArticleToReview `json:"articles"`
 }
 
 func (s routes) registerFeedback(router huma.API) {
 	api.Handle(router, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.listArticlesToReview)
 }
 
-func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[WaitingArticles], error) {
+func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[ArticlesToReview], error) {
 	v, err := s.Services("api.waitingArticles")
 	if err != nil {
 		return nil, err
 	}
-	list := WaitingArticles{Articles: []WaitingArticle{}}
+	list := ArticlesToReview{Articles: []ArticleToReview{}}
 	now := v.Now().In(v.Zone())
-	for _, id := range v.Tables.For(knowledge.Article).Having(map[string][]string{trait.FieldOwner: {v.Actor.Person.String()}}) {
+	for _, id := range v.Tables.For(knowledge.Article).Matching(map[string][]string{trait.FieldOwner: {v.Actor.Person.String()}}) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || !knowledge.Waits(state, now) {
+		if state == nil || !knowledge.NeedsAttention(state, now) {
 			continue
 		}
-		one := WaitingArticle{Article: *v.Ref(id), ChangedAt: state.Changed.When().Time()}
-		if knowledge.ReviewDue(state, now) {
+		one := ArticleToReview{Article: *v.Ref(id), ChangedAt: state.Changed.When().Time()}
+		if knowledge.IsReviewDue(state, now) {
 			on := state.Shown(knowledge.FieldReviewOn).AsInstant().Time()
 			one.ReviewOn = &on
 		}
-		one.Remarks = slices.DeleteFunc(feedbackViews(v, state), func(r RemarkView) bool { return r.Answered })
+		one.Remarks = slices.DeleteFunc(feedbackViews(v, state), func(r ArticleFeedback) bool { return r.Answered })
 		list.Articles = append(list.Articles, one)
 	}
-	slices.SortFunc(list.Articles, func(a, b WaitingArticle) int {
+	slices.SortFunc(list.Articles, func(a, b ArticleToReview) int {
 		return cmp.Or(api.CompareDeadlines(a.ReviewOn, b.ReviewOn), cmp.Compare(a.Article.ID, b.Article.ID))
 	})
 	return api.Respond(list, nil)
 }
 
-func feedbackViews(v *api.Services, article *record.State) []RemarkView {
-	views := []RemarkView{}
-	for _, remark := range knowledge.Remarks(article) {
-		view := RemarkView{
+func feedbackViews(v *api.Services, article *record.State) []ArticleFeedback {
+	views := []ArticleFeedback{}
+	for _, remark := range knowledge.FeedbackOf(article) {
+		view := ArticleFeedback{
 			Item: remark.ID.String(), Text: remark.Text, Helped: remark.Helped, By: v.Ref(remark.Author), At: api.OriginTime(remark.Origin),
 			Answered: remark.Answer != nil, Answer: remark.AnswerText(),
 		}

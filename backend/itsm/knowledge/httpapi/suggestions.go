@@ -23,15 +23,15 @@ type suggestionsInput struct {
 }
 
 // SuggestedArticle is a published article that matches a text.
-type FittingArticle struct {
-	Article api.LinkedView `json:"article"`
-	Text    string         `json:"text" doc:"in Markdown"`
-	Helped  int            `json:"helped" doc:"the number of tickets resolved with it"`
+type SuggestedArticle struct {
+	Article api.RecordSummary `json:"article"`
+	Text    string            `json:"text" doc:"in Markdown"`
+	Helped  int               `json:"helped" doc:"the number of tickets resolved with it"`
 }
 
 // SuggestedArticles lists suggestions, best match first.
-type FittingArticles struct {
-	Articles []FittingArticle `json:"articles"`
+type SuggestedArticles struct {
+	Articles []SuggestedArticle `json:"articles"`
 }
 
 func (s routes) registerSuggestions(router huma.API) {
@@ -42,7 +42,7 @@ func (s routes) registerSuggestions(router huma.API) {
 func countHelpedTickets(v *api.Services, article *record.State) (count int, err error) {
 	links, err := v.Desk.Links(article)
 	for _, one := range links {
-		if of := v.Ref(one.To); one.As == link.Explains && of != nil && ticket.Is(of.Kind) {
+		if of := v.Ref(one.To); one.As == link.Explains && of != nil && ticket.IsTicket(of.Kind) {
 			count++
 		}
 	}
@@ -55,12 +55,12 @@ const (
 )
 
 // suggestArticles scores articles by how many words of the text they contain. Rare words count for more.
-func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[FittingArticles], error) {
+func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[SuggestedArticles], error) {
 	v, err := s.Services("api.fittingArticles")
 	if err != nil {
 		return nil, err
 	}
-	words := problem.Words(in.Text)
+	words := problem.Keywords(in.Text)
 	asked := min(len(words), maxSearchWords)
 	weights, matches := map[record.ID]float64{}, map[record.ID]int{}
 	for _, word := range words[:asked] {
@@ -80,7 +80,7 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 	slices.SortFunc(ids, func(a, b record.ID) int {
 		return cmp.Or(cmp.Compare(weights[b], weights[a]), cmp.Compare(a.String(), b.String()))
 	})
-	list := FittingArticles{Articles: []FittingArticle{}}
+	list := SuggestedArticles{Articles: []SuggestedArticle{}}
 	table := v.Tables.For(knowledge.Article)
 	for _, id := range ids {
 		row, there := table.Row(id)
@@ -88,7 +88,7 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 			break
 		}
 		// A few incidental matches mean nothing, unless one of them is in the title.
-		relevant := matches[id] > 1 && matches[id]*3 > asked || len(problem.Common(words, problem.Words(row.Title))) > 0
+		relevant := matches[id] > 1 && matches[id]*3 > asked || len(problem.CommonWords(words, problem.Keywords(row.Title))) > 0
 		if !there || !relevant || !slices.Equal(table.Values(&row, knowledge.FieldStatus), []string{knowledge.Published}) {
 			continue
 		}
@@ -103,7 +103,7 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 		if err != nil {
 			return nil, err
 		}
-		list.Articles = append(list.Articles, FittingArticle{Article: v.LinkedView(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped})
+		list.Articles = append(list.Articles, SuggestedArticle{Article: v.RecordSummary(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped})
 	}
 	return api.Respond(list, nil)
 }

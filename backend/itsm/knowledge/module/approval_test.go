@@ -6,7 +6,7 @@ import (
 	"holdfast/app/apptest"
 )
 
-func TestAnArticleIsPublishedByThoseWhoAreAsked(t *testing.T) {
+func TestArticleIsPublishedAfterApproval(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.PublishFile(t, "workflows/kinds/article.yaml", `kind: article
 states: [{key: draft, label: Draft, phase: open, initial: true}, {key: review, label: Review, phase: open}, {key: published, label: Published, phase: open},

@@ -30,9 +30,9 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 		t.Helper()
 		read("POST", "/records/"+article.ID+"/changes", map[string]any{"changes": changes}, &struct{}{})
 	}
-	waiting := func() []knowledgeapi.WaitingArticle {
+	waiting := func() []knowledgeapi.ArticleToReview {
 		t.Helper()
-		var list knowledgeapi.WaitingArticles
+		var list knowledgeapi.ArticlesToReview
 		read("GET", "/articles/waiting", nil, &list)
 		return list.Articles
 	}

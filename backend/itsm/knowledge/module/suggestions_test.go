@@ -10,7 +10,7 @@ import (
 	knowledgeapi "holdfast/backend/itsm/knowledge/httpapi"
 )
 
-func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
+func TestMatchingArticlesAreSuggestedWithUsageCount(t *testing.T) {
 	p := apptest.New(t)
 	createArticle := func(title, body string, publish bool) string {
 		t.Helper()
@@ -30,16 +30,16 @@ func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
 	vpn := createArticle("VPN: when it drops", "Turn the Wi-Fi off and on. Pages load again after a second.", true)
 	createArticle("VPN for guests", "Not finished yet.", false)
 	createArticle("Printers", "A printer needs no VPN.", true)
-	suggestionsFor := func(text string) []knowledgeapi.FittingArticle {
+	suggestionsFor := func(text string) []knowledgeapi.SuggestedArticle {
 		t.Helper()
-		var list knowledgeapi.FittingArticles
+		var list knowledgeapi.SuggestedArticles
 		answer := p.Request(t, "GET", "/articles/fitting?text="+url.QueryEscape(text), nil)
 		if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 			t.Fatal(answer.Code, answer.Body)
 		}
 		return list.Articles
 	}
-	suggestions := func() []knowledgeapi.FittingArticle { return suggestionsFor("VPN drops again") }
+	suggestions := func() []knowledgeapi.SuggestedArticle { return suggestionsFor("VPN drops again") }
 	waittest.For(t, "a suggested article", func() (any, bool) {
 		found := suggestions()
 		return found, len(found) > 0

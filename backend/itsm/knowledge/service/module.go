@@ -12,7 +12,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     knowledge.Kinds(),
-		Workflows: knowledge.Lifecycles(),
+		Workflows: knowledge.Workflows(),
 		Rules: map[string]desk.KindRules{knowledge.Article: {
 			Permission:     articlePermission,
 			IsUnrestricted: knowledge.IsRating,

@@ -25,10 +25,10 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 	for _, item := range payload.Alerts {
 		labels, annotations := item.Labels, item.Annotations
 		s := Signal{
-			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt, Unlisted: payload.TruncatedAlerts,
+			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt, Omitted: payload.TruncatedAlerts,
 			Title: cmp.Or(annotations["summary"], labels["alertname"]+" "+labels["instance"]), Labels: labels,
 			Text: joinParagraphs(cmp.Or(annotations["description"], annotations["message"]), annotations["runbook_url"], item.GeneratorURL, formatLabels(labels)),
-			Host: parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])), Meaning: Meaning{Severity: severityOf(labels["severity"])},
+			Host: parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])), Classification: Classification{Severity: severityOf(labels["severity"])},
 		}
 		if !item.StartsAt.IsZero() {
 			s.Occurrence = item.StartsAt.UTC().Format(time.RFC3339Nano)

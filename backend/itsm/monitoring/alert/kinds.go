@@ -24,7 +24,7 @@ const (
 	FieldAsset      = "alert_asset"
 	FieldService    = "service"
 	FieldCount      = "alert_count"
-	FieldUnlisted   = "alert_unlisted" // how many more alerts of its group the tool omitted
+	FieldOmitted    = "alert_unlisted" // how many more alerts of its group the tool omitted
 	FieldSeries     = "alert_series"   // equal for all occurrences of the same fault
 	FieldGroup      = "alert_group"    // equal for all alerts that belong to one incident
 	FieldHandling   = "handling"
@@ -47,10 +47,10 @@ const (
 
 // Values of FieldHandling: how far the leader has processed an alert.
 const (
-	Unseen   = "unseen"
-	Silenced = "silenced"
-	Reported = "reported" // its incident has not yet been told that it cleared
-	Settled  = "settled"
+	Unprocessed = "unseen"
+	Silenced    = "silenced"
+	Reported    = "reported" // its incident has not yet been told that it cleared
+	Settled     = "settled"
 )
 
 // Severities.
@@ -72,7 +72,7 @@ func Severities() []record.Choice {
 }
 
 // ClassificationFields defines the severity, service, asset and team fields that alerts, rules and checks share.
-func MeaningFields() []record.Definition {
+func ClassificationFields() []record.Definition {
 	register := record.RuleRegister
 	return []record.Definition{
 		{Name: FieldSeverity, Label: "Severity", Rule: register, Type: record.TypeChoice, Choices: Severities(), Facet: true},
@@ -86,7 +86,7 @@ func MeaningFields() []record.Definition {
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{
-		trait.Compose(record.Kind{Name: Kind, Label: "Alert", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(MeaningFields(), []record.Definition{
+		trait.Compose(record.Kind{Name: Kind, Label: "Alert", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(ClassificationFields(), []record.Definition{
 			{Name: trait.FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
 			{Name: FieldOrigin, Label: "Reported by", Rule: register, Type: record.TypeRef, Filter: true},
 			{Name: FieldHost, Label: "Host", Rule: register, Type: record.TypeText, Searchable: true},
@@ -95,7 +95,7 @@ func Kinds() []record.Kind {
 			{Name: FieldCount, Label: "Times reported", Rule: record.RuleCounter, Type: record.TypeInteger},
 			{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
 			{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
-			{Name: FieldUnlisted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
+			{Name: FieldOmitted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
 			{Name: FieldSeries, Label: "Series", Rule: register, Type: record.TypeText, Filter: true},
 			{Name: FieldGroup, Label: "Group", Rule: register, Type: record.TypeText, Filter: true},
 			{Name: FieldHandling, Label: "Handling", Rule: register, Type: record.TypeText, Filter: true},
@@ -104,15 +104,15 @@ func Kinds() []record.Kind {
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: FieldToken, Label: "Token", Rule: register, Type: record.TypeEntry},
 			{Name: FieldTokenUntil, Label: "Token valid until", Rule: register, Type: record.TypeInstant},
-		}}, trait.Titled, trait.Operating),
-		trait.Compose(record.Kind{Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle, Fields: append(MeaningFields(),
+		}}, trait.Titled, trait.Privileged),
+		trait.Compose(record.Kind{Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle, Fields: append(ClassificationFields(),
 			record.Definition{Name: FieldWhen, Label: "When (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
-		)}, trait.Titled, trait.Operating),
+		)}, trait.Titled, trait.Privileged),
 	}
 }
 
 // Workflows returns the workflow of an alert. People clear an alert manually if its tool never does.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,
 		States: []workflow.State{
@@ -124,4 +124,4 @@ func Lifecycles() []workflow.Definition {
 }
 
 // IsFiring reports whether an alert has not cleared.
-func Fires(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() == Firing }
+func IsFiring(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() == Firing }

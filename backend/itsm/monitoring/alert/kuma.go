@@ -33,7 +33,7 @@ func parseKuma(body []byte) ([]Signal, error) {
 		return nil, invalidPayload(err, "This is not as Uptime Kuma writes it. Choose its preset application/json.")
 	}
 	if payload.Heartbeat == nil {
-		s := Signal{Series: payload.Msg, Title: payload.Msg, Meaning: Meaning{Severity: Info}} // Kuma's test message
+		s := Signal{Series: payload.Msg, Title: payload.Msg, Classification: Classification{Severity: Info}} // Kuma's test message
 		if found := kumaCertificateNotice.FindStringSubmatch(payload.Msg); found != nil {
 			s.Title, s.Group, s.Host, s.Severity = found[1]+": "+found[3], "notice "+found[1], parseHost(found[2]), Warning
 			s.Labels = map[string]string{"service": found[1]}
@@ -44,7 +44,7 @@ func parseKuma(body []byte) ([]Signal, error) {
 	at, _ := time.Parse(time.DateTime, beat.Time) // Kuma sends UTC without a zone; an unreadable time means now
 	s := Signal{
 		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: payload.Msg, Host: parseHost(cmp.Or(monitor.Hostname, monitor.URL)),
-		Labels: map[string]string{"service": monitor.Name}, Meaning: Meaning{Severity: Critical},
+		Labels: map[string]string{"service": monitor.Name}, Classification: Classification{Severity: Critical},
 	}
 	switch beat.Status {
 	case kumaDown:

@@ -13,7 +13,7 @@ import (
 // Rule classifies the signals that meet all its conditions. A rule without conditions matches nothing.
 type Rule struct {
 	when []condition
-	Meaning
+	Classification
 }
 
 type condition struct {
@@ -24,7 +24,7 @@ type condition struct {
 // RuleOf reads a rule record. A condition has the form label=pattern, where * is a wildcard and case is ignored. A bare word is
 // searched for in the title.
 func RuleOf(state *record.State) Rule {
-	rule := Rule{Meaning: MeaningOf(state)}
+	rule := Rule{Classification: ClassificationOf(state)}
 	for _, element := range state.Fields[FieldWhen].Elements {
 		label, pattern, labelled := strings.Cut(element.Value.AsText(), "=")
 		if !labelled {
@@ -45,10 +45,10 @@ func (r *Rule) matches(s *Signal, source string) bool {
 }
 
 // NameIndex finds records by name, ignoring case. An ambiguous name maps to the zero id.
-type Names map[string]record.ID
+type NameIndex map[string]record.ID
 
 // Add indexes a record under a name.
-func (n Names) Add(name string, id record.ID) {
+func (n NameIndex) Add(name string, id record.ID) {
 	name = strings.ToLower(name)
 	if _, taken := n[name]; taken {
 		id = record.ID{}
@@ -59,19 +59,19 @@ func (n Names) Add(name string, id record.ID) {
 // Matcher classifies signals.
 type Matcher struct {
 	Rules            []Rule // if several rules set the same attribute, the first wins
-	Assets, Services Names
+	Assets, Services NameIndex
 }
 
 // Classify returns the classification of a signal. Each attribute comes from the first of: the rules, the signal itself, a lookup of
 // its host and "service" label by name, and the source.
-func (m *Matcher) Meaning(s *Signal, source *record.State) (result Meaning) {
+func (m *Matcher) Classify(s *Signal, source *record.State) (result Classification) {
 	for i := range m.Rules {
 		if rule := &m.Rules[i]; rule.matches(s, source.Shown(trait.FieldTitle).AsText()) {
-			result = result.Or(rule.Meaning)
+			result = result.Or(rule.Classification)
 		}
 	}
 	host := strings.ToLower(s.Host)
 	short, _, _ := strings.Cut(host, ".")
-	byName := Meaning{Asset: cmp.Or(m.Assets[host], m.Assets[short]), Service: m.Services[strings.ToLower(s.Labels["service"])]}
-	return result.Or(s.Meaning).Or(byName).Or(MeaningOf(source))
+	byName := Classification{Asset: cmp.Or(m.Assets[host], m.Assets[short]), Service: m.Services[strings.ToLower(s.Labels["service"])]}
+	return result.Or(s.Classification).Or(byName).Or(ClassificationOf(source))
 }

@@ -14,7 +14,7 @@ import (
 
 // Limits of one request. Longer titles and texts are truncated.
 const (
-	BytesMax      = 16 << 20
+	MaxBodyBytes  = 16 << 20
 	MaxSignals    = 20_000
 	maxTitleRunes = 200
 	maxTextRunes  = 4000
@@ -22,8 +22,8 @@ const (
 
 // Parse parses a JSON or form-encoded request from Alertmanager, Grafana, Uptime Kuma or Zabbix, or in the plain format. It detects the
 // format from the content. Errors have the code fault.Invalid.
-func Read(body []byte) ([]Signal, error) {
-	if len(body) > BytesMax {
+func Parse(body []byte) ([]Signal, error) {
+	if len(body) > MaxBodyBytes {
 		return nil, invalidPayload(nil, "A call has at most 16 MB. Send fewer alerts at a time.")
 	}
 	signals, err := detectAndParse(bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff"))))

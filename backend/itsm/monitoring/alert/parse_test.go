@@ -42,9 +42,9 @@ func bodyOf(t testing.TB, payload string) []byte {
 	return body
 }
 
-func TestWhatToolsSend(t *testing.T) {
+func TestParseToolPayloads(t *testing.T) {
 	for payload, want := range payloads {
-		signals, err := Read(bodyOf(t, payload))
+		signals, err := Parse(bodyOf(t, payload))
 		var got []string
 		if err != nil {
 			got = append(got, fault.SentenceOf(err))
@@ -62,12 +62,12 @@ func TestWhatToolsSend(t *testing.T) {
 	}
 }
 
-func FuzzRead(f *testing.F) {
+func FuzzParse(f *testing.F) {
 	for payload := range payloads {
 		f.Add(bodyOf(f, payload))
 	}
 	f.Fuzz(func(t *testing.T, body []byte) {
-		signals, err := Read(body)
+		signals, err := Parse(body)
 		if err != nil && !fault.Is(err, fault.Invalid) {
 			t.Fatal(err)
 		}

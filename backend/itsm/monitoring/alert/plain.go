@@ -31,7 +31,7 @@ func parsePlain(fields map[string]string) ([]Signal, error) {
 	host := parseHost(cmp.Or(fields["asset"], fields["host"]))
 	s := Signal{
 		Series: cmp.Or(fields["key"], fields["title"]+"\n"+host), Group: fields["group"], Clear: ends,
-		Title: cmp.Or(fields["title"], fields["key"]), Text: fields["text"], Host: host, Labels: fields, Meaning: Meaning{Severity: severityOf(fields["severity"])},
+		Title: cmp.Or(fields["title"], fields["key"]), Text: fields["text"], Host: host, Labels: fields, Classification: Classification{Severity: severityOf(fields["severity"])},
 	}
 	at, err := parseTime(fields["time"])
 	if ends {
@@ -72,6 +72,6 @@ func parseZabbix(fields map[string]string) ([]Signal, error) {
 	return []Signal{{
 		Series: id, Occurrence: id, Group: fields["trigger_id"], Clear: fields["event_value"] == "0", Labels: fields,
 		Title: cmp.Or(fields["event_name"], fields["alert_subject"]), Text: fields["alert_message"], Host: fields["host_name"],
-		Meaning: Meaning{Severity: cmp.Or(zabbixSeverities[fields["event_nseverity"]], Warning)},
+		Classification: Classification{Severity: cmp.Or(zabbixSeverities[fields["event_nseverity"]], Warning)},
 	}}, nil
 }

@@ -19,46 +19,46 @@ type Signal struct {
 	Group      string // empty if the signal is not part of a group
 	Clear      bool
 	Start, End time.Time // zero if the tool does not provide them
-	Unlisted   int
+	Omitted    int
 
 	Title, Text, Host string
 	Labels            map[string]string
-	Meaning
+	Classification
 }
 
 // Classification is a signal's severity, the affected service and asset, and the responsible team.
-type Meaning struct {
+type Classification struct {
 	Severity             string
 	Service, Asset, Team record.ID
 }
 
 // ClassificationOf reads a record that has some of ClassificationFields.
-func MeaningOf(state *record.State) Meaning {
-	return Meaning{
+func ClassificationOf(state *record.State) Classification {
+	return Classification{
 		Severity: state.Shown(FieldSeverity).AsText(), Service: state.Shown(FieldService).AsRef(),
 		Asset: state.Shown(FieldAsset).AsRef(), Team: state.Shown(trait.FieldTeam).AsRef(),
 	}
 }
 
 // Or returns the classification with its empty attributes filled from other.
-func (m Meaning) Or(other Meaning) Meaning {
-	return Meaning{
+func (m Classification) Or(other Classification) Classification {
+	return Classification{
 		Severity: cmp.Or(m.Severity, other.Severity), Service: cmp.Or(m.Service, other.Service), Asset: cmp.Or(m.Asset, other.Asset), Team: cmp.Or(m.Team, other.Team),
 	}
 }
 
 // SeriesID returns the id of the signal's series, unique to its origin.
-func (s *Signal) SeriesAt(origin record.ID) record.ID { return uuid.NewSHA1(origin, []byte(s.Series)) }
+func (s *Signal) SeriesID(origin record.ID) record.ID { return uuid.NewSHA1(origin, []byte(s.Series)) }
 
 // GroupID returns the id of the signal's group, unique to its origin.
-func (s *Signal) GroupAt(origin record.ID) record.ID {
+func (s *Signal) GroupID(origin record.ID) record.ID {
 	return uuid.NewSHA1(origin, []byte(cmp.Or(s.Group, s.Series)))
 }
 
 // AlertID returns the id of the alert that the signal would create. Two nodes that receive the same signal compute the same id,
 // provided that the tool sends an occurrence or a time.
-func (s *Signal) RecordAt(origin record.ID, now time.Time) record.ID {
-	return uuid.NewSHA1(s.SeriesAt(origin), []byte(cmp.Or(s.Occurrence, cmp.Or(s.Start, s.End, now).UTC().Format(time.RFC3339Nano))))
+func (s *Signal) AlertID(origin record.ID, now time.Time) record.ID {
+	return uuid.NewSHA1(s.SeriesID(origin), []byte(cmp.Or(s.Occurrence, cmp.Or(s.Start, s.End, now).UTC().Format(time.RFC3339Nano))))
 }
 
 // Times returns when the fault began and, for a clearing signal, when it ended. Times in the future or before the year 2000 come from a

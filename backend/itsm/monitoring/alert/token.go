@@ -13,16 +13,16 @@ import (
 const IntakePath = "/api/v1/intake/alerts/"
 
 // HashToken returns the stored form of a token. Tokens are random, so an unsalted hash reveals nothing.
-func TokenValue(token string) record.Value {
+func HashToken(token string) record.Value {
 	hash := sha256.Sum256([]byte(token))
 	return record.Named(map[string]record.Value{"sha256": record.Text(hex.EncodeToString(hash[:]))})
 }
 
 // IsTokenValid reports whether source is an unarchived record of the given kind, and token is its unexpired token.
-func Admits(kind string, source *record.State, token string, now time.Time) bool {
+func IsTokenValid(kind string, source *record.State, token string, now time.Time) bool {
 	if source == nil || source.Kind != kind || source.Archived {
 		return false
 	}
 	until := source.Time(FieldTokenUntil)
-	return (until.IsZero() || now.Before(until)) && subtle.ConstantTimeCompare(source.Shown(FieldToken), TokenValue(token)) == 1
+	return (until.IsZero() || now.Before(until)) && subtle.ConstantTimeCompare(source.Shown(FieldToken), HashToken(token)) == 1
 }

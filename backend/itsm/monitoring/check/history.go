@@ -11,8 +11,8 @@ import (
 
 // Fields of a history.
 const (
-	FieldCheck = "of_check"
-	FieldLooks = "looks"
+	FieldCheck   = "of_check"
+	FieldResults = "looks"
 )
 
 // Outcomes of a probe.
@@ -24,11 +24,11 @@ const (
 
 // Result is the result of one probe.
 type Result struct {
-	At          time.Time
-	Outcome     string
-	Why         string // why the probe did not pass
-	Took        time.Duration
-	Certificate time.Time // when the target's certificate expires; zero if none was seen
+	At                time.Time
+	Outcome           string
+	Reason            string // why the probe did not pass
+	Duration          time.Duration
+	CertificateExpiry time.Time // when the target's certificate expires; zero if none was seen
 }
 
 // FailedHour marks an hour of a history in which a probe failed.
@@ -57,7 +57,7 @@ func (h *History) Add(r Result) {
 	case r.Outcome == Failed:
 		*hour = FailedHour
 	case r.Outcome == Passed && *hour != FailedHour:
-		*hour = max(*hour, int(r.Took.Milliseconds()), 1)
+		*hour = max(*hour, int(r.Duration.Milliseconds()), 1)
 	}
 }
 
@@ -68,8 +68,8 @@ func (h *History) Value() record.Value {
 		hours[i] = strconv.Itoa(hour)
 	}
 	return record.Named(map[string]record.Value{
-		"looked": record.Integer(h.Last.At.Unix()), trait.ItemText: record.Text(strings.TrimSpace(h.Last.Outcome + " " + h.Last.Why)),
-		"took": record.Integer(h.Last.Took.Milliseconds()), "certificate": record.Integer(h.Last.Certificate.Unix()), "hours": record.Text(strings.Join(hours, " ")),
+		"looked": record.Integer(h.Last.At.Unix()), trait.ItemText: record.Text(strings.TrimSpace(h.Last.Outcome + " " + h.Last.Reason)),
+		"took": record.Integer(h.Last.Duration.Milliseconds()), "certificate": record.Integer(h.Last.CertificateExpiry.Unix()), "hours": record.Text(strings.Join(hours, " ")),
 	})
 }
 
@@ -78,12 +78,12 @@ func HistoryOf(state *record.State) (h History) {
 	if state == nil {
 		return h
 	}
-	named := state.Shown(FieldLooks).AsNamed()
+	named := state.Shown(FieldResults).AsNamed()
 	h.Last = Result{
-		At: time.Unix(named["looked"].AsInteger(), 0).UTC(), Certificate: time.Unix(named["certificate"].AsInteger(), 0).UTC(),
-		Took: time.Duration(named["took"].AsInteger()) * time.Millisecond,
+		At: time.Unix(named["looked"].AsInteger(), 0).UTC(), CertificateExpiry: time.Unix(named["certificate"].AsInteger(), 0).UTC(),
+		Duration: time.Duration(named["took"].AsInteger()) * time.Millisecond,
 	}
-	h.Last.Outcome, h.Last.Why, _ = strings.Cut(named[trait.ItemText].AsText(), " ")
+	h.Last.Outcome, h.Last.Reason, _ = strings.Cut(named[trait.ItemText].AsText(), " ")
 	hours := strings.Fields(named["hours"].AsText())
 	for i := range min(len(hours), len(h.Hours)) {
 		h.Hours[i], _ = strconv.Atoi(hours[i]) // an unreadable number counts as no probe

@@ -54,11 +54,11 @@ func Kinds() []record.Kind {
 			{Name: FieldSeconds, Label: "Seconds between looks", Rule: register, Type: record.TypeInteger},
 			{Name: FieldFailures, Label: "Failures until an alert", Rule: register, Type: record.TypeInteger},
 			{Name: FieldSite, Label: "Only from the site", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
-		}, alert.MeaningFields()...)}, trait.Titled, trait.Operating),
+		}, alert.ClassificationFields()...)}, trait.Titled, trait.Privileged),
 		trait.Compose(record.Kind{Name: KindHistory, Label: "Check history", Fields: []record.Definition{
 			{Name: FieldCheck, Label: "Check", Rule: register, Type: record.TypeRef, Target: Kind, Filter: true},
-			{Name: FieldLooks, Label: "Looks", Rule: register, Type: record.TypeEntry},
-		}}, trait.Operating, trait.Clerical),
+			{Name: FieldResults, Label: "Looks", Rule: register, Type: record.TypeEntry},
+		}}, trait.Privileged, trait.Internal),
 	}
 }
 
@@ -71,7 +71,7 @@ type Check struct {
 }
 
 // FromRecord reads a check record. Empty settings get their defaults, and out-of-range ones are clamped.
-func Of(state *record.State) Check {
+func FromRecord(state *record.State) Check {
 	text := func(field string) string { return strings.TrimSpace(state.Shown(field).AsText()) }
 	number := func(field string, fallback, low, high int64) int {
 		if len(state.Shown(field)) == 0 {

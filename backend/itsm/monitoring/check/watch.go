@@ -9,7 +9,7 @@ import (
 
 // ReportInterval is how often a node saves the result of a check that has not changed. Saving every result would fill the log on every
 // device.
-const TellEvery = time.Hour
+const ReportInterval = time.Hour
 
 // Watch tracks the results of one check from one site.
 type Watch struct {
@@ -23,13 +23,13 @@ type Watch struct {
 }
 
 // IsDue reports whether it is time for the next probe.
-func (w *Watch) Due(now time.Time) bool {
+func (w *Watch) IsDue(now time.Time) bool {
 	return w.reported.At.IsZero() && w.failures == 0 || now.Sub(w.Last.At).Abs() >= w.Interval
 }
 
 // Observe records a result. If the outcome has changed or the last report is old, it returns true and the signals to raise. Call
 // MarkReported once they are saved.
-func (w *Watch) Take(r Result) (signals []alert.Signal, report bool) {
+func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 	w.Add(r)
 	if r.Outcome != Failed {
 		w.failures = 0
@@ -40,30 +40,30 @@ func (w *Watch) Take(r Result) (signals []alert.Signal, report bool) {
 		return nil, w.reported.At.IsZero() // report the very first result, which the check's author is waiting for
 	}
 	changed := r.Outcome != w.reported.Outcome || w.failures == w.Failures
-	if !changed && r.At.Sub(w.reported.At).Abs() < TellEvery {
+	if !changed && r.At.Sub(w.reported.At).Abs() < ReportInterval {
 		return nil, false
 	}
 	if r.Outcome == Unknown {
 		return nil, true
 	}
-	signal := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Why, Text: w.Target}
+	signal := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Reason, Text: w.Target}
 	if !signal.Clear {
 		signal.Start = w.failingSince
 		return []alert.Signal{signal}, true
 	}
-	days := int(r.Certificate.Sub(r.At).Hours() / 24)
+	days := int(r.CertificateExpiry.Sub(r.At).Hours() / 24)
 	return []alert.Signal{signal, {
-		Series: w.certificateSeries(), Clear: r.Certificate.IsZero() || days >= w.CertificateDays, Text: w.Target, Meaning: alert.Meaning{Severity: alert.Warning},
-		Title: fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.Certificate.Format(time.DateOnly)),
+		Series: w.certificateSeries(), Clear: r.CertificateExpiry.IsZero() || days >= w.CertificateDays, Text: w.Target, Classification: alert.Classification{Severity: alert.Warning},
+		Title: fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.CertificateExpiry.Format(time.DateOnly)),
 	}}, true
 }
 
 // MarkReported records that the latest result has been saved.
-func (w *Watch) Told() { w.reported = w.Last }
+func (w *Watch) MarkReported() { w.reported = w.Last }
 
 func (w *Watch) certificateSeries() string { return w.Site + " certificate" }
 
 // ClearSignals returns the signals that clear the check's alerts when it is no longer run.
-func (w *Watch) Ended() []alert.Signal {
+func (w *Watch) ClearSignals() []alert.Signal {
 	return []alert.Signal{{Series: w.Site, Clear: true}, {Series: w.certificateSeries(), Clear: true}}
 }

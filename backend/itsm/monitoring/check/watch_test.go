@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestAWatchTellsNewsAndOtherwiseOnceAnHour(t *testing.T) {
+func TestWatchReportsNewOutcomesAndOtherwiseHourly(t *testing.T) {
 	start, w := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC), Watch{Check: Check{Failures: 2, CertificateDays: 14}}
 	for _, look := range []struct {
 		minute, daysLeft int
@@ -15,9 +15,9 @@ func TestAWatchTellsNewsAndOtherwiseOnceAnHour(t *testing.T) {
 		{7, 14, Unknown, ""}, {8, 14, Passed, "--"}, {130, 13, Passed, "-+"},
 	} {
 		at, got := start.Add(time.Duration(look.minute)*time.Minute), ""
-		signals, tell := w.Take(Result{At: at, Outcome: look.outcome, Took: 7 * time.Millisecond, Certificate: at.AddDate(0, 0, look.daysLeft)})
+		signals, tell := w.Observe(Result{At: at, Outcome: look.outcome, Duration: 7 * time.Millisecond, CertificateExpiry: at.AddDate(0, 0, look.daysLeft)})
 		if tell {
-			w.Told()
+			w.MarkReported()
 		}
 		for _, signal := range signals {
 			got += map[bool]string{true: "-", false: "+"}[signal.Clear]

@@ -33,35 +33,35 @@ type IncidentAlerts struct {
 
 // AlertView is one alert of an incident.
 type AlertView struct {
-	Alert    api.LinkedView `json:"alert"`
-	Severity string         `json:"severity" doc:"as display text"`
-	Count    int64          `json:"count" doc:"how often it was reported"`
-	Start    time.Time      `json:"start"`
-	End      time.Time      `json:"end,omitzero"`
+	Alert    api.RecordSummary `json:"alert"`
+	Severity string            `json:"severity" doc:"as display text"`
+	Count    int64             `json:"count" doc:"how often it was reported"`
+	Start    time.Time         `json:"start"`
+	End      time.Time         `json:"end,omitzero"`
 }
 
 const maxAlertsShown = 20
 
 func (s routes) registerAlerts(router huma.API) {
-	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReading(s.Server, createSourceToken))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReading(s.Server, listIncidentAlerts))
+	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReadContext(s.Server, createSourceToken))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReadContext(s.Server, listIncidentAlerts))
 }
 
-func createSourceToken(ctx context.Context, r *api.Reading, in *api.ByID) (SourceToken, error) {
+func createSourceToken(ctx context.Context, r *api.ReadContext, in *api.ByID) (SourceToken, error) {
 	source, err := r.Find(ctx, alert.KindSource, in.ID)
 	if err != nil {
 		return SourceToken{}, err
 	}
 	token := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
-	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(token.Token))}
+	mutations := []record.Mutation{source.SetMutation(alert.FieldToken, alert.HashToken(token.Token))}
 	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.AsOf) {
-		mutations = append(mutations, source.Setting(alert.FieldTokenUntil, nil))
+		mutations = append(mutations, source.SetMutation(alert.FieldTokenUntil, nil))
 	}
-	_, err = r.Desk.Change(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
+	_, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
 	return token, err
 }
 
-func listIncidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (IncidentAlerts, error) {
+func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
@@ -78,15 +78,15 @@ func listIncidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (Inci
 }
 
 // addAlerts adds the alerts with a status to view, up to maxAlertsShown, and returns their total count.
-func addAlerts(r *api.Reading, view *IncidentAlerts, incidents []string, status string) (count int) {
+func addAlerts(r *api.ReadContext, view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
-		ids := r.Tables.For(alert.Kind).Having(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
+		ids := r.Tables.For(alert.Kind).Matching(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
 		count += len(ids)
 		for _, id := range ids[:min(len(ids), maxAlertsShown-len(view.Alerts))] {
-			if one := r.Shelf.One(id); one != nil {
-				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldUnlisted).AsInteger()))
+			if one := r.Cache.Get(id); one != nil {
+				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldOmitted).AsInteger()))
 				view.Alerts = append(view.Alerts, AlertView{
-					Alert: r.LinkedView(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+					Alert: r.RecordSummary(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
 				})
 			}
 		}

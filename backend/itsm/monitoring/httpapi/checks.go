@@ -21,13 +21,13 @@ type CheckBoard struct {
 
 // CheckView is a check with its results from each site that this device syncs.
 type CheckView struct {
-	Check  api.Ref    `json:"check"`
-	Target string     `json:"target"`
-	Sites  []SiteLook `json:"sites"`
+	Check  api.Ref           `json:"check"`
+	Target string            `json:"target"`
+	Sites  []SiteCheckResult `json:"sites"`
 }
 
 // SiteCheckResult is the latest result of a check from one site.
-type SiteLook struct {
+type SiteCheckResult struct {
 	Site        string    `json:"site"`
 	Outcome     string    `json:"outcome" enum:"passed,failed,unknown,stale" doc:"stale: no result for two hours"`
 	Why         string    `json:"why"`
@@ -38,14 +38,14 @@ type SiteLook struct {
 }
 
 func (s routes) registerChecks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReading(s.Server, getCheckBoard))
+	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReadContext(s.Server, getCheckBoard))
 }
 
-func getCheckBoard(_ context.Context, r *api.Reading, _ *api.None) (CheckBoard, error) {
+func getCheckBoard(_ context.Context, r *api.ReadContext, _ *api.None) (CheckBoard, error) {
 	failing, passing := []CheckView{}, []CheckView{}
-	for _, state := range r.Shelf.All(check.Kind, nil) {
-		view := CheckView{Check: *r.Ref(state.ID), Target: check.Of(state).Target, Sites: siteResults(r, state)}
-		if slices.ContainsFunc(view.Sites, func(result SiteLook) bool { return result.Outcome != check.Passed }) {
+	for _, state := range r.Cache.Find(check.Kind, nil) {
+		view := CheckView{Check: *r.Ref(state.ID), Target: check.FromRecord(state).Target, Sites: siteResults(r, state)}
+		if slices.ContainsFunc(view.Sites, func(result SiteCheckResult) bool { return result.Outcome != check.Passed }) {
 			failing = append(failing, view)
 		} else {
 			passing = append(passing, view)
@@ -54,23 +54,23 @@ func getCheckBoard(_ context.Context, r *api.Reading, _ *api.None) (CheckBoard, 
 	return CheckBoard{Checks: append(failing, passing...)}, nil
 }
 
-func siteResults(r *api.Reading, of *record.State) []SiteLook {
+func siteResults(r *api.ReadContext, of *record.State) []SiteCheckResult {
 	newest := map[string]check.History{}
-	for _, state := range r.Shelf.Naming(check.KindHistory, check.FieldCheck, of.ID) {
+	for _, state := range r.Cache.Referring(check.KindHistory, check.FieldCheck, of.ID) {
 		site, history := state.Space.Site(), check.HistoryOf(state)
-		if history.Last.At.After(newest[site].Last.At) && r.Shelf.IsFor(of, check.FieldSite, site) {
+		if history.Last.At.After(newest[site].Last.At) && r.Cache.AppliesToSite(of, check.FieldSite, site) {
 			newest[site] = history
 		}
 	}
-	results := []SiteLook{}
+	results := []SiteCheckResult{}
 	for _, site := range slices.Sorted(maps.Keys(newest)) {
 		history := newest[site]
 		last, hours := history.Last, history.HoursUntil(r.AsOf)
-		if r.AsOf.Sub(last.At) > 2*check.TellEvery {
+		if r.AsOf.Sub(last.At) > 2*check.ReportInterval {
 			last.Outcome = "stale"
 		}
-		results = append(results, SiteLook{
-			Site: site, Outcome: last.Outcome, Why: last.Why, At: last.At, Took: last.Took.Milliseconds(), Certificate: last.Certificate, Hours: hours[:],
+		results = append(results, SiteCheckResult{
+			Site: site, Outcome: last.Outcome, Why: last.Reason, At: last.At, Took: last.Duration.Milliseconds(), Certificate: last.CertificateExpiry, Hours: hours[:],
 		})
 	}
 	return results

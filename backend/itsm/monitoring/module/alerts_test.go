@@ -61,8 +61,8 @@ func processAlerts(t testing.TB, p *apptest.App, source monitoringapi.SourceToke
 	waittest.For(t, "all alerts to be handled and committed", func() (any, bool) {
 		p.AwaitLists(t.Context())
 		table := p.Tables().For(alert.Kind)
-		unhandled := table.Having(map[string][]string{"handling": {alert.Unseen}})
-		unhandled = append(unhandled, table.Having(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
+		unhandled := table.Matching(map[string][]string{"handling": {alert.Unprocessed}})
+		unhandled = append(unhandled, table.Matching(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
 		pending := p.Store().PendingCount()
 		return fmt.Sprintf("%d unhandled alerts, %d tentative edits", len(unhandled), pending), len(unhandled) == 0 && pending == 0
 	})
@@ -70,7 +70,7 @@ func processAlerts(t testing.TB, p *apptest.App, source monitoringapi.SourceToke
 	if status := p.Services().Sync.Status(); status.Decisions > 0 {
 		t.Errorf("people have to decide on what the system did: %s", p.Request(t, "GET", "/conflicts", nil).Body)
 	}
-	return p.Desk().Shelf().All("incident", nil)
+	return p.Desk().Records().Find("incident", nil)
 }
 
 func alertsOf(t *testing.T, p *apptest.App, incident *record.State) monitoringapi.IncidentAlerts {
@@ -78,7 +78,7 @@ func alertsOf(t *testing.T, p *apptest.App, incident *record.State) monitoringap
 	return apptest.Get[monitoringapi.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
 }
 
-func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
+func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})
 	p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
@@ -132,7 +132,7 @@ func TestMergedIncidentsWaitForAllTheirAlerts(t *testing.T) {
 	}
 }
 
-func TestAChangeSilencesAlertsForItsTime(t *testing.T) {
+func TestChangeSilencesAlertsDuringItsWindow(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Telephony"})
 	p.Create(t, "alert_rule", apptest.Fields{"title": "Phones", "rule_when": []string{"Host = PBX*", "trunk"}, "service": service})
@@ -165,12 +165,12 @@ func TestAChangeSilencesAlertsForItsTime(t *testing.T) {
 	}
 }
 
-func TestTwoNodesThatHearOneAlertMakeOneIncident(t *testing.T) {
+func TestSameAlertOnTwoNodesOpensOneIncident(t *testing.T) {
 	first, second := apptest.NewNodePair(t)
 	source := newSource(t, first)
 	second.CatchUpWith(t, first)
 	for _, name := range []string{"alertmanager-firing", "alertmanager-resolved"} {
-		signals, _ := alert.Read([]byte(sampleAlert(t, name)))
+		signals, _ := alert.Parse([]byte(sampleAlert(t, name)))
 		origin, draftsByNode := uuid.MustParse(path.Base(source.Path)), map[*apptest.App][]record.Draft{}
 		for _, node := range []*apptest.App{first, second} { // each node prepares its edits before it sees the other's
 			draftsByNode[node], _ = monitoringservice.AlertEdits(node.Desk(), origin, node.Actor().Site, signals, node.Clock.Now())
@@ -200,7 +200,7 @@ func alertStorm(calls, each int, status string) (bodies []string) {
 	return bodies
 }
 
-func TestAStormStaysOnePage(t *testing.T) {
+func TestAlertStormIsGroupedIntoFewIncidents(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	source := newSource(t, p)
 	processAlerts(t, p, source, alertStorm(1, 30, "firing")...)
@@ -253,7 +253,7 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	}
 }
 
-func TestATechnicianSendsNoNodeAnywhere(t *testing.T) {
+func TestTechnicianCannotCreateChecksOrAlertTokens(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	source := newSource(t, ana)
 	ben.CatchUpWith(t, ana)

@@ -44,7 +44,7 @@ func (p Prober) probeHTTP(ctx context.Context, c check.Check) check.Result {
 	defer response.Body.Close()
 	result := evaluateResponse(response, c.Expected)
 	if response.TLS != nil {
-		result.Certificate = response.TLS.PeerCertificates[0].NotAfter
+		result.CertificateExpiry = response.TLS.PeerCertificates[0].NotAfter
 	}
 	return result
 }

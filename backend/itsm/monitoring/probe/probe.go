@@ -21,7 +21,7 @@ const probeTimeout = 10 * time.Second
 type Prober struct{ Roots *x509.CertPool }
 
 // Probe runs a check once, for at most ten seconds. The caller sets the result's At.
-func (p Prober) Look(ctx context.Context, c check.Check) check.Result {
+func (p Prober) Probe(ctx context.Context, c check.Check) check.Result {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	run := map[string]func(context.Context, check.Check) check.Result{check.HTTP: p.probeHTTP, check.TCP: probeTCP, check.DNS: probeDNS, check.Ping: probePing}[c.Method]
@@ -30,13 +30,13 @@ func (p Prober) Look(ctx context.Context, c check.Check) check.Result {
 	}
 	began := time.Now()
 	result := run(ctx, c)
-	result.Took = time.Since(began)
+	result.Duration = time.Since(began)
 	return result
 }
 
-func unknown(reason string) check.Result { return check.Result{Outcome: check.Unknown, Why: reason} }
+func unknown(reason string) check.Result { return check.Result{Outcome: check.Unknown, Reason: reason} }
 
-func failed(reason string) check.Result { return check.Result{Outcome: check.Failed, Why: reason} }
+func failed(reason string) check.Result { return check.Result{Outcome: check.Failed, Reason: reason} }
 
 const (
 	timeoutMessage     = "Nothing answers in time."

@@ -34,7 +34,7 @@ func nameServer(t *testing.T) string {
 	return socket.LocalAddr().String()
 }
 
-func TestWhatALookFinds(t *testing.T) {
+func TestProbeOutcomes(t *testing.T) {
 	pages := http.NewServeMux()
 	plain, secure, gone := httptest.NewServer(pages), httptest.NewTLSServer(pages), httptest.NewServer(pages)
 	defer plain.Close()
@@ -56,20 +56,20 @@ func TestWhatALookFinds(t *testing.T) {
 		{check.DNS, name, "192.0.2.7", "passed"},
 		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage},
 	} {
-		if got := (Prober{}).Look(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(got.Outcome+" "+got.Why, c.want) {
+		if got := (Prober{}).Probe(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(got.Outcome+" "+got.Reason, c.want) {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}
 	trusting := Prober{Roots: x509.NewCertPool()}
 	trusting.Roots.AddCert(secure.Certificate())
-	if got := trusting.Look(t.Context(), check.Check{Method: check.HTTP, Target: secure.URL}); !got.Certificate.Equal(secure.Certificate().NotAfter) {
+	if got := trusting.Probe(t.Context(), check.Check{Method: check.HTTP, Target: secure.URL}); !got.CertificateExpiry.Equal(secure.Certificate().NotAfter) {
 		t.Errorf("the certificate: %+v", got)
 	}
 }
 
 // A node that may not ping reports an unknown outcome, never a failure.
-func TestThisComputerAnswersAPing(t *testing.T) {
-	got := Prober{}.Look(t.Context(), check.Check{Method: check.Ping, Target: "127.0.0.1"})
+func TestPingLoopback(t *testing.T) {
+	got := Prober{}.Probe(t.Context(), check.Check{Method: check.Ping, Target: "127.0.0.1"})
 	raw, forbidden := net.ListenPacket("ip4:icmp", "127.0.0.1")
 	if forbidden == nil {
 		raw.Close()

@@ -20,7 +20,7 @@ const actionAlert = "alert"
 // clears one alert, and needs no leader. Creating and counting are separate edits, because if two nodes receive the same signal, only
 // one creation takes effect.
 func AlertEdits(d *desk.Desk, origin record.ID, site string, signals []alert.Signal, now time.Time) ([]record.Draft, error) {
-	h := &signalRecorder{desk: d, records: d.Shelf(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now, created: map[record.ID]*record.State{}}
+	h := &signalRecorder{desk: d, records: d.Records(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now, created: map[record.ID]*record.State{}}
 	for i := range signals {
 		if err := h.add(&signals[i]); err != nil {
 			return nil, err
@@ -32,7 +32,7 @@ func AlertEdits(d *desk.Desk, origin record.ID, site string, signals []alert.Sig
 // signalRecorder collects the edits for the signals of one call.
 type signalRecorder struct {
 	desk    *desk.Desk
-	records *desk.Shelf
+	records *desk.RecordCache
 	origin  record.ID
 	site    string
 	sites   []string
@@ -44,10 +44,10 @@ type signalRecorder struct {
 // add finds or creates the alert that a signal is about, and counts or clears it.
 func (h *signalRecorder) add(s *alert.Signal) error {
 	start, end := s.Times(h.now)
-	series := []string{s.SeriesAt(h.origin).String()}
-	firing := h.records.All(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
-	id := s.RecordAt(h.origin, h.now)
-	target := cmp.Or(h.created[id], h.records.One(id))
+	series := []string{s.SeriesID(h.origin).String()}
+	firing := h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
+	id := s.AlertID(h.origin, h.now)
+	target := cmp.Or(h.created[id], h.records.Get(id))
 	switch {
 	case s.Occurrence != "":
 		// the end of earlier occurrences was lost
@@ -70,7 +70,7 @@ func (h *signalRecorder) add(s *alert.Signal) error {
 	case target.Archived:
 	case !s.Clear:
 		h.write(target, record.Mutation{Op: record.OpCount, Record: target.ID, Field: alert.FieldCount, Delta: 1})
-	case h.created[id] != nil || alert.Fires(target):
+	case h.created[id] != nil || alert.IsFiring(target):
 		h.write(target, clearMutation(target, end))
 	}
 	return nil
@@ -82,7 +82,7 @@ func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.
 	if at.IsZero() {
 		return nil
 	}
-	for _, one := range h.records.All(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
+	for _, one := range h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
 		if one.Time(trait.FieldEnd).After(at) {
 			return one
 		}
@@ -108,7 +108,7 @@ func clearMutation(one *record.State, at time.Time) record.Mutation {
 		Op: record.OpTransition, Record: one.ID, Field: trait.FieldStatus, From: alert.Firing, Value: record.Text(alert.Cleared),
 		With: []record.Pair{{Field: trait.FieldEnd, Value: record.Instant(clock.At(at))}},
 	}
-	one.Complete(&m)
+	one.FillSeen(&m)
 	return m
 }
 
@@ -118,11 +118,11 @@ func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 		site = h.site
 	}
 	start, end := s.Times(h.now)
-	draft, _, err := h.desk.DraftOf(desk.Actor{Site: site}, desk.Creation{ID: id, Kind: alert.Kind, Action: actionAlert, Fields: map[string]record.Value{
+	draft, _, err := h.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{ID: id, Kind: alert.Kind, Action: actionAlert, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text), trait.FieldStart: record.Instant(clock.At(start)),
-		alert.FieldOrigin: record.Ref(h.origin), alert.FieldHost: record.Text(s.Host), alert.FieldUnlisted: record.Integer(int64(s.Unlisted)),
-		alert.FieldSeries: record.Text(s.SeriesAt(h.origin).String()), alert.FieldGroup: record.Text(site + " " + s.GroupAt(h.origin).String()),
-		alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unseen),
+		alert.FieldOrigin: record.Ref(h.origin), alert.FieldHost: record.Text(s.Host), alert.FieldOmitted: record.Integer(int64(s.Omitted)),
+		alert.FieldSeries: record.Text(s.SeriesID(h.origin).String()), alert.FieldGroup: record.Text(site + " " + s.GroupID(h.origin).String()),
+		alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unprocessed),
 		alert.FieldService: record.Ref(s.Service), alert.FieldAsset: record.Ref(s.Asset), trait.FieldTeam: record.Ref(s.Team),
 	}})
 	h.created[id] = &record.State{ID: id, Space: draft.Space}
@@ -136,5 +136,5 @@ func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 // isAlertEditObsolete reports whether another node has already created or cleared an alert.
 func isAlertEditObsolete(state *record.State, e *record.Edit) bool {
 	op := e.Mutations[0].Op
-	return state != nil && (op == record.OpCreate || state.Space != e.Space || op == record.OpTransition && !alert.Fires(state))
+	return state != nil && (op == record.OpCreate || state.Space != e.Space || op == record.OpTransition && !alert.IsFiring(state))
 }

@@ -23,7 +23,7 @@ import (
 type alertIntake struct {
 	mu        sync.Mutex
 	matcher   alert.Matcher
-	revisions map[string]query.Edition // of the lists that the matcher was built from, by kind
+	revisions map[string]query.Version // of the lists that the matcher was built from, by kind
 }
 
 // AuthorizeAlertSource returns the committed record of an alert source. It fails with fault.Forbidden if there is no such source, or if
@@ -35,7 +35,7 @@ func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.Sta
 	if err != nil {
 		return nil, err
 	}
-	if !alert.Admits(alert.KindSource, state, token, env.Now()) {
+	if !alert.IsTokenValid(alert.KindSource, state, token, env.Now()) {
 		return nil, fault.New(fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.")
 	}
 	return state, nil
@@ -54,7 +54,7 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 		return err
 	}
 	for i := range signals {
-		signals[i].Meaning = matcher.Meaning(&signals[i], origin)
+		signals[i].Classification = matcher.Classify(&signals[i], origin)
 	}
 	drafts, err := AlertEdits(env.Desk, origin.ID, site, signals, env.Now())
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
@@ -68,10 +68,10 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 // currentMatcher returns a matcher with the committed alert rules and the listed names of assets and services. It rebuilds only what
 // has changed.
 func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
-	m, records := &in.matcher, env.Desk.AgreedShelf()
+	m, records := &in.matcher, env.Desk.CommittedRecords()
 	if in.hasChanged(env.Tables.For(alert.KindRule)) {
 		m.Rules = nil
-		for _, rule := range records.All(alert.KindRule, nil) {
+		for _, rule := range records.Find(alert.KindRule, nil) {
 			m.Rules = append(m.Rules, alert.RuleOf(rule))
 		}
 	}
@@ -90,18 +90,18 @@ func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error
 // hasChanged reports whether a list has changed since the last call for it.
 func (in *alertIntake) hasChanged(table *query.Table) bool {
 	if in.revisions == nil {
-		in.revisions = map[string]query.Edition{}
+		in.revisions = map[string]query.Version{}
 	}
-	kind, now := table.Kinds()[0], table.Edition()
+	kind, now := table.Kinds()[0], table.Version()
 	before := in.revisions[kind]
 	in.revisions[kind] = now
 	return before != now
 }
 
 // activeNames indexes the titles of a table's open and paused records.
-func activeNames(table *query.Table) alert.Names {
-	names := alert.Names{}
-	for _, id := range table.Having(map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+func activeNames(table *query.Table) alert.NameIndex {
+	names := alert.NameIndex{}
+	for _, id := range table.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
 		if row, listed := table.Row(id); listed {
 			names.Add(row.Title, id)
 		}

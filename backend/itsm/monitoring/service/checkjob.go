@@ -39,8 +39,8 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	runner := scheduler.State[checkRunner](env)
 	runner.mu.Lock()
 	defer runner.mu.Unlock()
-	records, site, now := env.Desk.AgreedShelf(), env.Site(), env.Now()
-	checks, before := records.All(check.Kind, nil), runner.watches
+	records, site, now := env.Desk.CommittedRecords(), env.Site(), env.Now()
+	checks, before := records.Find(check.Kind, nil), runner.watches
 	runner.watches = map[record.ID]*check.Watch{}
 	if len(checks)+len(before) == 0 || !isSiteProber(env, site, records) {
 		return records.Err()
@@ -48,15 +48,15 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	var looking sync.WaitGroup
 	turns, errs := make(chan struct{}, maxConcurrentProbes), make([]error, len(checks))
 	for i, state := range checks {
-		if !records.IsFor(state, check.FieldSite, site) {
+		if !records.AppliesToSite(state, check.FieldSite, site) {
 			continue
 		}
 		watch := before[state.ID]
-		if watch == nil || watch.Check != check.Of(state) {
-			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(records.One(historyID(env, state.ID, site)))}
+		if watch == nil || watch.Check != check.FromRecord(state) {
+			watch = &check.Watch{Check: check.FromRecord(state), Site: site, History: check.HistoryOf(records.Get(historyID(env, state.ID, site)))}
 		}
 		delete(before, state.ID)
-		if runner.watches[state.ID] = watch; watch.Due(now) {
+		if runner.watches[state.ID] = watch; watch.IsDue(now) {
 			turns <- struct{}{}
 			looking.Go(func() {
 				defer func() { <-turns }()
@@ -66,21 +66,21 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	}
 	looking.Wait()
 	for id, watch := range before { // archived or moved to another site since the last run
-		if state := records.One(id); state != nil {
-			errs = append(errs, RecordSignals(ctx, env, state, site, watch.Ended()))
+		if state := records.Get(id); state != nil {
+			errs = append(errs, RecordSignals(ctx, env, state, site, watch.ClearSignals()))
 		}
 	}
 	return errors.Join(append(errs, records.Err())...)
 }
 
 // isSiteProber reports whether this node has the lowest id among the connected nodes of a site. Only that one runs the site's checks.
-func isSiteProber(env *scheduler.Env, site string, records *desk.Shelf) bool {
+func isSiteProber(env *scheduler.Env, site string, records *desk.RecordCache) bool {
 	own := env.Device
 	for _, peer := range env.ConnectedNodes() {
 		if bytes.Compare(peer[:], own[:]) > 0 {
 			continue
 		}
-		if cmp.Or(identity.SitesOf(records.One(identity.DeviceRecord(peer)))...) == site {
+		if cmp.Or(identity.SitesOf(records.Get(identity.DeviceRecord(peer)))...) == site {
 			return false
 		}
 	}
@@ -94,12 +94,12 @@ func historyID(env *scheduler.Env, id record.ID, site string) record.ID {
 
 // runCheck probes one check. If the result is worth reporting, it records the signals, the history and the day's measurement.
 func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watch *check.Watch, now time.Time) error {
-	result := probe.Prober{}.Look(ctx, watch.Check)
+	result := probe.Prober{}.Probe(ctx, watch.Check)
 	if ctx.Err() != nil { // the node is shutting down; the check has not failed
 		return nil
 	}
 	result.At = now
-	signals, tell := watch.Take(result)
+	signals, tell := watch.Observe(result)
 	if !tell {
 		return nil
 	}
@@ -109,22 +109,22 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 	id := historyID(env, state.ID, watch.Site)
 	system := desk.Actor{Site: watch.Site}
 	kept, err := env.Desk.Create(ctx, system, desk.Creation{
-		ID: id, Kind: check.KindHistory, Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldLooks: watch.Value()},
+		ID: id, Kind: check.KindHistory, Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldResults: watch.Value()},
 	})
-	if err == nil && !kept.Shown(check.FieldLooks).Equal(watch.Value()) {
-		_, err = env.Desk.Change(ctx, system, desk.Intent{Record: id, Mutations: []record.Mutation{kept.Setting(check.FieldLooks, watch.Value())}})
+	if err == nil && !kept.Shown(check.FieldResults).Equal(watch.Value()) {
+		_, err = env.Desk.Edit(ctx, system, desk.Intent{Record: id, Mutations: []record.Mutation{kept.SetMutation(check.FieldResults, watch.Value())}})
 	}
 	if err != nil {
 		return err
 	}
-	watch.Told()
+	watch.MarkReported()
 	took := slices.DeleteFunc(slices.Sorted(slices.Values(watch.Hours[:])), func(milliseconds int) bool { return milliseconds <= 0 })
 	if len(took) == 0 || len(state.Shown(alert.FieldService)) == 0 {
 		return nil
 	}
 	// One measurement a day outlives the history: the median of its hours.
 	_, err = env.Desk.Create(ctx, system, desk.Creation{
-		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionKeep, Fields: map[string]record.Value{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionUpsert, Fields: map[string]record.Value{
 			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
 			reporting.FieldMeasuredAt: record.Instant(clock.At(now)), reporting.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
 		},

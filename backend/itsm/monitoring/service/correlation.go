@@ -34,7 +34,7 @@ type Correlation struct {
 type correlationPass struct {
 	Correlation
 	desk    *desk.Desk
-	records *desk.Shelf // committed records
+	records *desk.RecordCache // committed records
 	drafts  []record.Draft
 	sites   map[record.Space]*siteIncidents
 	open    []string
@@ -42,7 +42,7 @@ type correlationPass struct {
 
 // correlateAlerts returns the next system edits about alerts, or none if there is nothing left to do.
 func correlateAlerts(d *desk.Desk, params Correlation) ([]record.Draft, error) {
-	c := &correlationPass{Correlation: params, desk: d, records: d.AgreedShelf(), sites: map[record.Space]*siteIncidents{}}
+	c := &correlationPass{Correlation: params, desk: d, records: d.CommittedRecords(), sites: map[record.Space]*siteIncidents{}}
 	steps := []func() error{c.assignNewAlerts, c.settleClearedAlerts}
 	if params.Sweep {
 		steps = slices.Insert(steps, 0, c.sweep)
@@ -64,7 +64,7 @@ func (c *correlationPass) nextAlerts(handling, status string) (found []*record.S
 			if len(found) == maxAlertsPerPass {
 				return found
 			}
-			if one := c.records.One(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling && one.Shown(trait.FieldStatus).AsText() == status {
+			if one := c.records.Get(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling && one.Shown(trait.FieldStatus).AsText() == status {
 				found = append(found, one)
 			}
 		}
@@ -77,12 +77,12 @@ func (c *correlationPass) propose(space record.Space, mutations ...record.Mutati
 }
 
 func setHandling(one *record.State, handling string) record.Mutation {
-	return one.Setting(alert.FieldHandling, record.Text(handling))
+	return one.SetMutation(alert.FieldHandling, record.Text(handling))
 }
 
 // silencingChange returns the change whose window covers an alert's asset or service, or zero.
 func (c *correlationPass) silencingChange(one *record.State) record.ID {
-	meaning := alert.MeaningOf(one)
+	meaning := alert.ClassificationOf(one)
 	return cmp.Or(c.Silence(meaning.Asset), c.Silence(meaning.Service))
 }
 
@@ -91,14 +91,14 @@ func (c *correlationPass) silencingChange(one *record.State) record.ID {
 func (c *correlationPass) assignNewAlerts() error {
 	groups := map[string]*alertGroup{}
 	var all []*alertGroup
-	for _, one := range slices.Concat(c.nextAlerts(alert.Unseen, alert.Firing), c.nextAlerts(alert.Unseen, alert.Cleared)) {
+	for _, one := range slices.Concat(c.nextAlerts(alert.Unprocessed, alert.Firing), c.nextAlerts(alert.Unprocessed, alert.Cleared)) {
 		if change := c.silencingChange(one); change != (record.ID{}) {
-			c.propose(one.Space, setHandling(one, alert.Silenced), one.Setting(alert.FieldSilencedBy, record.Ref(change)))
+			c.propose(one.Space, setHandling(one, alert.Silenced), one.SetMutation(alert.FieldSilencedBy, record.Ref(change)))
 			continue
 		}
 		group, informs := one.Shown(alert.FieldGroup).AsText(), one.Shown(alert.FieldSeverity).AsText() == alert.Info
 		if groups[group] == nil {
-			groups[group] = c.groupFor(one, alert.Fires(one) && !informs)
+			groups[group] = c.groupFor(one, alert.IsFiring(one) && !informs)
 		}
 		g := groups[group]
 		if g == nil || informs {
@@ -122,7 +122,7 @@ func (c *correlationPass) settleClearedAlerts() error {
 	byIncident := map[*record.State][]*record.State{}
 	var incidents []*record.State
 	for _, one := range c.nextAlerts(alert.Reported, alert.Cleared) {
-		incident := c.followMerges(c.records.One(one.Shown(alert.FieldIncident).AsRef()))
+		incident := c.followMerges(c.records.Get(one.Shown(alert.FieldIncident).AsRef()))
 		if !c.isUnresolved(incident) || incident.Space != one.Space {
 			c.propose(one.Space, setHandling(one, alert.Settled))
 			continue
@@ -148,7 +148,7 @@ func (c *correlationPass) settleClearedAlerts() error {
 func (c *correlationPass) followMerges(incident *record.State) *record.State {
 	for met := map[record.ID]bool{}; incident != nil && !met[incident.ID]; {
 		met[incident.ID] = true
-		incident = cmp.Or(c.records.One(c.desk.MergedInto(incident)), incident)
+		incident = cmp.Or(c.records.Get(c.desk.MergedInto(incident)), incident)
 	}
 	return incident
 }
@@ -165,16 +165,16 @@ func (c *correlationPass) isUnresolved(incident *record.State) bool {
 // sweep reports alerts again that outlast their change window, or that their tool repeats after their incident has ended. It clears
 // stale ones.
 func (c *correlationPass) sweep() error {
-	for _, one := range c.records.All(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
-		incident, lastSignal := c.followMerges(c.records.One(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
+	for _, one := range c.records.Find(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
+		incident, lastSignal := c.followMerges(c.records.Get(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
 		switch handling := one.Shown(alert.FieldHandling).AsText(); {
-		case !alert.Fires(one), handling == alert.Unseen, c.isUnresolved(incident):
+		case !alert.IsFiring(one), handling == alert.Unprocessed, c.isUnresolved(incident):
 		case handling == alert.Silenced:
 			if c.silencingChange(one) == (record.ID{}) {
-				c.propose(one.Space, setHandling(one, alert.Unseen), one.Setting(alert.FieldSilencedBy, nil))
+				c.propose(one.Space, setHandling(one, alert.Unprocessed), one.SetMutation(alert.FieldSilencedBy, nil))
 			}
 		case handling == alert.Reported && incident != nil && lastSignal > incident.Changed.At:
-			c.propose(one.Space, setHandling(one, alert.Unseen))
+			c.propose(one.Space, setHandling(one, alert.Unprocessed))
 		case c.Now.Sub(lastSignal.Time()) >= staleAlertAge:
 			c.propose(one.Space, setHandling(one, alert.Settled), clearMutation(one, max(lastSignal, cmp.Or(incident, one).Changed.At).Time()))
 		}

@@ -67,7 +67,7 @@ func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]r
 	if env.Tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
 		return nil, nil
 	}
-	now, records := env.Now(), env.Desk.AgreedShelf()
+	now, records := env.Now(), env.Desk.CommittedRecords()
 	silences := sync.OnceValue(func() map[record.ID]record.ID { return silencedRecords(env, records, now) })
 	drafts, err := correlateAlerts(env.Desk, Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
 	return drafts, cmp.Or(err, records.Err())
@@ -75,9 +75,9 @@ func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]r
 
 // silencedRecords maps each asset and service that an approved change affects right now, directly or through dependencies, to that
 // change.
-func silencedRecords(env *scheduler.Env, records *desk.Shelf, now time.Time) map[record.ID]record.ID {
+func silencedRecords(env *scheduler.Env, records *desk.RecordCache, now time.Time) map[record.ID]record.ID {
 	silenced := map[record.ID]record.ID{}
-	for _, one := range records.All(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {
+	for _, one := range records.Find(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {
 		if now.Before(one.Time(trait.FieldStart)) || !now.Before(one.Time(trait.FieldEnd)) || one.Shown(change.FieldOnHold).AsFlag() {
 			continue
 		}

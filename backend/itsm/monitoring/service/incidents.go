@@ -44,8 +44,8 @@ type siteIncidents struct {
 // groupFor returns the group that an alert joins. It returns nil if the alert's group has no incident and mayCreate is false.
 func (c *correlationPass) groupFor(one *record.State, mayCreate bool) *alertGroup {
 	for _, id := range c.desk.Having(alert.Kind, map[string][]string{alert.FieldGroup: {one.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents()}) {
-		if sibling := c.records.One(id); sibling != nil {
-			if incident := c.records.One(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) && incident.Space == one.Space {
+		if sibling := c.records.Get(id); sibling != nil {
+			if incident := c.records.Get(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) && incident.Space == one.Space {
 				return &alertGroup{incident: incident}
 			}
 		}
@@ -68,7 +68,7 @@ func (c *correlationPass) openIncidents() []string {
 	}
 	c.open = []string{record.ID{}.String()}
 	phases := []string{string(workflow.Open), string(workflow.Paused), desk.PhaseMerged}
-	for _, incident := range c.records.All(ticket.Incident, map[string][]string{trait.FieldTags: {alertTag}, query.FacetPhase: phases}) {
+	for _, incident := range c.records.Find(ticket.Incident, map[string][]string{trait.FieldTags: {alertTag}, query.FacetPhase: phases}) {
 		c.open = append(c.open, incident.ID.String())
 		if c.Now.Sub(incident.Created.At.Time()) >= stormTime || !c.isUnresolved(incident) {
 			continue
@@ -97,14 +97,14 @@ func (c *correlationPass) proposeGroup(g *alertGroup) error {
 	if g.incident != nil {
 		id, mutations = g.incident.ID, escalate(c.desk, g.incident, first)
 	} else {
-		draft, made, err := c.desk.DraftOf(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
+		draft, made, err := c.desk.CreationDraft(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
 		if err != nil {
 			return err
 		}
 		id, mutations = made, draft.Mutations
 	}
 	for _, one := range g.alerts {
-		mutations = append(mutations, setHandling(one, alert.Reported), one.Setting(alert.FieldIncident, record.Ref(id)))
+		mutations = append(mutations, setHandling(one, alert.Reported), one.SetMutation(alert.FieldIncident, record.Ref(id)))
 	}
 	c.propose(first.Space, mutations...)
 	return nil
@@ -115,7 +115,7 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	first := g.alerts[0]
 	fields, tags := impactAndUrgency(c.desk, first), []record.Value{record.Text(alertTag)}
 	fields[ticket.FieldChannel] = record.Text("monitoring")
-	if origin := c.records.One(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
+	if origin := c.records.Get(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
 		fields[trait.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
 	if g.storm {
@@ -128,7 +128,7 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	}
 	var links []record.Value
 	for _, one := range g.alerts {
-		asset := record.Link{As: link.Affects, To: alert.MeaningOf(one).Asset}
+		asset := record.Link{As: link.Affects, To: alert.ClassificationOf(one).Asset}
 		if asset.To != (record.ID{}) && len(links) < maxAlertAssets && !slices.ContainsFunc(links, asset.Value().Equal) {
 			links = append(links, asset.Value())
 		}
@@ -154,8 +154,8 @@ func escalate(d *desk.Desk, incident, one *record.State) (mutations []record.Mut
 	values := impactAndUrgency(d, one)
 	for _, name := range desk.PriorityInputs {
 		chosen := slices.ContainsFunc(incident.Fields[name].Values, func(held record.Held) bool { return held.Author != record.ID{} })
-		if value := values[name]; alert.Fires(one) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
-			mutations = append(mutations, incident.Setting(name, value))
+		if value := values[name]; alert.IsFiring(one) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
+			mutations = append(mutations, incident.SetMutation(name, value))
 		}
 	}
 	return mutations
@@ -175,9 +175,9 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 		return nil, err
 	}
 	people := editorsOf(family...)
-	if step, resolves := ticketservice.ResolveAsAnswered(d, incident, incident, ticketservice.PartsAnswer{Text: message, Resolve: "went_away"}); resolves && len(people) == 0 {
+	if step, resolves := ticketservice.ResolveChild(d, incident, incident, ticketservice.ChildReply{Text: message, Resolve: "went_away"}); resolves && len(people) == 0 {
 		step.Record, step.From = incident.ID, incident.Shown(trait.FieldStatus).AsText()
-		incident.Complete(&step)
+		incident.FillSeen(&step)
 		return []record.Mutation{step}, nil
 	}
 	note, err := d.NewEntry(incident, trait.FieldNotes, message)

@@ -13,7 +13,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(alert.Kinds(), check.Kinds()),
-		Workflows: alert.Lifecycles(),
+		Workflows: alert.Workflows(),
 		Actions: map[string]desk.SystemAction{
 			actionAlert: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isAlertEditObsolete(c.State, c.Edit), nil }},
 			actionCorrelate: {

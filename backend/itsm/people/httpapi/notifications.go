@@ -41,21 +41,21 @@ const maxNotificationAge = 24 * time.Hour
 const maxRecordsScanned = 100
 
 func (s routes) registerNotifications(router huma.API) {
-	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReading(s.Server, listNotifications))
-	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReading(s.Server, putPreferences))
+	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReadContext(s.Server, listNotifications))
+	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReadContext(s.Server, putPreferences))
 }
 
-func listNotifications(_ context.Context, r *api.Reading, _ *api.None) (Notifications, error) {
-	me := r.Shelf.One(r.Actor.Person)
-	all := Notifications{Wishes: notification.WishesOf(me), Email: identity.Address(me), News: []Notification{}}
-	all.Quiet = all.Wishes.Holds(notification.Reply, r.AsOf)
+func listNotifications(_ context.Context, r *api.ReadContext, _ *api.None) (Notifications, error) {
+	me := r.Cache.Get(r.Actor.Person)
+	all := Notifications{Wishes: notification.PreferencesOf(me), Email: identity.Address(me), News: []Notification{}}
+	all.Quiet = all.Wishes.IsHeldBack(notification.Reply, r.AsOf)
 	for _, row := range recentRowsForActor(r) {
-		state := r.Shelf.One(row.ID)
+		state := r.Cache.Get(row.ID)
 		if state == nil {
 			continue
 		}
-		for _, one := range slices.Backward(notification.On(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
+		for _, one := range slices.Backward(notification.ForRecord(state, r.Desk.PhaseOf(state))) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge && one.Occasion != notification.SLAWarning && !notification.IsForRequester(one.Occasion) {
 				by := r.Desk.NameOf(one.Author)
 				all.News = append(all.News, Notification{one.Key(), *r.Ref(state.ID), one.Category(), by, one.At.Time()})
 				break
@@ -66,15 +66,15 @@ func listNotifications(_ context.Context, r *api.Reading, _ *api.None) (Notifica
 }
 
 // recentRowsForActor returns the recently edited records that refer to the actor, and all rotas, newest first.
-func recentRowsForActor(r *api.Reading) (rows []query.Row) {
+func recentRowsForActor(r *api.ReadContext) (rows []query.Row) {
 	for _, field := range []string{trait.FieldAssignee, trait.FieldWatchers, trait.FieldMentioned, trait.FieldDeciders} {
-		for _, id := range r.Tables.Naming(field, r.Actor.Person) {
+		for _, id := range r.Tables.ReferringTo(field, r.Actor.Person) {
 			if row, listed := r.Tables.Row(id); listed && r.AsOf.Sub(row.Changed.Time()) < maxNotificationAge {
 				rows = append(rows, row)
 			}
 		}
 	}
-	for _, id := range r.Tables.For(rota.Kind).Having(nil) { // including rotas that the actor has just left
+	for _, id := range r.Tables.For(rota.Kind).Matching(nil) { // including rotas that the actor has just left
 		if row, listed := r.Tables.Row(id); listed {
 			rows = append(rows, row)
 		}
@@ -86,11 +86,11 @@ func recentRowsForActor(r *api.Reading) (rows []query.Row) {
 	return rows[:min(len(rows), maxRecordsScanned)]
 }
 
-func putPreferences(ctx context.Context, r *api.Reading, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
+func putPreferences(ctx context.Context, r *api.ReadContext, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
 	me, missing := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	_, err := r.ZoneByName(in.Body.Zone)
 	if err = cmp.Or(missing, err); err == nil {
-		_, err = r.Edit(ctx, me.ID, "edit", me.Setting(identity.FieldWishes, in.Body.Value()))
+		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldNotificationPreferences, in.Body.Value()))
 	}
 	return in.Body, err
 }

@@ -31,10 +31,10 @@ type OnCall struct {
 
 // RotaView is one rota.
 type RotaView struct {
-	Rota   api.LinkedView `json:"rota"`
-	Zone   string         `json:"zone" doc:"the effective time zone; UTC if the rota's is unknown"`
-	Chain  []api.Ref      `json:"chain" doc:"the current escalation order"`
-	Shifts []ShiftView    `json:"shifts"`
+	Rota   api.RecordSummary `json:"rota"`
+	Zone   string            `json:"zone" doc:"the effective time zone; UTC if the rota's is unknown"`
+	Chain  []api.Ref         `json:"chain" doc:"the current escalation order"`
+	Shifts []ShiftView       `json:"shifts"`
 
 	Members   []api.Ref  `json:"members" doc:"the active ones in their order, as last edited"`
 	ChangesAt *time.Time `json:"changesAt,omitempty" doc:"the hand-over from which the last edit applies, while that lies ahead"`
@@ -58,30 +58,30 @@ type rotationOrderInput struct {
 }
 
 func (s routes) registerOnCall(router huma.API) {
-	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReading(s.Server, getOnCall))
+	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReadContext(s.Server, getOnCall))
 	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
-		api.WithReading(s.Server, setRotationOrder))
+		api.WithReadContext(s.Server, setRotationOrder))
 	api.HandleDownload(router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", api.WithDocument(s.Server, onCallCalendar))
 }
 
-func getOnCall(_ context.Context, r *api.Reading, _ *api.None) (OnCall, error) {
+func getOnCall(_ context.Context, r *api.ReadContext, _ *api.None) (OnCall, error) {
 	return onCallBetween(r, r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
 }
 
-func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
+func onCallBetween(r *api.ReadContext, from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
-	for _, state := range r.Shelf.All(rota.Kind, nil) {
-		rotation := peopleservice.RotaOf(r.Shelf, state, r.AsOf)
+	for _, state := range r.Cache.Find(rota.Kind, nil) {
+		rotation := peopleservice.RotaOf(r.Cache, state, r.AsOf)
 		latest := rotation.Latest()
-		one := RotaView{Rota: r.LinkedView(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
+		one := RotaView{Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
 		for _, person := range latest.Members {
 			one.Members = append(one.Members, *r.Ref(person))
 		}
 		if latest.From.After(r.AsOf) {
 			one.ChangesAt = &latest.From
 		}
-		for _, person := range rotation.Chain(r.AsOf) {
+		for _, person := range rotation.EscalationChain(r.AsOf) {
 			one.Chain = append(one.Chain, *r.Ref(person))
 		}
 		for _, shift := range rotation.Shifts(from, to) {
@@ -89,12 +89,12 @@ func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
 		}
 		view.Rotas = append(view.Rotas, one)
 	}
-	nobody, several := rota.Coverage(all, from, to)
+	nobody, several := rota.GapsAndOverlaps(all, from, to)
 	view.Gaps, view.Overlaps = spanViews(nobody), spanViews(several)
 	return view
 }
 
-func setRotationOrder(ctx context.Context, r *api.Reading, in *rotationOrderInput) (api.RecordView, error) {
+func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrderInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, rota.Kind, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
@@ -108,8 +108,8 @@ func setRotationOrder(ctx context.Context, r *api.Reading, in *rotationOrderInpu
 			return api.RecordView{}, fault.New(fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.")
 		}
 	}
-	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.Setting(rota.FieldOrder, rota.Order(order))}}
-	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, edit))
+	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation(rota.FieldOrder, rota.EncodeOrder(order))}}
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, edit))
 }
 
 // describeRotationOrder names the members in a value of rota.FieldOrder.
@@ -118,7 +118,7 @@ func describeRotationOrder(v *api.Services, field string, value record.Value) (s
 		return "", false
 	}
 	var names []string
-	for _, id := range rota.OrderIn(value) {
+	for _, id := range rota.DecodeOrder(value) {
 		names = append(names, v.Desk.NameOf(id))
 	}
 	return strings.Join(names, ", "), true
@@ -132,7 +132,7 @@ func spanViews(spans []sla.Span) []ShiftView {
 	return views
 }
 
-func onCallCalendar(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
+func onCallCalendar(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	var events []icalendar.Event
 	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
 		for _, shift := range one.Shifts {

@@ -20,7 +20,7 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 )
 
-func TestQuietHoursHoldAllButACall(t *testing.T) {
+func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p, now := o.App, o.Clock.Now().UTC()
 	me := p.Actor().Person.String()
@@ -46,11 +46,11 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		call = out[0].ID
 		apptest.AssertContains(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
-	if got := apptest.Get[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.CallOut {
+	if got := apptest.Get[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.Page {
 		t.Errorf("%+v", got)
 	}
 	o.Receive(t, integrationtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
-	apptest.AssertContains(t, p.Desk().Shelf().One(uuid.MustParse(critical)).Ref("assignee").String(), ben)
+	apptest.AssertContains(t, p.Desk().Records().Get(uuid.MustParse(critical)).Ref("assignee").String(), ben)
 	o.Clock.Advance(time.Hour)
 	waittest.For(t, "at least 7 sent deliveries", func() (any, bool) {
 		count := o.CountDeliveries("sent")

@@ -11,7 +11,7 @@ import (
 
 // FromMergeTarget returns the notices that the requester and the watchers of a merged ticket get from the ticket that it was merged
 // into: the agents' replies since the merge, and for the requester the outcome. What other requesters write is never passed on.
-func Through(merged, target *record.State, targetPhase string, since clock.Stamp) []Notice {
+func FromMergeTarget(merged, target *record.State, targetPhase string, since clock.Stamp) []Notice {
 	if merged.Archived || target.Archived {
 		return nil
 	}
@@ -19,7 +19,7 @@ func Through(merged, target *record.State, targetPhase string, since clock.Stamp
 	requester := merged.Ref(trait.FieldCaller)
 	watchers := slices.DeleteFunc(merged.Refs(trait.FieldWatchers), func(id record.ID) bool { return id == requester })
 	for _, item := range SharedReplies(target, since) {
-		if ticket.Admits(ticket.AudienceOf(target.ID, item), merged.ID) {
+		if ticket.AudienceIncludes(ticket.AudienceOf(target.ID, item), merged.ID) {
 			all.add(noticeForEntry(target, item, Answer), requester)
 			all.add(noticeForEntry(target, item, Reply), watchers...)
 		}
@@ -31,15 +31,15 @@ func Through(merged, target *record.State, targetPhase string, since clock.Stamp
 // SharedReplies returns the replies on a ticket that also address the requesters of a ticket merged into it at the given time.
 func SharedReplies(target *record.State, since clock.Stamp) []record.Item {
 	replies := target.Fields[trait.FieldReplies].Items
-	retracted := trait.TakenBack(replies)
+	retracted := trait.Retracted(replies)
 	return slices.DeleteFunc(slices.Clone(replies), func(item record.Item) bool {
 		_, void := retracted[item.ID]
-		return void || item.When() < since || item.Value.AsNamed()[trait.ItemOutside].AsFlag()
+		return void || item.When() < since || item.Value.AsNamed()[trait.ItemExternal].AsFlag()
 	})
 }
 
 // DedupKey is equal for all notices that tell one person the same thing, in whichever role and through whichever ticket.
-func (n *Notice) Topic() string {
+func (n *Notice) DedupKey() string {
 	same := *n
 	if same.Occasion == Reply {
 		same.Occasion = Answer

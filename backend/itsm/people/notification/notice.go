@@ -18,13 +18,13 @@ import (
 
 // Occasions for notifying the people who work on a record.
 const (
-	Assigned = "assigned"
-	Reply    = "reply"
-	Mention  = "mention"
-	Approval = "approval"
-	Clock    = "clock"
-	Shifts   = "shifts"   // the person's on-call shifts have changed
-	CallOut  = "call_out" // cannot be switched off and ignores quiet hours
+	Assigned   = "assigned"
+	Reply      = "reply"
+	Mention    = "mention"
+	Approval   = "approval"
+	SLAWarning = "clock"
+	Shifts     = "shifts"   // the person's on-call shifts have changed
+	Page       = "call_out" // cannot be switched off and ignores quiet hours
 )
 
 // Occasions for notifying a ticket's requester.
@@ -73,13 +73,13 @@ func (n *Notice) Template() string {
 }
 
 // OccasionOfKey returns the occasion in a notice's Key.
-func OccasionIn(key string) string {
+func OccasionOfKey(key string) string {
 	occasion, _, _ := strings.Cut(key, " ")
 	return occasion
 }
 
 // IsForRequester reports whether an occasion is part of the conversation with a requester, which is never delayed or put in a digest.
-func ForCaller(occasion string) bool {
+func IsForRequester(occasion string) bool {
 	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected, Survey}, occasion)
 }
 
@@ -96,12 +96,12 @@ func (all *notices) add(n Notice, people ...record.ID) {
 
 // ForRecord returns the notices for the current state of a record, oldest first. Anything that was retracted, erased, answered or
 // reassigned no longer produces one.
-func On(state *record.State, phase string) []Notice {
+func ForRecord(state *record.State, phase string) []Notice {
 	if state == nil || state.Archived {
 		return nil
 	}
 	var all notices
-	if ticket.Is(state.Kind) {
+	if ticket.IsTicket(state.Kind) {
 		all.addRequesterNotices(state, phase)
 	}
 	all.addConversation(state)
@@ -111,9 +111,9 @@ func On(state *record.State, phase string) []Notice {
 		all.add(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
 		warned := map[string]bool{}
 		for _, step := range state.Fields[ticket.FieldReminders].Items {
-			if reminder, _ := ticket.ReminderIn(step.Value); !warned[reminder.Metric] { // once per SLA timer
+			if reminder, _ := ticket.ParseReminder(step.Value); !warned[reminder.Metric] { // once per SLA timer
 				warned[reminder.Metric] = true
-				all.add(Notice{Origin: step.Origin, Occasion: Clock, Item: step.ID}, assignee)
+				all.add(Notice{Origin: step.Origin, Occasion: SLAWarning, Item: step.ID}, assignee)
 			}
 		}
 	}
@@ -152,11 +152,11 @@ func (all *notices) addOutcome(state *record.State, phase string, requester reco
 }
 
 func noticeForEntry(state *record.State, item record.Item, occasion string) Notice {
-	text, _ := trait.Said(item.Value)
+	text, _ := trait.SplitComment(item.Value)
 	named := item.Value.AsNamed()
 	return Notice{
 		Origin: item.Origin, Occasion: occasion, Text: text, Item: item.ID, Audience: ticket.AudienceOf(state.ID, item),
-		Mailed: named[trait.ItemMailed].AsFlag(), Outside: named[trait.ItemOutside].AsFlag(),
+		Mailed: named[trait.ItemMailed].AsFlag(), Outside: named[trait.ItemExternal].AsFlag(),
 	}
 }
 
@@ -165,7 +165,7 @@ func (all *notices) addShiftUpdates(state *record.State) {
 	for _, version := range rota.Versions(state) {
 		zone := version.First.Location()
 		n := Notice{Origin: version.Item.Origin, Occasion: Shifts, Item: version.Item.ID}
-		n.At, n.Text = clock.At(version.Made), version.From.In(zone).Format("2006-01-02 15:04")+" ("+zone.String()+")"
+		n.At, n.Text = clock.At(version.Created), version.From.In(zone).Format("2006-01-02 15:04")+" ("+zone.String()+")"
 		all.add(n, version.Affected...)
 	}
 }
@@ -175,15 +175,15 @@ func (all *notices) addConversation(state *record.State) {
 	requester := state.Ref(trait.FieldCaller)
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		items := state.Fields[field].Items
-		retracted := trait.TakenBack(items)
+		retracted := trait.Retracted(items)
 		for _, item := range items {
 			if _, doesNotCount := retracted[item.ID]; doesNotCount {
 				continue
 			}
-			switch paged := item.Value.AsNamed()[trait.ItemCalled].AsRef(); {
+			switch paged := item.Value.AsNamed()[trait.ItemPaged].AsRef(); {
 			case paged != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
-					page := noticeForEntry(state, item, CallOut)
+					page := noticeForEntry(state, item, Page)
 					page.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
 					all.add(page, paged)
 				}

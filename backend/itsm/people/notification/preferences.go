@@ -26,10 +26,10 @@ type Wishes struct {
 }
 
 // PreferencesOf returns the preferences of a person, who may be nil.
-func WishesOf(person *record.State) Wishes {
+func PreferencesOf(person *record.State) Wishes {
 	var named map[string]record.Value
 	if person != nil {
-		named = person.Shown(identity.FieldWishes).AsNamed()
+		named = person.Shown(identity.FieldNotificationPreferences).AsNamed()
 	}
 	return Wishes{strings.Fields(named["off"].AsText()), named["from"].AsText(), named["until"].AsText(), named["zone"].AsText()}
 }
@@ -42,13 +42,13 @@ func (w Wishes) Value() record.Value {
 }
 
 // IsEnabled reports whether an occasion is delivered on a channel.
-func (w Wishes) Wants(channel, occasion string) bool {
-	return occasion == CallOut || !slices.Contains(w.Off, channel+":"+occasion)
+func (w Wishes) IsEnabled(channel, occasion string) bool {
+	return occasion == Page || !slices.Contains(w.Off, channel+":"+occasion)
 }
 
 // IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight.
-func (w Wishes) Holds(occasion string, now time.Time) bool {
-	if w.QuietFrom == "" || w.QuietUntil == "" || occasion == CallOut || ForCaller(occasion) {
+func (w Wishes) IsHeldBack(occasion string, now time.Time) bool {
+	if w.QuietFrom == "" || w.QuietUntil == "" || occasion == Page || IsForRequester(occasion) {
 		return false
 	}
 	if zone, err := time.LoadLocation(w.Zone); err == nil {

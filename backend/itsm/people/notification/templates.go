@@ -20,7 +20,7 @@ const (
 const answerInNote = "answer_in_note"
 
 // Templates holds an organisation's custom mail texts, by language and occasion.
-type Wording map[string]map[string]string
+type Templates map[string]map[string]string
 
 var defaultTemplates = map[string]struct{ english, german string }{
 	Receipt:  {"Thank you. We have your message under the number {number}.", "Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen."},
@@ -31,16 +31,16 @@ var defaultTemplates = map[string]struct{ english, german string }{
 		"How satisfied are you with how we handled {number}? Reply with a number from 1 (not at all) to 5 (very), and below it whatever you want to say.",
 		"Wie zufrieden sind Sie mit {number}? Antworten Sie mit einer Zahl von 1 (gar nicht) bis 5 (sehr), darunter gern mit ein paar Worten.",
 	},
-	Assigned: {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
-	Reply:    {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
-	Mention:  {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
-	Approval: {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
-	Clock:    {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
+	Assigned:   {"{number} is assigned to you.", "{number} ist Ihnen zugewiesen."},
+	Reply:      {"{by} writes:\n\n{text}", "{by} schreibt:\n\n{text}"},
+	Mention:    {"{by} mentions you in an internal note:\n\n{text}", "{by} erwähnt Sie in einer internen Notiz:\n\n{text}"},
+	Approval:   {"{number} waits for your approval.\n\n{text}", "{number} wartet auf Ihre Genehmigung.\n\n{text}"},
+	SLAWarning: {"The time for {number} is running out.", "Die Frist für {number} läuft ab."},
 	Shifts: {
 		"Your on-call shifts in “{title}” change from {text}. See Monitoring → On call in Holdfast for the new schedule.",
 		"Ihre Schichten in der Bereitschaft „{title}“ ändern sich ab {text}. Den neuen Plan finden Sie in Holdfast unter Bereitschaft.",
 	},
-	CallOut: {
+	Page: {
 		"You are called out: nobody has taken {number}. Take it, in Holdfast or by any reply to this mail, or the next person is called.\n\n{text}",
 		"Sie werden gerufen: Niemand hat {number} übernommen. Übernehmen Sie in Holdfast oder mit einer Antwort, sonst wird weitergerufen.\n\n{text}",
 	},
@@ -54,15 +54,15 @@ var defaultTemplates = map[string]struct{ english, german string }{
 }
 
 // CustomizableTemplates returns the names of the templates that an organisation can replace.
-func Worded() []string {
+func CustomizableTemplates() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(defaultTemplates)), func(name string) bool { return name == answerInNote })
 }
 
 // Placeholders are the values that a template can use, each written in lower case and in braces.
-type Facts struct{ Name, Number, Title, By, Text string }
+type Placeholders struct{ Name, Number, Title, By, Text string }
 
 // Render returns the custom or default text for an occasion with its placeholders filled in.
-func (w Wording) Say(language, occasion string, f Facts) string {
+func (w Templates) Render(language, occasion string, f Placeholders) string {
 	text := cmp.Or(w["en"][occasion], defaultTemplates[occasion].english)
 	if language == identity.German {
 		text = cmp.Or(w[language][occasion], defaultTemplates[occasion].german)
@@ -71,11 +71,11 @@ func (w Wording) Say(language, occasion string, f Facts) string {
 }
 
 // ValidateTemplate returns what is wrong with a custom template, or "" if it is valid.
-func Mistake(occasion, text string) string {
+func ValidateTemplate(occasion, text string) string {
 	if strings.Contains(defaultTemplates[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
 		return "This needs {text}, which stands for what there is to tell."
 	}
-	if strings.Contains(Wording{"en": {occasion: text}}.Say("en", occasion, Facts{}), "{") {
+	if strings.Contains(Templates{"en": {occasion: text}}.Render("en", occasion, Placeholders{}), "{") {
 		return "A text can name {name}, {number}, {title}, {by} and {text}."
 	}
 	return ""

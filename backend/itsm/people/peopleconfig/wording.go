@@ -28,21 +28,21 @@ func Section() config.Section {
 }
 
 // Wording returns the custom mail texts by language and occasion. Callers must not modify them.
-func Wording(c *config.Configuration) notification.Wording {
-	return config.SectionValue[notification.Wording](c, sectionName)
+func Wording(c *config.Configuration) notification.Templates {
+	return config.SectionValue[notification.Templates](c, sectionName)
 }
 
 func wordingShape() config.Shape {
 	texts := config.Object("texts in this language")
-	for _, occasion := range notification.Worded() {
+	for _, occasion := range notification.CustomizableTemplates() {
 		texts.Fields = append(texts.Fields, config.Optional(occasion, config.Text("Markdown with {name}, {number}, {title}, {by}, {text}")))
 	}
 	return config.Object("", config.Optional("en", texts), config.Optional("de", texts))
 }
 
 // loadWording loads and validates the mail texts. It returns nil if the site has no such file.
-func loadWording(l *config.Loader) notification.Wording {
-	var wording notification.Wording
+func loadWording(l *config.Loader) notification.Templates {
+	var wording notification.Templates
 	d := l.Read(wordingFile, &wording)
 	if d == nil {
 		return wording
@@ -50,7 +50,7 @@ func loadWording(l *config.Loader) notification.Wording {
 	defer l.Collect(d)
 	for _, language := range slices.Sorted(maps.Keys(wording)) {
 		for _, occasion := range slices.Sorted(maps.Keys(wording[language])) {
-			if problem := notification.Mistake(occasion, wording[language][occasion]); problem != "" {
+			if problem := notification.ValidateTemplate(occasion, wording[language][occasion]); problem != "" {
 				d.AddProblem(language+"."+occasion, problem, nil)
 			}
 		}

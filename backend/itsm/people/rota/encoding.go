@@ -17,7 +17,7 @@ import (
 // PersonLookup returns a person's record, or nil if there is none.
 type PersonLookup func(record.ID) *record.State
 
-func (p PersonLookup) isActive(id record.ID) bool { return p(id) != nil && identity.Works(p(id)) }
+func (p PersonLookup) isActive(id record.ID) bool { return p(id) != nil && identity.IsActive(p(id)) }
 
 // Keys in the maps of FieldOrder and of a FieldSchedule item.
 const (
@@ -37,18 +37,18 @@ const (
 )
 
 // EncodeOrder returns the value of FieldOrder for the given member order.
-func Order(members []record.ID) record.Value {
+func EncodeOrder(members []record.ID) record.Value {
 	return record.Named(map[string]record.Value{itemMembers: encodeIDs(members)})
 }
 
 // DecodeOrder decodes a value of FieldOrder.
-func OrderIn(value record.Value) []record.ID { return decodeIDs(value.AsNamed()[itemMembers]) }
+func DecodeOrder(value record.Value) []record.ID { return decodeIDs(value.AsNamed()[itemMembers]) }
 
 // settingsOf reads the settings from a rota's fields. Members come in the stored order, then in their former order, then
 // alphabetically. An unknown time zone means UTC.
 func settingsOf(state *record.State, former []record.ID, person PersonLookup) Settings {
 	members := slices.DeleteFunc(state.Refs(identity.FieldMembers), func(id record.ID) bool { return !person.isActive(id) })
-	order := slices.Concat(OrderIn(state.Shown(FieldOrder)), former)
+	order := slices.Concat(DecodeOrder(state.Shown(FieldOrder)), former)
 	place := func(id record.ID) int {
 		if at := slices.Index(order, id); at >= 0 {
 			return at
@@ -88,7 +88,7 @@ func Versions(state *record.State) (versions []RecordedVersion) {
 		members, first := decodeIDs(named[itemMembers]), decodeTime(named[itemFirst])
 		versions = append(versions, RecordedVersion{Item: item, Version: Version{
 			Settings: newSettings(members, first, named[itemZone].AsText(), named[itemDays].AsInteger(), named[itemHours].AsInteger()),
-			From:     decodeTime(named[itemFrom]), Made: decodeTime(named[itemMade]), Continues: named[itemContinues].AsFlag(),
+			From:     decodeTime(named[itemFrom]), Created: decodeTime(named[itemMade]), Continues: named[itemContinues].AsFlag(),
 			Day: int(int32(named[itemDay].AsInteger())), Start: int(min(max(named[itemStart].AsInteger(), 0), int64(len(members)))),
 			Absent: decodeIDs(named[itemAbsent]), Affected: decodeIDs(named[itemAffected]),
 		}})
@@ -108,13 +108,13 @@ func ScheduleOf(state *record.State, person PersonLookup) (schedule Schedule) {
 }
 
 // WithEdits returns the schedule updated to the current state of the rota and its members, as edited at since.
-func (s Schedule) Following(state *record.State, person PersonLookup, since time.Time) Schedule {
+func (s Schedule) WithEdits(state *record.State, person PersonLookup, since time.Time) Schedule {
 	return s.Updated(settingsOf(state, s[len(s)-1].Members, person), person.isActive, since)
 }
 
 // MissingVersionMutations returns the mutations that record the versions which the rota does not store yet. Item ids derive from
 // version numbers, so each is recorded once.
-func (s Schedule) Unrecorded(state *record.State) (entries []record.Mutation) {
+func (s Schedule) MissingVersionMutations(state *record.State) (entries []record.Mutation) {
 	for number := len(state.Fields[FieldSchedule].Items); number < len(s); number++ {
 		v := &s[number]
 		entries = append(entries, record.Mutation{
@@ -123,7 +123,7 @@ func (s Schedule) Unrecorded(state *record.State) (entries []record.Mutation) {
 				itemNumber: record.Integer(int64(number)), itemMembers: encodeIDs(v.Members), itemFirst: encodeTime(v.First),
 				itemZone: record.Text(v.First.Location().String()), itemDays: record.Integer(int64(v.Days)), itemHours: record.Integer(int64(v.Hours)),
 				itemFrom: encodeTime(v.From), itemDay: record.Integer(int64(v.Day)), itemStart: record.Integer(int64(v.Start)),
-				itemContinues: record.Flag(v.Continues), itemAbsent: encodeIDs(v.Absent), itemMade: encodeTime(v.Made), itemAffected: encodeIDs(v.Affected),
+				itemContinues: record.Flag(v.Continues), itemAbsent: encodeIDs(v.Absent), itemMade: encodeTime(v.Created), itemAffected: encodeIDs(v.Affected),
 			})),
 		})
 	}

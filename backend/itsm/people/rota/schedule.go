@@ -27,7 +27,7 @@ func (s *Settings) equal(other *Settings) bool {
 // wallTime returns the time that is the given wall-clock hours after the handover time of a day. Days are counted from First.
 func (s *Settings) wallTime(day, hours int) time.Time {
 	hours += s.First.Hour()
-	return sla.Always(s.First.Location()).At(sla.DateOf(s.First).Add(day+hours/24), hours%24*3600+s.First.Minute()*60)
+	return sla.AlwaysOpen(s.First.Location()).At(sla.DateOf(s.First).Add(day+hours/24), hours%24*3600+s.First.Minute()*60)
 }
 
 // dayOf returns the last day whose handover time is not after instant.
@@ -48,7 +48,7 @@ type Version struct {
 	Day, Start int
 	Continues  bool
 	Absent     []record.ID // deactivated members, for whom the next member stands in
-	Made       time.Time
+	Created    time.Time
 	Affected   []record.ID // the members whose upcoming shifts this version altered
 }
 
@@ -141,7 +141,7 @@ func (s Schedule) Shifts(from, to time.Time) (shifts []Shift) {
 // Updated returns the schedule with the versions that lead to the wanted settings. They apply from the next handover, or immediately if
 // the rotation is not running. The rest of a deactivated member's turn passes to the next member immediately.
 func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time.Time) Schedule {
-	now = maxTime(now, s[len(s)-1].Made)
+	now = maxTime(now, s[len(s)-1].Created)
 	current := *s.versionAt(now)
 	absent := slices.DeleteFunc(slices.Clone(current.Members), func(id record.ID) bool {
 		return active(id) && !slices.Contains(current.Absent, id)
@@ -191,7 +191,7 @@ const maxComparedDays = 2 * 366
 
 // withVersion appends a version and records whose shifts it alters within two full rotations.
 func (s Schedule) withVersion(v Version, active func(record.ID) bool, now time.Time) Schedule {
-	v.Made, v.Affected = now, nil
+	v.Created, v.Affected = now, nil
 	updated := append(slices.Clip(s), v)
 	before := s.versionAt(v.From)
 	days := 2 * (max(len(before.Members), len(v.Members)) + 1) * max(before.Days, v.Days)

@@ -96,8 +96,8 @@ func TestNoSequenceOfEditsChangesThePastOrPagesAnInactiveMember(t *testing.T) {
 				First:   berlin("2026-01-05 09:00").Add(time.Duration(rapid.SampledFrom([]int{0, 0, 1, 30, 2000}).Draw(rt, "first")) * time.Hour),
 				Days:    rapid.SampledFrom([]int{1, 7}).Draw(rt, "days"), Hours: rapid.SampledFrom([]int{24, 12}).Draw(rt, "daily"),
 			}
-			before, onCall := worked(), (&Rota{Schedule: schedule}).Chain(now)
-			for _, entry := range schedule.Updated(wanted, active, now).Unrecorded(state) {
+			before, onCall := worked(), (&Rota{Schedule: schedule}).EscalationChain(now)
+			for _, entry := range schedule.Updated(wanted, active, now).MissingVersionMutations(state) {
 				items := append(state.Fields[FieldSchedule].Items, record.Item{ID: entry.Item, Value: entry.Value})
 				state.Fields[FieldSchedule] = record.Field{Items: items}
 			}
@@ -105,7 +105,7 @@ func TestNoSequenceOfEditsChangesThePastOrPagesAnInactiveMember(t *testing.T) {
 			if after := worked(); after != before {
 				rt.Fatalf("the past was\n%sand is\n%s", before, after)
 			}
-			chain := (&Rota{Schedule: schedule}).Chain(now)
+			chain := (&Rota{Schedule: schedule}).EscalationChain(now)
 			if len(onCall) > 0 && active(onCall[0]) && (len(chain) == 0 || chain[0] != onCall[0]) {
 				rt.Fatalf("on call was %v and is %v", onCall, chain)
 			}

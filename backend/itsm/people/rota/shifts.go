@@ -25,9 +25,9 @@ type Rota struct {
 }
 
 // FromRecord reads a rota, including edits that its recorded schedule does not reflect yet. No inactive person is on call from now on.
-func Of(state *record.State, covers []*record.State, person PersonLookup, now time.Time) Rota {
+func FromRecord(state *record.State, covers []*record.State, person PersonLookup, now time.Time) Rota {
 	r := Rota{
-		Schedule:        ScheduleOf(state, person).Following(state, person, lastEdited(state, person, now)),
+		Schedule:        ScheduleOf(state, person).WithEdits(state, person, lastEdited(state, person, now)),
 		EscalationDelay: time.Duration(clampOrDefault(state.Integer(FieldEscalationMinutes), 15, 24*60)) * time.Minute,
 	}
 	if fallback := state.Ref(FieldFallback); person.isActive(fallback) {
@@ -35,7 +35,7 @@ func Of(state *record.State, covers []*record.State, person PersonLookup, now ti
 	}
 	for _, cover := range covers {
 		shift := Shift{cover.Ref(identity.FieldPerson), cover.Time(trait.FieldStart), cover.Time(trait.FieldEnd)}
-		if who := person(shift.Person); who != nil && !identity.Works(who) {
+		if who := person(shift.Person); who != nil && !identity.IsActive(who) {
 			shift.To = minTime(shift.To, activityChanged(who, now))
 		}
 		r.Covers = append(r.Covers, shift)
@@ -91,7 +91,7 @@ func applyCover(shifts []Shift, cover Shift) (after []Shift) {
 }
 
 // EscalationChain returns whom to page, in order: the person on call, the following members and the fallback. It is nil between shifts.
-func (r *Rota) Chain(now time.Time) (chain []record.ID) {
+func (r *Rota) EscalationChain(now time.Time) (chain []record.ID) {
 	shifts := r.Shifts(now, now.Add(time.Nanosecond))
 	if len(shifts) == 0 {
 		return nil
@@ -112,8 +112,8 @@ const quickRounds = 3
 
 // NextToPage returns whom to page after the given number of pages, the latest of which was sent at last. It returns zero if no page is
 // due.
-func (r *Rota) Next(pages int, last, now time.Time) record.ID {
-	chain, delay := r.Chain(now), r.EscalationDelay
+func (r *Rota) NextToPage(pages int, last, now time.Time) record.ID {
+	chain, delay := r.EscalationChain(now), r.EscalationDelay
 	if pages >= quickRounds*len(chain) {
 		delay = max(delay, time.Hour)
 	}
@@ -124,7 +124,7 @@ func (r *Rota) Next(pages int, last, now time.Time) record.ID {
 }
 
 // GapsAndOverlaps returns the periods in which nobody is on call and those in which several people are.
-func Coverage(shifts []Shift, from, to time.Time) (gaps, overlaps []sla.Span) {
+func GapsAndOverlaps(shifts []Shift, from, to time.Time) (gaps, overlaps []sla.Span) {
 	shifts = slices.SortedFunc(slices.Values(shifts), func(a, b Shift) int { return a.From.Compare(b.From) })
 	reached := from
 	for _, s := range append(shifts, Shift{From: to, To: to}) {

@@ -19,7 +19,7 @@ func at(zone, wall string) time.Time {
 
 func berlin(wall string) time.Time { return at("Europe/Berlin", wall) }
 
-func TestShiftsGoByTheWallAndLastRealHours(t *testing.T) {
+func TestShiftsFollowTheWallClockAcrossDaylightSaving(t *testing.T) {
 	weeks := &Rota{Schedule: Schedule{{Settings: weekly(ana, ben)}}}
 	nightly := Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 20:00"), Days: 7, Hours: 12}
 	nights := &Rota{Schedule: Schedule{{Settings: nightly}}}
@@ -41,7 +41,7 @@ func TestTwoZonesLeaveAGap(t *testing.T) {
 	for _, first := range []time.Time{berlin("2026-01-05 08:00"), at("America/New_York", "2026-01-05 14:00")} {
 		all = append(all, Schedule{{Settings: Settings{Members: []record.ID{ana}, First: first, Days: 1, Hours: 12}}}.Shifts(from, to)...)
 	}
-	nobody, both := Coverage(all, from, to)
+	nobody, both := GapsAndOverlaps(all, from, to)
 	for start, got := range map[string][]sla.Span{"2026-03-10 07:00": nobody, "2026-03-10 19:00": both} {
 		if len(got) != 1 || !got[0].From.Equal(berlin(start)) || got[0].To.Sub(got[0].From) != time.Hour {
 			t.Errorf("%s: %v", start, got)
@@ -49,11 +49,11 @@ func TestTwoZonesLeaveAGap(t *testing.T) {
 	}
 }
 
-func TestACoverIsCalledFirst(t *testing.T) {
+func TestACoverIsPagedFirst(t *testing.T) {
 	cover := Shift{cem, berlin("2026-01-13 00:00"), berlin("2026-01-14 00:00")}
 	r := Rota{Schedule: Schedule{{Settings: weekly(ana, ben)}}, Covers: []Shift{cover}}
 	for wall, want := range map[string][]record.ID{"01-05 08:59": nil, "01-12 08:59": {ana, ben}, "01-13 00:00": {cem, ana, ben}, "01-14 00:00": {ben, ana}} {
-		if got := r.Chain(berlin("2026-" + wall)); !slices.Equal(got, want) {
+		if got := r.EscalationChain(berlin("2026-" + wall)); !slices.Equal(got, want) {
 			t.Errorf("%s: %v", wall, got)
 		}
 	}

@@ -25,11 +25,11 @@ const maxLeaverAge = 7 * 24 * time.Hour
 // LeaverChecklists returns the system edits that create a checklist for each person who was recently deactivated. It lists the assets,
 // devices and tokens that they still have.
 func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (drafts []record.Draft, err error) {
-	records := d.AgreedShelf()
-	for _, person := range records.All(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
+	records := d.CommittedRecords()
+	for _, person := range records.Find(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
 		left, c := person.Origin(identity.FieldActive), checklist
 		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
-		if identity.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge || records.One(c.ID) != nil {
+		if identity.IsActive(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge || records.Get(c.ID) != nil {
 			continue
 		}
 		c.Action, c.Site, c.Fields = desk.ActionLeaver, records.SiteOf(person, c.Site), maps.Clone(c.Fields)
@@ -37,7 +37,7 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
 		facts := describeLeaver(d, person) + leaverAccess(records, person.ID)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
-		draft, _, err := d.DraftOf(desk.Actor{}, c)
+		draft, _, err := d.CreationDraft(desk.Actor{}, c)
 		if err != nil {
 			return nil, err
 		}
@@ -45,7 +45,7 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		if err != nil {
 			return nil, err
 		}
-		for _, held := range records.Naming(asset.Asset, asset.FieldUser, person.ID) {
+		for _, held := range records.Referring(asset.Asset, asset.FieldUser, person.ID) {
 			tasks = append(tasks, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value()})
 		}
 		draft.Mutations = append(draft.Mutations, tasks...)
@@ -67,8 +67,8 @@ func describeLeaver(d *desk.Desk, person *record.State) (lines string) {
 }
 
 // leaverAccess lists the enrolled devices and script tokens of a leaver, with what remains to be done about each.
-func leaverAccess(s *desk.Shelf, person record.ID) (lines string) {
-	for _, device := range s.All(identity.Device, nil) {
+func leaverAccess(s *desk.RecordCache, person record.ID) (lines string) {
+	for _, device := range s.Find(identity.Device, nil) {
 		switch {
 		case device.Ref(identity.FieldPerson) != person || device.Text(identity.FieldRevoked) != "":
 		case device.Text(identity.FieldRole) == identity.RoleNode:
@@ -77,7 +77,7 @@ func leaverAccess(s *desk.Shelf, person record.ID) (lines string) {
 			lines += "- Device: " + device.Text(identity.FieldTitle) + " (no longer syncs; revoke it and erase its data)\n"
 		}
 	}
-	for _, token := range s.All(connection.KindToken, nil) {
+	for _, token := range s.Find(connection.KindToken, nil) {
 		if token.Ref(connection.FieldActsAs) == person {
 			lines += "- Script token: " + token.Text(trait.FieldTitle) + " (no longer works; archive it, or choose another person and renew it)\n"
 		}

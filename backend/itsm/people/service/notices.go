@@ -11,16 +11,16 @@ import (
 )
 
 // Notices returns the notices for the people of a record, including those from the tickets that it was merged into.
-func Notices(s *desk.Shelf, state *record.State) []notification.Notice {
+func Notices(s *desk.RecordCache, state *record.State) []notification.Notice {
 	private := map[record.ID]bool{}
-	all := slices.DeleteFunc(notification.On(state, s.Desk().PhaseOf(state)), func(n notification.Notice) bool {
+	all := slices.DeleteFunc(notification.ForRecord(state, s.Desk().PhaseOf(state)), func(n notification.Notice) bool {
 		if _, known := private[n.Author]; !known {
 			private[n.Author] = ticketservice.JoinedByMerge(s, state, n.Author)
 		}
-		return (private[n.Author] || !ticket.Admits(n.Audience, state.ID)) && !s.Desk().IsAgent(n.Person)
+		return (private[n.Author] || !ticket.AudienceIncludes(n.Audience, state.ID)) && !s.Desk().IsAgent(n.Person)
 	})
 	for _, target := range ticketservice.MergeTargets(s, state) {
-		all = append(all, notification.Through(state, target.Ticket, s.Desk().PhaseOf(target.Ticket), target.Since)...)
+		all = append(all, notification.FromMergeTarget(state, target.Ticket, s.Desk().PhaseOf(target.Ticket), target.Since)...)
 	}
 	return all
 }

@@ -19,29 +19,29 @@ import (
 )
 
 // RotaOf reads an on-call rota together with its covers.
-func RotaOf(s *desk.Shelf, state *record.State, now time.Time) rota.Rota {
-	return rota.Of(state, s.Naming(rota.KindCover, rota.FieldRota, state.ID), s.One, now)
+func RotaOf(s *desk.RecordCache, state *record.State, now time.Time) rota.Rota {
+	return rota.FromRecord(state, s.Referring(rota.KindCover, rota.FieldRota, state.ID), s.Get, now)
 }
 
 // PagingEdits returns the system edits that page the next person on call for unassigned high-priority incidents. Incidents that are
 // older than the rota page nobody.
 func PagingEdits(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
-	records, handled := d.AgreedShelf(), map[record.ID]bool{}
-	rotas := records.All(rota.Kind, nil)
+	records, handled := d.CommittedRecords(), map[record.ID]bool{}
+	rotas := records.Find(rota.Kind, nil)
 	// A team's own rota takes precedence over the general ones.
 	slices.SortStableFunc(rotas, func(a, b *record.State) int { return len(b.Shown(trait.FieldTeam)) - len(a.Shown(trait.FieldTeam)) })
 	for _, state := range rotas {
 		schedule := RotaOf(records, state, now)
-		if len(schedule.Chain(now)) == 0 {
+		if len(schedule.EscalationChain(now)) == 0 {
 			continue
 		}
-		for _, incident := range records.All(ticket.Incident, pagingFilter(d, state)) {
+		for _, incident := range records.Find(ticket.Incident, pagingFilter(d, state)) {
 			if handled[incident.ID] || incident.Created.When().Time().Before(state.Created.At.Time()) {
 				continue
 			}
 			handled[incident.ID] = true
 			pages, last := pagesOn(incident)
-			if person := records.One(schedule.Next(pages, last, now)); person != nil && identity.Works(person) {
+			if person := records.Get(schedule.NextToPage(pages, last, now)); person != nil && identity.IsActive(person) {
 				drafts = append(drafts, pageDraft(incident, person, state, pages))
 			}
 		}
@@ -66,7 +66,7 @@ func pagingFilter(d *desk.Desk, of *record.State) map[string][]string {
 // pagesOn returns how often somebody was paged for an incident, and when last.
 func pagesOn(incident *record.State) (pages int, last time.Time) {
 	for _, item := range incident.Fields[trait.FieldNotes].Items {
-		if len(item.Value.AsNamed()[trait.ItemCalled]) > 0 {
+		if len(item.Value.AsNamed()[trait.ItemPaged]) > 0 {
 			pages, last = pages+1, item.At.Time()
 		}
 	}
@@ -78,6 +78,6 @@ func pagesOn(incident *record.State) (pages int, last time.Time) {
 func pageDraft(incident, person, of *record.State, before int) record.Draft {
 	text := fmt.Sprintf(desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle), of.Text(trait.FieldTitle))
 	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(before))), text, person.ID)
-	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemCalled: record.Ref(person.ID)})
-	return record.Draft{Space: incident.Space, Action: desk.ActionCallOut, Mutations: mutations}
+	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemPaged: record.Ref(person.ID)})
+	return record.Draft{Space: incident.Space, Action: desk.ActionPage, Mutations: mutations}
 }

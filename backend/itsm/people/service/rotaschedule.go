@@ -20,12 +20,12 @@ func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
 	if len(ids) == 0 {
 		return nil
 	}
-	before := d.ShelfOn(r)
+	before := d.RecordsFrom(r)
 	after := func(id record.ID) *record.State {
 		if state := touched[id]; state != nil {
 			return state
 		}
-		return before.One(id)
+		return before.Get(id)
 	}
 	for _, id := range ids {
 		state := after(id)
@@ -33,10 +33,10 @@ func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
 			continue
 		}
 		schedule := rota.ScheduleOf(state, after)
-		if earlier := before.One(id); earlier != nil && len(rota.Versions(state)) == 0 {
-			schedule = rota.ScheduleOf(earlier, before.One)
+		if earlier := before.Get(id); earlier != nil && len(rota.Versions(state)) == 0 {
+			schedule = rota.ScheduleOf(earlier, before.Get)
 		}
-		entries = append(entries, schedule.Following(state, after, received.Time()).Unrecorded(state)...)
+		entries = append(entries, schedule.WithEdits(state, after, received.Time()).MissingVersionMutations(state)...)
 	}
 	if before.Err() != nil {
 		return nil // a member who could not be read must not count as gone; RotaUpdates catches up
@@ -52,7 +52,7 @@ func affectedRotas(d *desk.Desk, r record.Reader, touched map[record.ID]*record.
 		case state.Kind == rota.Kind:
 			ids = append(ids, state.ID)
 		case state.Kind == identity.Person:
-			if before, err := r.Committed(state.ID); err == nil && before != nil && identity.Works(before) != identity.Works(state) {
+			if before, err := r.Committed(state.ID); err == nil && before != nil && identity.IsActive(before) != identity.IsActive(state) {
 				ids = append(ids, d.Having(rota.Kind, nil)...)
 			}
 		}
@@ -64,9 +64,9 @@ func affectedRotas(d *desk.Desk, r record.Reader, touched map[record.ID]*record.
 // RotaUpdates returns the system edits that record the schedules of rotas that were created or edited under a leader of an older
 // release.
 func RotaUpdates(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
-	records := d.AgreedShelf()
-	for _, state := range records.All(rota.Kind, nil) {
-		if entries := rota.Of(state, nil, records.One, now).Schedule.Unrecorded(state); len(entries) > 0 {
+	records := d.CommittedRecords()
+	for _, state := range records.Find(rota.Kind, nil) {
+		if entries := rota.FromRecord(state, nil, records.Get, now).Schedule.MissingVersionMutations(state); len(entries) > 0 {
 			drafts = append(drafts, desk.SystemDraft(state.Space, desk.ActionSchedule, entries))
 		}
 	}
@@ -82,5 +82,5 @@ func setMemberOrder(_ *desk.Desk, c *desk.Creation) {
 	for _, member := range c.Elements[identity.FieldMembers] {
 		members = append(members, member.AsRef())
 	}
-	c.Fields[rota.FieldOrder] = rota.Order(members)
+	c.Fields[rota.FieldOrder] = rota.EncodeOrder(members)
 }

@@ -13,7 +13,7 @@ func Module() api.Module {
 	return api.Module{
 		Routes: register,
 		Kinds: map[string]api.Presenter{
-			problem.Problem: {ComputedFields: []string{problem.FieldKnownError}, DescribeStep: describeTransition},
+			problem.Problem: {ComputedFields: []string{problem.FieldKnownError}, DescribeTransition: describeTransition},
 		},
 	}
 }

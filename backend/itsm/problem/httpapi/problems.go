@@ -24,27 +24,27 @@ import (
 )
 
 // ProblemCandidate is a group of similar incidents that probably have the same cause.
-type Candidate struct {
-	Incidents []api.LinkedView `json:"incidents" doc:"oldest first"`
-	Service   *api.Ref         `json:"service"`
-	Words     []string         `json:"words" doc:"the words that all their titles have in common"`
-	From      time.Time        `json:"from"`
-	To        time.Time        `json:"to"`
-	Reason    string           `json:"reason" doc:"why they are shown, in one sentence"`
+type ProblemCandidate struct {
+	Incidents []api.RecordSummary `json:"incidents" doc:"oldest first"`
+	Service   *api.Ref            `json:"service"`
+	Words     []string            `json:"words" doc:"the words that all their titles have in common"`
+	From      time.Time           `json:"from"`
+	To        time.Time           `json:"to"`
+	Reason    string              `json:"reason" doc:"why they are shown, in one sentence"`
 }
 
 // ProblemCandidates lists the groups, largest first.
-type CandidateList struct {
-	Candidates []Candidate `json:"candidates"`
+type ProblemCandidates struct {
+	Candidates []ProblemCandidate `json:"candidates"`
 }
 
 // KnownError is a problem with a workaround.
 type KnownError struct {
-	Problem    api.LinkedView `json:"problem"`
-	Workaround string         `json:"workaround" doc:"HTML, sanitised"`
-	Text       string         `json:"text" doc:"the workaround as it was written"`
-	Service    *api.Ref       `json:"service"`
-	Likeness   float64        `json:"likeness" doc:"the similarity of its title and symptoms to the text, from 0 to 1"`
+	Problem    api.RecordSummary `json:"problem"`
+	Workaround string            `json:"workaround" doc:"HTML, sanitised"`
+	Text       string            `json:"text" doc:"the workaround as it was written"`
+	Service    *api.Ref          `json:"service"`
+	Likeness   float64           `json:"likeness" doc:"the similarity of its title and symptoms to the text, from 0 to 1"`
 }
 
 // KnownErrorList lists known errors, best match first.
@@ -53,15 +53,15 @@ type KnownErrorList struct {
 }
 
 // WorkaroundSent says how many requesters received a workaround.
-type Told struct {
+type WorkaroundSent struct {
 	Told int `json:"told"`
 }
 
 // WorkaroundView previews the workaround for the requesters of a problem's open incidents.
 type WorkaroundView struct {
-	HTML string               `json:"html" doc:"the rendered workaround, sanitised; empty if there is none"`
-	To   []api.WorkaroundGoes `json:"to" doc:"incidents whose requesters have not received it yet"`
-	Told int                  `json:"told" doc:"the number of requesters who have already received this text"`
+	HTML string                 `json:"html" doc:"the rendered workaround, sanitised; empty if there is none"`
+	To   []api.AffectedIncident `json:"to" doc:"incidents whose requesters have not received it yet"`
+	Told int                    `json:"told" doc:"the number of requesters who have already received this text"`
 }
 
 type knownErrorsInput struct {
@@ -78,7 +78,7 @@ type workaroundInput struct {
 	}
 }
 
-type behindInput struct {
+type createProblemInput struct {
 	Body struct {
 		Incidents []string       `json:"incidents" minItems:"1" doc:"the ids of the incidents"`
 		Fields    map[string]any `json:"fields,omitempty" doc:"the problem's fields; title and service default to those of the first incident"`
@@ -106,7 +106,7 @@ const (
 	maxCandidateIncidents = 2000
 )
 
-func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[CandidateList], error) {
+func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[ProblemCandidates], error) {
 	v, err := s.Services("api.candidates")
 	if err != nil {
 		return nil, err
@@ -115,8 +115,8 @@ func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[Candid
 	if err != nil {
 		return nil, err
 	}
-	list := CandidateList{Candidates: []Candidate{}}
-	for _, group := range problem.Groups(reports) {
+	list := ProblemCandidates{Candidates: []ProblemCandidate{}}
+	for _, group := range problem.Clusters(reports) {
 		list.Candidates = append(list.Candidates, candidateView(v, group))
 	}
 	return api.Respond(list, nil)
@@ -164,7 +164,7 @@ func recentUnexplainedIncidents(v *api.Services, since time.Time) ([]problem.Rep
 
 // hasKnownCause reports whether an incident has a "caused by" link.
 func hasKnownCause(v *api.Services, table *query.Table, row *query.Row) (bool, error) {
-	if len(table.Values(row, record.FieldLinks)) == 0 && len(v.Tables.Pointing(row.ID)) == 0 {
+	if len(table.Values(row, record.FieldLinks)) == 0 && len(v.Tables.LinkingTo(row.ID)) == 0 {
 		return false, nil
 	}
 	state, err := v.Store.View(row.ID)
@@ -180,12 +180,12 @@ func hasKnownCause(v *api.Services, table *query.Table, row *query.Row) (bool, e
 	return false, err
 }
 
-func candidateView(v *api.Services, group []problem.Report) Candidate {
+func candidateView(v *api.Services, group []problem.Report) ProblemCandidate {
 	first, last := group[0], group[len(group)-1]
-	view := Candidate{Incidents: []api.LinkedView{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Words(first.Title)}
+	view := ProblemCandidate{Incidents: []api.RecordSummary{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Keywords(first.Title)}
 	for _, report := range group {
-		view.Incidents = append(view.Incidents, v.LinkedView(report.ID))
-		view.Words = problem.Common(view.Words, problem.Words(report.Title))
+		view.Incidents = append(view.Incidents, v.RecordSummary(report.ID))
+		view.Words = problem.CommonWords(view.Words, problem.Keywords(report.Title))
 	}
 	view.Words = append([]string{}, view.Words...)
 	view.Reason = strconv.Itoa(len(group)) + " incidents within a day"
@@ -204,10 +204,10 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	wanted := problem.Words(in.Text)
+	wanted := problem.Keywords(in.Text)
 	list := KnownErrorList{Errors: []KnownError{}}
 	table := v.Tables.For(problem.Problem)
-	for _, id := range table.Having(map[string][]string{problem.FieldKnownError: {query.Yes}}) {
+	for _, id := range table.Matching(map[string][]string{problem.FieldKnownError: {query.Yes}}) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -217,19 +217,19 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 		}
 		service := state.Shown(problem.FieldService).AsRef()
 		ofService := in.Service != "" && service.String() == in.Service
-		title := problem.Words(state.Shown("title").AsText())
-		similarity := problem.Likeness(wanted, title)
-		if len(problem.Common(title, wanted)) > 1 { // a typed sentence contains many unrelated words
-			similarity = max(similarity, problem.Covered(title, wanted))
+		title := problem.Keywords(state.Shown("title").AsText())
+		similarity := problem.Similarity(wanted, title)
+		if len(problem.CommonWords(title, wanted)) > 1 { // a typed sentence contains many unrelated words
+			similarity = max(similarity, problem.Coverage(title, wanted))
 		}
-		similarity = max(similarity, problem.Covered(wanted, problem.Words(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
-		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && similarity < problem.WorthShowing {
+		similarity = max(similarity, problem.Coverage(wanted, problem.Keywords(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
+		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && similarity < problem.MinSuggestionScore {
 			continue
 		}
 		text := state.Shown(problem.FieldWorkaround).AsText()
 		list.Errors = append(
 			list.Errors,
-			KnownError{Problem: v.LinkedView(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: similarity},
+			KnownError{Problem: v.RecordSummary(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: similarity},
 		)
 	}
 	slices.SortStableFunc(list.Errors, func(a, b KnownError) int {
@@ -239,7 +239,7 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 	return api.Respond(list, nil)
 }
 
-func (s routes) createProblem(ctx context.Context, in *behindInput) (*api.Body[api.RecordView], error) {
+func (s routes) createProblem(ctx context.Context, in *createProblemInput) (*api.Body[api.RecordView], error) {
 	const op = "api.makeProblem"
 	v, err := s.Services(op)
 	if err != nil {
@@ -274,43 +274,43 @@ func (s routes) previewWorkaround(ctx context.Context, in *api.ByID) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	view := WorkaroundView{HTML: v.RenderMarkdown(recipients.Text), To: []api.WorkaroundGoes{}, Told: len(recipients.Told)}
+	view := WorkaroundView{HTML: v.RenderMarkdown(recipients.Text), To: []api.AffectedIncident{}, Told: len(recipients.AlreadySent)}
 	for _, incident := range recipients.To {
 		view.To = append(view.To, affectedIncident(v, incident))
 	}
 	return api.Respond(view, nil)
 }
 
-func affectedIncident(v *api.Services, incident *record.State) api.WorkaroundGoes {
+func affectedIncident(v *api.Services, incident *record.State) api.AffectedIncident {
 	requester := incident.Shown(trait.FieldCallerName).AsText()
 	if person := v.Ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
 		requester = person.Title
 	}
-	return api.WorkaroundGoes{Incident: v.LinkedView(incident.ID), Caller: requester}
+	return api.AffectedIncident{Incident: v.RecordSummary(incident.ID), Caller: requester}
 }
 
 // describeTransition adds what a transition that fixes a problem does to its open incidents.
-func describeTransition(v *api.Services, step *desk.Step, view *api.Step) {
-	view.Frees = fixEffectView(v, step.Frees)
+func describeTransition(v *api.Services, step *desk.OfferedTransition, view *api.Transition) {
+	view.FixEffect = fixEffectView(v, step.Incidents)
 }
 
-func fixEffectView(v *api.Services, freed *desk.Freed) *api.Freed {
+func fixEffectView(v *api.Services, freed *desk.IncidentOutcomes) *api.ProblemFixEffect {
 	if freed == nil {
 		return nil
 	}
-	view := &api.Freed{
-		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.WorkaroundGoes{}, Open: []api.LinkedView{},
+	view := &api.ProblemFixEffect{
+		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.AffectedIncident{}, Open: []api.RecordSummary{},
 	}
-	for _, incident := range freed.Solved {
+	for _, incident := range freed.Resolved {
 		view.Solved = append(view.Solved, affectedIncident(v, incident))
 	}
 	for _, incident := range freed.Open {
-		view.Open = append(view.Open, v.LinkedView(incident.ID))
+		view.Open = append(view.Open, v.RecordSummary(incident.ID))
 	}
 	return view
 }
 
-func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.Body[Told], error) {
+func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.Body[WorkaroundSent], error) {
 	v, state, err := s.LoadRecord(ctx, "api.sendWorkaround", in.ID)
 	if err != nil {
 		return nil, err
@@ -320,5 +320,5 @@ func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.B
 		return nil, err
 	}
 	notified, err := problemservice.SendWorkaround(ctx, v.Desk, v.Actor, state.ID, in.Body.Text, only...)
-	return api.Respond(Told{notified}, err)
+	return api.Respond(WorkaroundSent{notified}, err)
 }

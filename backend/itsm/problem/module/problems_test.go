@@ -21,8 +21,8 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	for _, title := range []string{"VPN drops every hour", "VPN drops when moving office", "Printer jam"} {
 		apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", title, "caller", me, "channel", "phone", "service", service.ID))
 	}
-	candidates := func() []problemapi.Candidate {
-		return apptest.Get[problemapi.CandidateList](t, p, "/problems/candidates").Candidates
+	candidates := func() []problemapi.ProblemCandidate {
+		return apptest.Get[problemapi.ProblemCandidates](t, p, "/problems/candidates").Candidates
 	}
 	waittest.Equal(t, "the number of problem candidates", 1, func() int { return len(candidates()) })
 	found := candidates()[0]
@@ -56,7 +56,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 || !strings.Contains(seen.HTML, "<strong>again</strong>") {
 		t.Errorf("before it is sent, it reads %+v", seen)
 	}
-	if result := apptest.Post[problemapi.Told](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 2 {
+	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 2 {
 		t.Errorf("%d callers were told", result.Told)
 	}
 	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
@@ -65,7 +65,7 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	later := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"))
 	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
 	waittest.Equal(t, "the number of requesters to notify", 1, func() int { return len(sending().To) })
-	if result := apptest.Post[problemapi.Told](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {
+	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {
 		t.Errorf("%d callers were told, only the later one had not been", result.Told)
 	}
 	if conversation := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+found.Incidents[1].ID).Conversation; len(conversation) != 1 ||

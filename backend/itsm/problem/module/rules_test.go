@@ -151,8 +151,8 @@ func TestAFixResolvesIncidentsOnHoldAndInformsTheirRequesters(t *testing.T) {
 func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 	h := desktest.New(t)
 	id, held, busy := newProblemWithIncidents(h)
-	ending := func() desk.Step {
-		steps, err := h.Steps(h.States[id], "status", desktest.Ben)
+	ending := func() desk.OfferedTransition {
+		steps, err := h.OfferedTransitions(h.States[id], "status", desktest.Ben)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -162,13 +162,13 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 			}
 		}
 		t.Fatal("no step ends the problem")
-		return desk.Step{}
+		return desk.OfferedTransition{}
 	}
 	step := ending()
-	if step.Frees == nil || len(step.Frees.Solved) != 1 || step.Frees.Solved[0].ID != held || len(step.Frees.Open) != 1 || step.Frees.Open[0].ID != busy {
-		t.Errorf("a fix frees %+v, want the one on hold, and the other one to stay open", step.Frees)
+	if step.Incidents == nil || len(step.Incidents.Resolved) != 1 || step.Incidents.Resolved[0].ID != held || len(step.Incidents.Open) != 1 || step.Incidents.Open[0].ID != busy {
+		t.Errorf("a fix frees %+v, want the one on hold, and the other one to stay open", step.Incidents)
 	}
-	if code, words := step.Usual["resolution_code"].AsText(), step.Usual["resolution_text"].AsText(); code != "fix_applied" || words != "New firmware" {
+	if code, words := step.Defaults["resolution_code"].AsText(), step.Defaults["resolution_text"].AsText(); code != "fix_applied" || words != "New firmware" {
 		t.Errorf("proposed are %q and %q", code, words)
 	}
 	if len(step.Required) != 2 || step.Required[1].Name != "resolution_text" {
@@ -177,7 +177,7 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 	if err := h.TryTransition(id, "analysis"); err != nil {
 		t.Fatal(err)
 	}
-	if step := ending(); step.Frees != nil || step.Usual["resolution_code"].AsText() != "risk_accepted" {
+	if step := ending(); step.Incidents != nil || step.Defaults["resolution_code"].AsText() != "risk_accepted" {
 		t.Errorf("before there is a fix, the end is %+v", step)
 	}
 }
@@ -221,7 +221,7 @@ func TestAWorkaroundIsSentToAllIncidentsInOneBatch(t *testing.T) {
 	if _, err := problemservice.SendWorkaround(t.Context(), h.Desk, desktest.Technician, id, ""); !fault.Is(err, workflow.FieldMissing) {
 		t.Errorf("none is written down: %v", err)
 	}
-	if _, err := h.Change(t.Context(), desktest.Technician, desk.Intent{Record: id, Mutations: []record.Mutation{
+	if _, err := h.Edit(t.Context(), desktest.Technician, desk.Intent{Record: id, Mutations: []record.Mutation{
 		{Op: record.OpText, Field: "workaround", Value: record.Text("Dial in again")},
 	}}); err != nil {
 		t.Fatal(err)
@@ -277,7 +277,7 @@ func TestTheIncidentsOfADuplicateAreLinkedToTheOriginal(t *testing.T) {
 func TestAProblemIsCreatedFromIncidents(t *testing.T) {
 	h := desktest.New(t)
 	first, second := h.NewIncident(), h.NewIncident()
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: first.ID, Mutations: []record.Mutation{
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: first.ID, Mutations: []record.Mutation{
 		{Op: record.OpText, Field: "description", Value: record.Text("Every hour, for all.")},
 	}}); err != nil {
 		t.Fatal(err)

@@ -11,9 +11,9 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     problem.Kinds(),
-		Workflows: problem.Lifecycles(),
+		Workflows: problem.Workflows(),
 		Rules: map[string]desk.KindRules{problem.Problem: {
-			Required: problem.Lacking, Derived: problem.Implied, Defaults: problem.Usual, PreviewStep: previewResolution, Cascade: cascadeStatus,
+			Required: problem.MissingFields, Derived: problem.DerivedFields, Defaults: problem.TransitionDefaults, PreviewTransition: previewResolution, Cascade: cascadeStatus,
 		}},
 	}
 }

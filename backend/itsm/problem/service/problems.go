@@ -43,9 +43,9 @@ func OpenIncidents(d *desk.Desk, of *record.State) ([]*record.State, error) {
 
 // WorkaroundRecipients is a workaround with the open incidents of its problem.
 type WorkaroundRecipients struct {
-	Text string
-	To   []*record.State // the incidents whose requesters have not received it yet
-	Told []*record.State // those whose requesters have
+	Text        string
+	To          []*record.State // the incidents whose requesters have not received it yet
+	AlreadySent []*record.State // those whose requesters have
 }
 
 // RecipientsOfWorkaround returns who would receive a workaround. An empty text means the problem's own. Nobody receives the same text
@@ -63,7 +63,7 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 	incidents, err := OpenIncidents(d, state)
 	for _, incident := range incidents {
 		if hasReply(incident, recipients.Text) {
-			recipients.Told = append(recipients.Told, incident)
+			recipients.AlreadySent = append(recipients.AlreadySent, incident)
 		} else {
 			recipients.To = append(recipients.To, incident)
 		}
@@ -84,14 +84,14 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	recipients, err := RecipientsOfWorkaround(d, id, text)
 	if err == nil && len(only) > 0 {
 		left := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
-		recipients.To, recipients.Told = slices.DeleteFunc(recipients.To, left), slices.DeleteFunc(recipients.Told, left)
+		recipients.To, recipients.AlreadySent = slices.DeleteFunc(recipients.To, left), slices.DeleteFunc(recipients.AlreadySent, left)
 	}
 	switch {
 	case err != nil:
 		return 0, err
 	case recipients.Text == "":
 		return 0, fault.New(workflow.FieldMissing, op, "Nobody has written down a workaround yet. Fill in the field, then send it.")
-	case len(recipients.To) == 0 && len(recipients.Told) > 0:
+	case len(recipients.To) == 0 && len(recipients.AlreadySent) > 0:
 		return 0, fault.New(fault.Invalid, op, "All callers were told this already. Change the workaround to tell them more.")
 	case len(recipients.To) == 0:
 		return 0, fault.New(fault.Invalid, op, "No open incident is linked with this problem. Link those that it causes first.")
@@ -103,7 +103,7 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 			return 0, err
 		}
 		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "workaround", Mutations: []record.Mutation{reply}}
-		if err := d.PermitLocally(op, draft); err != nil {
+		if err := d.CheckLocally(op, draft); err != nil {
 			return 0, err
 		}
 		drafts = append(drafts, draft)
@@ -154,7 +154,7 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 			return nil, err
 		}
 		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "edit", Mutations: follow}
-		if len(follow) > 0 && d.PermitLocally("desk.wake", draft) == nil {
+		if len(follow) > 0 && d.CheckLocally("desk.wake", draft) == nil {
 			drafts = append(drafts, draft)
 		}
 	}
@@ -163,15 +163,15 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 
 // previewResolution adds to a transition that fixes a problem what would happen to its incidents. If any requester would receive the
 // resolution text, that text becomes required.
-func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, person record.ID) error {
-	if step.Usual[problem.FieldResolutionCode].AsText() != problem.FixApplied {
+func previewResolution(d *desk.Desk, state *record.State, step *desk.OfferedTransition, person record.ID) error {
+	if step.Defaults[problem.FieldResolutionCode].AsText() != problem.FixApplied {
 		return nil
 	}
 	incidents, err := OpenIncidents(d, state)
 	if err != nil || len(incidents) == 0 {
 		return err
 	}
-	step.Frees = &desk.Freed{}
+	step.Incidents = &desk.IncidentOutcomes{}
 	for _, incident := range incidents {
 		var solving []record.Mutation
 		if d.PhaseOf(incident) == string(workflow.Paused) {
@@ -180,15 +180,15 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, perso
 			}
 		}
 		if len(solving) > 0 {
-			step.Frees.Solved = append(step.Frees.Solved, incident)
+			step.Incidents.Resolved = append(step.Incidents.Resolved, incident)
 		} else {
-			step.Frees.Open = append(step.Frees.Open, incident)
+			step.Incidents.Open = append(step.Incidents.Open, incident)
 		}
 	}
 	kind, _ := d.Kinds().Kind(state.Kind)
 	textField, ok := kind.Field(problem.FieldResolutionText)
 	named := func(one record.Definition) bool { return one.Name == textField.Name }
-	if ok && len(step.Frees.Solved) > 0 && !slices.ContainsFunc(step.Required, named) {
+	if ok && len(step.Incidents.Resolved) > 0 && !slices.ContainsFunc(step.Required, named) {
 		step.Required = append(step.Required, textField)
 	}
 	return nil
@@ -197,7 +197,7 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, perso
 // resolveByFix returns the transitions and the reply that resolve an incident because its problem was fixed. It returns none if the
 // actor has no path to a resolved state, or the incident lacks required fields.
 func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State, resolution string) ([]record.Mutation, error) {
-	machine, ok := d.MachineOf(incident)
+	machine, ok := d.WorkflowOf(incident)
 	if !ok {
 		return nil, nil
 	}
@@ -209,7 +209,7 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 	var path []workflow.Transition
 	for _, state := range machine.States() {
 		if state.Phase == workflow.Resolved {
-			if path = machine.Way(from, state.Key, roles); path != nil {
+			if path = machine.ShortestPath(from, state.Key, roles); path != nil {
 				break
 			}
 		}
@@ -226,7 +226,7 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 		if i == len(path)-1 {
 			m.With = with
 		}
-		incident.Complete(&m)
+		incident.FillSeen(&m)
 		if d.Transitions().MissingFields(machine, incident, &m, step.From, false) != "" {
 			return nil, nil
 		}

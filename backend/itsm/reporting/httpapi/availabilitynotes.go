@@ -12,11 +12,11 @@ import (
 
 // availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
 func (k *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string) {
-	if k.q.Of != metrics.Up || k.report.From.IsZero() {
+	if k.q.Event != metrics.Uptime || k.report.From.IsZero() {
 		return nil
 	}
 	names, seen := map[int64][]string{}, map[record.ID]bool{}
-	for _, trace := range k.q.Traces(facts, "") {
+	for _, trace := range k.q.Details(facts, "") {
 		if since := k.recordedSince[trace.ID]; !seen[trace.ID] && since.After(k.report.From) {
 			names[since.Unix()] = append(names[since.Unix()], k.Ref(trace.ID).TitleOrEmpty())
 		}

@@ -26,31 +26,31 @@ type billKey struct {
 }
 
 // chargeFacts splits each service's monthly cost among the customers that it had in that month.
-func (k *reportBuilder) chargeFacts(q *metrics.Question, cached *metrics.Facts) (facts []metrics.Fact) {
+func (k *reportBuilder) chargeFacts(q *metrics.Query, cached *metrics.Facts) (facts []metrics.Fact) {
 	bills := map[billKey]finance.Entry{}
 	for _, e := range k.ledgerEntries(q) {
 		of := billKey{api.IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
 		e.Cost += bills[of].Cost
 		bills[of] = e
 	}
-	budgets, shares := financeapi.CostModels(k.Reading, k.localizer.Location), k.newCostAllocator(cached)
+	budgets, shares := financeapi.CostModels(k.ReadContext, k.localizer.Location), k.newCostAllocator(cached)
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
-		split := finance.ModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Split
+		split := finance.CostModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Allocation
 		for _, customer := range shares.forMonth(of.month).customers {
 			if slices.Contains(customer.Services, sum.Service) {
 				customers, weights = append(customers, customer.ID), append(weights, shares.weight(split, of, customer.ID.String()))
 			}
 		}
-		parts := finance.Split(sum.Cost, weights)
+		parts := finance.Allocate(sum.Cost, weights)
 		if parts == nil {
 			parts, customers = []int64{sum.Cost}, []record.ID{{}}
 		}
 		for i, cents := range parts {
-			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
-			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, api.IDOrEmpty(customers[i])
-			fact.Note(metrics.Charged, sum.Day.Midnight(k.localizer.Location), cents)
+			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Record.ID)}
+			fact.Keys[metrics.Service], fact.Keys[metrics.Requester] = of.service, api.IDOrEmpty(customers[i])
+			fact.AddValue(metrics.Charged, sum.Day.Midnight(k.localizer.Location), cents)
 			facts = append(facts, fact)
 		}
 	}
@@ -77,10 +77,10 @@ func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 	s := &costAllocator{reportBuilder: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
-		s.timelines[customer.ID] = financeservice.Timeline(k.Shelf, customer, finance.CustomerShare, k.AsOf)
+		s.timelines[customer.ID] = financeservice.Timeline(k.Cache, customer, finance.CustomerShare, k.AsOf)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
-		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(cached, metrics.PersonArchived)...)
+		return append(k.Cache.Find(identity.Person, nil), k.ArchivedAmong(cached, metrics.PersonArchived)...)
 	})
 	s.tickets = sync.OnceValue(func() map[billKey]map[string]int64 { return s.countTickets(cached) })
 	return s
@@ -144,7 +144,7 @@ func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time
 	}
 	customerOf, heads = customer.Assign(customers, persons), map[string]int64{}
 	for person, customer := range customerOf {
-		heads[customer] += metrics.Whether(!absent[person])
+		heads[customer] += metrics.BoolValue(!absent[person])
 	}
 	return customerOf, heads
 }
@@ -174,7 +174,7 @@ func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[stri
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}
 			}
-			counts[of][customerOf[cached.Key(f, metrics.Caller)]]++
+			counts[of][customerOf[cached.Key(f, metrics.Requester)]]++
 		}
 	}
 	return counts

@@ -36,19 +36,19 @@ type dashboardInput struct {
 const dashboardFolder = "dashboards/"
 
 func (s routes) registerDashboards(router huma.API) {
-	api.Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", api.WithReading(s.Server, listDashboards))
-	api.Handle(router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", api.WithReading(s.Server, saveDashboard))
+	api.Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", api.WithReadContext(s.Server, listDashboards))
+	api.Handle(router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", api.WithReadContext(s.Server, saveDashboard))
 }
 
 // listDashboards includes the draft's dashboards, so that edits show at once, even offline.
-func listDashboards(ctx context.Context, r *api.Reading, _ *api.None) (DashboardList, error) {
+func listDashboards(ctx context.Context, r *api.ReadContext, _ *api.None) (DashboardList, error) {
 	status, statusErr := r.Config.Status(ctx)
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
-	all, own := metrics.UsualDashboards(), slices.Clone(r.Config.Words().Dashboards())
+	all, own := metrics.DefaultDashboards(), slices.Clone(r.Config.Published().Dashboards())
 	for _, info := range status.Files {
 		if name, is := strings.CutPrefix(info.Path, dashboardFolder); is {
 			drafted := metrics.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
-			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Check(knownMetrics(r)) == nil {
+			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Validate(knownMetrics(r)) == nil {
 				own = append(own, drafted)
 			}
 		}
@@ -60,7 +60,7 @@ func listDashboards(ctx context.Context, r *api.Reading, _ *api.None) (Dashboard
 			all = append(all, one)
 		}
 	}
-	roles, list := cmp.Or(r.Shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
+	roles, list := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
 	for _, one := range all {
 		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
 			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
@@ -70,11 +70,11 @@ func listDashboards(ctx context.Context, r *api.Reading, _ *api.None) (Dashboard
 	return list, cmp.Or(statusErr, err)
 }
 
-func saveDashboard(ctx context.Context, r *api.Reading, in *dashboardInput) (saved DashboardSaved, err error) {
+func saveDashboard(ctx context.Context, r *api.ReadContext, in *dashboardInput) (saved DashboardSaved, err error) {
 	path := dashboardFolder + in.Key + ".yaml"
 	text, marshalErr := yaml.Marshal(in.Body)
 	status, err := r.Config.Status(ctx)
-	if err := cmp.Or(in.Body.Check(knownMetrics(r)), marshalErr, err); err != nil {
+	if err := cmp.Or(in.Body.Validate(knownMetrics(r)), marshalErr, err); err != nil {
 		return saved, err
 	}
 	before, _ := r.Config.File(ctx, path, "") // a new dashboard has no file yet

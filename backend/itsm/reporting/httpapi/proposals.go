@@ -46,33 +46,33 @@ const (
 )
 
 func (s routes) registerProposals(router huma.API) {
-	api.Handle(router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", api.WithReading(s.Server, api.Localized(improvementProposals)))
+	api.Handle(router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", api.WithReadContext(s.Server, api.Localized(improvementProposals)))
 }
 
 // Proposer collects the proposals for one kind of record.
 type Proposer struct {
-	*api.Reading
+	*api.ReadContext
 	api.Localizer
 	scope string // a proposal is made once per scope
 	All   Proposals
 }
 
 // NewProposer starts an empty list of proposals. The same proposal is made once a year within a scope.
-func NewProposer(r *api.Reading, localizer api.Localizer, scope string) *Proposer {
-	return &Proposer{Reading: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
+func NewProposer(r *api.ReadContext, localizer api.Localizer, scope string) *Proposer {
+	return &Proposer{ReadContext: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }
 
 // Add adds a proposal, unless the one with this key was already accepted this year.
 func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.AsOf.Year(), key))
-	if p.Shelf.One(id) == nil {
+	if p.Cache.Get(id) == nil {
 		maps.DeleteFunc(fields, func(_ string, value any) bool { return value == "" })
 		fields[trait.FieldTitle], fields[trait.FieldDescription] = title, reason
 		p.All.Proposals = append(p.All.Proposals, Proposal{id.String(), title, reason, fields})
 	}
 }
 
-func improvementProposals(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (Proposals, error) {
+func improvementProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (Proposals, error) {
 	p := NewProposer(r, localizer, r.Actor.Site)
 	p.addMissedTargets(ctx)
 	p.addCommonCauses()
@@ -83,18 +83,18 @@ func improvementProposals(ctx context.Context, r *api.Reading, _ *api.Reader, lo
 // improvementFields returns the fields of an improvement that tracks a report's metric.
 func improvementFields(report *Report, baseline, target string, where ...string) map[string]any {
 	return map[string]any{
-		reporting.FieldFigure: report.Name, reporting.FieldPeriod: TrendPeriod, reporting.FieldWhere: append([]string{}, where...),
+		reporting.FieldMetric: report.Name, reporting.FieldPeriod: TrendPeriod, reporting.FieldFilters: append([]string{}, where...),
 		reporting.FieldBaseline: baseline + " (" + report.Period + ")", reporting.FieldTarget: target,
 	}
 }
 
 func (p *Proposer) addMissedTargets(ctx context.Context) {
-	for _, state := range p.Shelf.All(reporting.KindTarget, nil) {
-		g := ComputeGauge(ctx, p.Reading, state, QuestionOf(state), p.Localizer)
+	for _, state := range p.Cache.Find(reporting.KindTarget, nil) {
+		g := ComputeGauge(ctx, p.ReadContext, state, ReportParamsOf(state), p.Localizer)
 		if !g.Missed() {
 			continue
 		}
-		fields := improvementFields(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldWhere)...)
+		fields := improvementFields(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldFilters)...)
 		fields[reporting.FieldPeriod], fields[reporting.FieldStatistic] = g.Period, g.Statistic
 		for _, field := range []string{trait.FieldService, customer.FieldCustomer, trait.FieldTeam} {
 			fields[field] = api.IDOrEmpty(state.Ref(field))
@@ -104,7 +104,7 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 }
 
 func (p *Proposer) addMissedSLAs(ctx context.Context) error {
-	levels, err := ComputeReport(ctx, p.Reading, "sla", Asking{Period: TrendPeriod, By: trait.FieldService}, Tracing{}, p.Localizer)
+	levels, err := ComputeReport(ctx, p.ReadContext, "sla", ReportParams{Period: TrendPeriod, By: trait.FieldService}, DrillDown{}, p.Localizer)
 	for _, row := range levels.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value < minSLAPercent {
 			fields := improvementFields(&levels, row.Text, strconv.Itoa(minSLAPercent)+" %")
@@ -116,7 +116,7 @@ func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 }
 
 func (p *Proposer) addSlowCategories(ctx context.Context) error {
-	times, err := ComputeReport(ctx, p.Reading, "resolution", Asking{Period: TrendPeriod, By: ticket.FieldCategory}, Tracing{}, p.Localizer)
+	times, err := ComputeReport(ctx, p.ReadContext, "resolution", ReportParams{Period: TrendPeriod, By: ticket.FieldCategory}, DrillDown{}, p.Localizer)
 	for _, row := range times.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value > *times.Total*slowFactor {
 			reason := p.Translatef("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
@@ -127,9 +127,9 @@ func (p *Proposer) addSlowCategories(ctx context.Context) error {
 }
 
 func (p *Proposer) addCommonCauses() {
-	for _, cause := range p.Shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
-		if count := len(p.Shelf.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
-			fields := map[string]any{reporting.FieldFigure: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
+	for _, cause := range p.Cache.Find(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+		if count := len(p.Cache.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
+			fields := map[string]any{reporting.FieldMetric: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
 			reason := p.Translatef("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
 			p.Add(cause.ID.String(), p.Translatef("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)
 		}

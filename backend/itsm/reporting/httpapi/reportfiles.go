@@ -32,16 +32,16 @@ type reportFileInput struct {
 	Name   string `path:"name" doc:"the name of a metric, or service for the service report"`
 	Format string `query:"format" enum:"pdf,csv,xlsx" default:"pdf"`
 	Title  string `query:"title"`
-	api.Reader
-	Asking
+	api.LocaleParams
+	ReportParams
 }
 
 func (s routes) registerReportFiles(router huma.API) {
 	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, downloadReport))
 }
 
-func downloadReport(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
-	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, Tracing{}); err != nil {
+func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, DrillDown{}); err != nil {
 		return nil, err
 	}
 	file, err := writeReport(ctx, r, in, localizer)
@@ -50,18 +50,18 @@ func downloadReport(ctx context.Context, r *api.Reading, in *reportFileInput, lo
 
 // RenderScheduledReport renders a saved report as of now. It covers only the sites of the device that scheduled it, so that a node
 // reveals nothing that device could not see.
-func Issue(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
-	r := v.NewReading()
-	if device := r.Shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
+	r := v.NewReadContext()
+	if device := r.Cache.Get(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
 		r.Sites = append(identity.SitesOf(device), report.Space.Site())
 	}
 	return writeReport(ctx, r, &reportFileInput{
-		Name: cmp.Or(report.Text(reporting.FieldFigure), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
-		Title: report.Text(trait.FieldTitle), Asking: QuestionOf(report),
+		Name: cmp.Or(report.Text(reporting.FieldMetric), serviceReport), Format: cmp.Or(report.Text(reporting.FieldFormat), "pdf"),
+		Title: report.Text(trait.FieldTitle), ReportParams: ReportParamsOf(report),
 	}, api.Localizer{German: report.Text(identity.FieldLanguage) == identity.German, Location: v.ZoneOfSite(report.Space.Site())})
 }
 
-func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (file mail.File, err error) {
+func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (file mail.File, err error) {
 	reports, err := reportsFor(ctx, r, in, localizer)
 	if err != nil {
 		return file, err
@@ -70,7 +70,7 @@ func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, local
 	if in.Name == serviceReport {
 		title = cmp.Or(in.Title, localizer.Translate("Service report"))
 	}
-	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
+	file.Name = attachment.SanitiseName(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
 		headings := localizer.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
@@ -89,7 +89,7 @@ func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, local
 }
 
 // reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
-func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
+func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
 		tiles = []metrics.Tile{
@@ -102,13 +102,13 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, locali
 		}
 	}
 	for _, tile := range tiles {
-		params := in.Asking
+		params := in.ReportParams
 		params.By = tile.By
-		if report, err := ComputeReport(ctx, r, tile.Figure, params, Tracing{}, localizer); err == nil {
+		if report, err := ComputeReport(ctx, r, tile.Figure, params, DrillDown{}, localizer); err == nil {
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
-		} else if f, err := knownMetrics(r).Called(tile.Figure); err == nil {
+		} else if f, err := knownMetrics(r).Lookup(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
 				localizer.Translatef("Left out: %s, to which these filters do not apply.", localizer.Translate(f.Label)))
 		}
@@ -125,14 +125,14 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, locali
 
 // selectionLabels describes the filters of a report, and its statistic if one was chosen.
 func (r *Report) selectionLabels(localizer api.Localizer) []string {
-	if !r.query.Timed() || r.query.Statistic == "" {
+	if !r.query.IsDuration() || r.query.Statistic == "" {
 		return r.Where
 	}
 	return append(slices.Clip(r.Where), localizer.Labelled("Statistic", r.query.Statistic))
 }
 
 // reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
-func reportCells(r *api.Reading, reports []Report, localizer api.Localizer) (rows [][]tabular.Cell) {
+func reportCells(r *api.ReadContext, reports []Report, localizer api.Localizer) (rows [][]tabular.Cell) {
 	for _, report := range reports {
 		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(localizer), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
@@ -144,7 +144,7 @@ func reportCells(r *api.Reading, reports []Report, localizer api.Localizer) (row
 			if row.Key != "" {
 				unit = report.RowUnit
 			}
-			if books := financeconfig.BooksOf(r.Config.Words().Configuration()); unit == metrics.Money {
+			if books := financeconfig.BooksOf(r.Config.Published().Configuration()); unit == metrics.Money {
 				unit = cmp.Or(books.Currency, unit)
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}

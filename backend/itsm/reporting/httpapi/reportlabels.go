@@ -19,16 +19,16 @@ import (
 // formatValue formats a metric's value with its unit. It returns a dash for nil.
 func (k *reportBuilder) formatValue(value *float64, unit string) string {
 	const hour, day = 60, 24 * 60
-	inOpenHours := k.q.Of == metrics.RespondedInHours || k.q.Of == metrics.SolvedInHours // a day would be mistaken for a working day
+	inOpenHours := k.q.Event == metrics.RespondedInHours || k.q.Event == metrics.SolvedInHours // a day would be mistaken for a working day
 	switch number := k.localizer.Number; {
 	case value == nil:
 		return "–"
-	case unit == metrics.Percent && k.q.Of == metrics.Up:
+	case unit == metrics.Percent && k.q.Event == metrics.Uptime:
 		return k.localizer.Percent(value)
 	case unit == metrics.Percent:
 		return number(*value, 1) + " %"
 	case unit == metrics.Money:
-		books := financeconfig.BooksOf(k.Config.Words().Configuration())
+		books := financeconfig.BooksOf(k.Config.Published().Configuration())
 		return api.JoinNonEmpty(" ", number(*value, 2), books.Currency)
 	case unit == metrics.Score && *value > 0:
 		return "+" + number(*value, 0)
@@ -48,20 +48,20 @@ func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 		return translate(label) + " " + k.formatValue(new(total.Statistics[key]), k.q.Unit)
 	}
 	switch {
-	case k.q.Of == metrics.Rated || k.q.Of == metrics.Recommended:
+	case k.q.Event == metrics.Rated || k.q.Event == metrics.Recommended:
 		asked := k.q
-		asked.Figure, asked.By, asked.Parts = &metrics.Figure{Of: metrics.Solved, Unit: metrics.Count}, nil, nil
-		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Mark })
-		resolved, _ := asked.Answer(facts)
+		asked.Metric, asked.By, asked.Buckets = &metrics.Metric{Event: metrics.Solved, Unit: metrics.Count}, nil, nil
+		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Rating })
+		resolved, _ := asked.Run(facts)
 		parts := []string{k.localizer.Translatef("Answers: %s, tickets resolved: %s", count, k.formatValue(resolved.Value, metrics.Count))}
 		if total.Value != nil {
-			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Spread), "[]"), " ", "/")
+			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Distribution), "[]"), " ", "/")
 			parts = append(parts, translate("mean")+" "+k.localizer.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread)
 		}
 		return strings.Join(parts, " · ")
-	case total.Count == 0 || k.q.Of == metrics.Up:
-	case k.q.Timed():
-		return api.JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.Ninety), translate("of")+" "+count)
+	case total.Count == 0 || k.q.Event == metrics.Uptime:
+	case k.q.IsDuration():
+		return api.JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.P90), translate("of")+" "+count)
 	case k.q.Unit == metrics.Percent:
 		return translate("of") + " " + count
 	}
@@ -89,7 +89,7 @@ func (k *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
 func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
-	case key == metrics.None && d == metrics.Customer && k.q.Of == metrics.Charged:
+	case key == metrics.None && d == metrics.Customer && k.q.Event == metrics.Charged:
 		return k.localizer.Translate("Not charged")
 	case key == metrics.None:
 		return k.localizer.Translate("None")
@@ -99,7 +99,7 @@ func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 		return k.localizer.Translate(cmp.Or(ticketapi.ClockLabels[key], key))
 	case d == metrics.Kind && isKind:
 		return k.localizer.Translate(kind.Label)
-	case d == metrics.Category && k.q.Of == metrics.Changed:
+	case d == metrics.Category && k.q.Event == metrics.ChangeClosed:
 		return k.localizer.Translate(k.Label(change.Change, change.FieldType, key))
 	}
 	label := k.Label(ticket.Incident, d.Name(), key)
@@ -110,17 +110,17 @@ func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 }
 
 // describeContribution describes what one record contributes to the metric.
-func (k *reportBuilder) describeContribution(one metrics.Trace) string {
-	switch value, clock := float64(one.Value), k.keyLabel(metrics.Clock, one.Clock); {
+func (k *reportBuilder) describeContribution(one metrics.Detail) string {
+	switch value, clock := float64(one.Value), k.keyLabel(metrics.Clock, one.Label); {
 	case k.q.Unit == metrics.Count:
 		return clock
 	case k.q.Unit == metrics.Minutes:
 		return k.formatValue(new(value/60_000), k.q.Unit)
 	case k.q.Unit == metrics.Money:
 		return k.formatValue(new(value/100), k.q.Unit)
-	case k.q.Of == metrics.Up:
+	case k.q.Event == metrics.Uptime:
 		return k.localizer.Labelled("Down", k.formatValue(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
-	case k.q.Unit != metrics.Percent || k.q.Of == metrics.Rated:
+	case k.q.Unit != metrics.Percent || k.q.Event == metrics.Rated:
 		return k.formatValue(&value, metrics.Count)
 	default:
 		return api.JoinNonEmpty(": ", clock, k.localizer.Translate([]string{"missed", "reached"}[one.Value]))

@@ -9,7 +9,7 @@ import (
 )
 
 // checkReportOptions rejects options that would have no effect, so that nobody misreads the result.
-func checkReportOptions(known metrics.Catalogue, name string, params Asking, drillDown Tracing) error {
+func checkReportOptions(known metrics.Catalogue, name string, params ReportParams, drillDown DrillDown) error {
 	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
 	named, dated := params.Period != "" && params.Period != "all", params.From+params.To != ""
 	switch {
@@ -22,13 +22,13 @@ func checkReportOptions(known metrics.Catalogue, name string, params Asking, dri
 	case name == serviceReport:
 		return nil
 	}
-	f, err := known.Called(name)
+	f, err := known.Lookup(name)
 	switch {
 	case err != nil:
 		return err
-	case params.Statistic != "" && !f.Timed():
+	case params.Statistic != "" && !f.IsDuration():
 		return refuse("Only times have a median, mean or p90. Leave out the statistic.")
-	case f.Ahead() && (dated || params.Period != "" && params.Period != "today"):
+	case f.IsForecast() && (dated || params.Period != "" && params.Period != "today"):
 		return refuse("This metric always covers the rest of today. Leave out the period.")
 	}
 	return nil
@@ -48,6 +48,6 @@ func (k *reportBuilder) checkRow(facts *metrics.Facts, rows []metrics.Row, key s
 }
 
 // knownMetrics returns the standard metrics and those that areas have added.
-func knownMetrics(r *api.Reading) metrics.Catalogue {
-	return r.Config.Words().Configuration().Metrics()
+func knownMetrics(r *api.ReadContext) metrics.Catalogue {
+	return r.Config.Published().Configuration().Metrics()
 }

@@ -14,7 +14,7 @@ import (
 // maxBars limits a chart in a report with several charts. The largest or worst rows come first.
 const maxBars = 10
 
-func printReports(ctx context.Context, r *api.Reading, to io.Writer, title string, reports []Report, localizer api.Localizer) error {
+func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title string, reports []Report, localizer api.Localizer) error {
 	letter, err := r.Letterhead(title, "", localizer)
 	if err != nil {
 		return err
@@ -43,13 +43,13 @@ func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 	if r.Before != nil && r.Before.Value != nil {
 		tile.Below = localizer.Labelled("Before", r.Before.Text)
 	}
-	if r.query.Of == metrics.Rated || r.query.Of == metrics.Recommended {
+	if r.query.Event == metrics.Rated || r.query.Event == metrics.Recommended {
 		tile.Below = api.JoinNonEmpty(" · ", localizer.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
 }
 
-func (r *Report) print(p *pdf.Paper, localizer api.Localizer, alone bool) {
+func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return
 	}

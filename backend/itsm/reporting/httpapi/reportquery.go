@@ -23,12 +23,12 @@ import (
 
 const opReport = "api.report"
 
-func (k *reportBuilder) applyPeriod(params Asking) (err error) {
+func (k *reportBuilder) applyPeriod(params ReportParams) (err error) {
 	zone := k.localizer.Location
-	if k.q.Ahead() {
-		params = Asking{Period: "today"}
+	if k.q.IsForecast() {
+		params = ReportParams{Period: "today"}
 	}
-	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(params.Period, "all"), k.AsOf.In(zone)); err != nil {
+	if k.q.Period, err = metrics.NamedPeriod(cmp.Or(params.Period, "all"), k.AsOf.In(zone)); err != nil {
 		return err
 	}
 	for end, word := range map[*time.Time]string{&k.q.From: params.From, &k.q.To: params.To} {
@@ -49,12 +49,12 @@ func (k *reportBuilder) applyPeriod(params Asking) (err error) {
 func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err error) {
 	switch {
 	case by == "":
-	case metrics.IsStep(by):
+	case metrics.IsInterval(by):
 		if k.q.From.IsZero() {
-			k.q.From = metrics.Beginning(k.factsFor(&k.q, cached), k.q.Of, k.q.To)
+			k.q.From = metrics.EarliestEvent(k.factsFor(&k.q, cached), k.q.Event, k.q.To)
 		}
 		k.report.By, k.report.Ordered = k.localizer.Translate("Period"), true
-		k.q.Parts, err = k.q.Period.Parts(by)
+		k.q.Buckets, err = k.q.Period.Buckets(by)
 	default:
 		d, err := k.q.Dimension(by)
 		if err != nil {
@@ -63,7 +63,7 @@ func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 		if d == metrics.Customer && k.isPerService() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		k.q.By, k.report.By, k.report.Ordered = &d, k.localizer.Translate(d.Label()), d == metrics.Mark
+		k.q.By, k.report.By, k.report.Ordered = &d, k.localizer.Translate(d.Label()), d == metrics.Rating
 		if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
@@ -73,7 +73,7 @@ func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 
 // isPerService reports whether the metric relates to customers only through the services that they use.
 func (k *reportBuilder) isPerService() bool {
-	return slices.Contains([]metrics.Happening{metrics.Up, metrics.Measured, metrics.Changed}, k.q.Of)
+	return slices.Contains([]metrics.Event{metrics.Uptime, metrics.Measured, metrics.ChangeClosed}, k.q.Event)
 }
 
 func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
@@ -96,7 +96,7 @@ func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) 
 	}
 	for d, keys := range wanted {
 		if d == metrics.Customer && k.isPerService() {
-			d, keys = metrics.Service, servicesOfCustomers(k.Reading, keys)
+			d, keys = metrics.Service, servicesOfCustomers(k.ReadContext, keys)
 		} else if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
@@ -110,7 +110,7 @@ func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) 
 
 // kindByDimension maps each dimension whose keys are record ids to the kind of those records.
 var kindByDimension = map[metrics.Dimension]string{
-	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Caller: identity.Person, metrics.Customer: customer.Customer,
+	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Requester: identity.Person, metrics.Customer: customer.Customer,
 }
 
 // resolveKeys returns the keys that a filter value matches, by key or label. It rejects an unknown value, so that a typo does not look
@@ -124,7 +124,7 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	case word == "me" && kind == identity.Team:
 		return k.MyTeams(), nil
 	case kind != "":
-		if keys = uuid.UUIDs(k.Tables.For(kind).Called(word)).Strings(); len(keys) > 0 {
+		if keys = uuid.UUIDs(k.Tables.For(kind).FindByTitle(word)).Strings(); len(keys) > 0 {
 			return keys, nil
 		}
 	}
@@ -134,7 +134,7 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 		}
 	}
 	known := slices.Concat(k.Choices(ticket.Incident, d.Name()), k.Choices(ticket.Request, d.Name()))
-	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.Is(word) || d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
+	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) || d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
 		return []string{word}, nil
 	}
 	for _, key := range k.q.Keys(facts, d) {
@@ -154,8 +154,8 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	return keys, nil
 }
 
-func servicesOfCustomers(r *api.Reading, customers []string) (services []string) {
-	for _, candidate := range r.Shelf.All(customer.Customer, nil) {
+func servicesOfCustomers(r *api.ReadContext, customers []string) (services []string) {
+	for _, candidate := range r.Cache.Find(customer.Customer, nil) {
 		if slices.Contains(customers, candidate.ID.String()) {
 			services = append(services, uuid.UUIDs(candidate.Refs(customer.FieldServices)).Strings()...)
 		}
@@ -165,19 +165,19 @@ func servicesOfCustomers(r *api.Reading, customers []string) (services []string)
 
 // customerKeys maps the requester of a fact to its customer. A charge names the customer itself, which may be archived by now.
 func (k *reportBuilder) customerKeys() map[string]string {
-	if k.q.Of == metrics.Charged {
+	if k.q.Event == metrics.Charged {
 		return customer.CustomersOf(k.AllWithArchived(customer.Customer), nil)
 	}
-	return customersByPerson(k.Reading)
+	return customersByPerson(k.ReadContext)
 }
 
 // customersByPerson returns each person's customer. It loads people only if a customer is defined by department or domain.
-func customersByPerson(r *api.Reading) map[string]string {
+func customersByPerson(r *api.ReadContext) map[string]string {
 	return api.Memo(r, func() customerByPerson {
-		customers := r.Shelf.All(customer.Customer, nil)
+		customers := r.Cache.Find(customer.Customer, nil)
 		var persons []*record.State
 		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(customer.FieldGroups)) > 0 }) {
-			persons = r.Shelf.All(identity.Person, nil)
+			persons = r.Cache.Find(identity.Person, nil)
 		}
 		return customer.CustomersOf(customers, persons)
 	})
@@ -187,10 +187,10 @@ func customersByPerson(r *api.Reading) map[string]string {
 type customerByPerson map[string]string
 
 // ReportParamsOf returns the report parameters stored in a record, such as a target or a saved report.
-func QuestionOf(state *record.State) Asking {
-	params := Asking{
-		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldBy),
-		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldWhere),
+func ReportParamsOf(state *record.State) ReportParams {
+	params := ReportParams{
+		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldGroupBy),
+		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldFilters),
 	}
 	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
 		if id := state.Ref(d.Name()); id != (record.ID{}) {

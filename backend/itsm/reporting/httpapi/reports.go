@@ -41,7 +41,7 @@ type Report struct {
 	Definition string             `json:"definition,omitempty"`
 	Records    []ReportRecord     `json:"records,omitempty"`
 
-	query *metrics.Question
+	query *metrics.Query
 }
 
 // ReportRow is the metric's value for one group.
@@ -55,13 +55,13 @@ type ReportRow struct {
 
 // ReportRecord is a record that contributes to a metric.
 type ReportRecord struct {
-	Record api.LinkedView `json:"record"`
-	At     time.Time      `json:"at"`
-	Text   string         `json:"text" doc:"its contribution"`
+	Record api.RecordSummary `json:"record"`
+	At     time.Time         `json:"at"`
+	Text   string            `json:"text" doc:"its contribution"`
 }
 
 // ReportParams selects the period, grouping and filters of a report.
-type Asking struct {
+type ReportParams struct {
 	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; left out: all"`
 	From      string   `query:"from" doc:"the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339"`
 	To        string   `query:"to" doc:"the end of the period, exclusive"`
@@ -71,7 +71,7 @@ type Asking struct {
 }
 
 // DrillDown selects the contributing records to return with a report.
-type Tracing struct {
+type DrillDown struct {
 	Explain bool   `query:"explain" doc:"adds the definition and the records"`
 	Row     string `query:"row" doc:"the key of the row whose records these are"`
 	Offset  int    `query:"offset" minimum:"0"`
@@ -80,19 +80,19 @@ type Tracing struct {
 
 type reportInput struct {
 	Name string `path:"name"`
-	api.Reader
-	Asking
-	Tracing
+	api.LocaleParams
+	ReportParams
+	DrillDown
 }
 
 // MetricList lists the available metrics and periods.
-type FigureList struct {
-	Figures []FigureView `json:"figures"`
+type MetricList struct {
+	Figures []MetricView `json:"figures"`
 	Periods []api.Choice `json:"periods"`
 }
 
 // MetricView describes a metric.
-type FigureView struct {
+type MetricView struct {
 	Name       string       `json:"name"`
 	Label      string       `json:"label"`
 	Unit       string       `json:"unit"`
@@ -103,14 +103,14 @@ type FigureView struct {
 }
 
 func (s routes) registerReports(router huma.API) {
-	api.Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", api.WithReading(s.Server, api.Localized(listMetrics)))
-	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReading(s.Server, api.Localized(getReport)))
+	api.Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", api.WithReadContext(s.Server, api.Localized(listMetrics)))
+	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReadContext(s.Server, api.Localized(getReport)))
 }
 
-func listMetrics(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (list FigureList, err error) {
+func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (list MetricList, err error) {
 	for _, f := range knownMetrics(r) {
-		view := FigureView{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Definition: localizer.Translate(f.Definition)}
-		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
+		view := MetricView{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Definition: localizer.Translate(f.Definition)}
+		view.Timed, view.Periodic = f.IsDuration(), !f.IsForecast()
 		for _, d := range f.Dimensions {
 			view.Fields = append(view.Fields, api.Choice{Key: d.Name(), Label: localizer.Translate(d.Label())})
 		}
@@ -122,17 +122,17 @@ func listMetrics(_ context.Context, r *api.Reading, _ *api.Reader, localizer api
 	return list, nil
 }
 
-func getReport(ctx context.Context, r *api.Reading, in *reportInput, localizer api.Localizer) (Report, error) {
-	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, in.Tracing); err != nil {
+func getReport(ctx context.Context, r *api.ReadContext, in *reportInput, localizer api.Localizer) (Report, error) {
+	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
 		return Report{}, err
 	}
-	return ComputeReport(ctx, r, in.Name, in.Asking, in.Tracing, localizer)
+	return ComputeReport(ctx, r, in.Name, in.ReportParams, in.DrillDown, localizer)
 }
 
 // reportBuilder holds the state of computing one report.
 type reportBuilder struct {
-	*api.Reading
-	q         metrics.Question
+	*api.ReadContext
+	q         metrics.Query
 	localizer api.Localizer
 	report    Report
 	// recordedSince is the instant from which each service has availability data.
@@ -141,23 +141,23 @@ type reportBuilder struct {
 }
 
 // ComputeReport computes a metric. Screens, scripts, PDFs and targets all use it, so their results agree.
-func ComputeReport(ctx context.Context, r *api.Reading, name string, params Asking, drillDown Tracing, localizer api.Localizer) (Report, error) {
-	f, err := knownMetrics(r).Called(name)
+func ComputeReport(ctx context.Context, r *api.ReadContext, name string, params ReportParams, drillDown DrillDown, localizer api.Localizer) (Report, error) {
+	f, err := knownMetrics(r).Lookup(name)
 	if err != nil {
 		return Report{}, err
 	}
-	k := &reportBuilder{Reading: r, localizer: localizer, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: params.Statistic}}
+	k := &reportBuilder{ReadContext: r, localizer: localizer, q: metrics.Query{Metric: f, Now: r.AsOf, Statistic: params.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
 	k.report = Report{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, query: &k.q}
 	k.report.Zone = localizer.Location.String()
 	if err := k.applyPeriod(params); err != nil {
 		return Report{}, err
 	}
-	cacheErr := r.Tally.With(ctx, func(cached *metrics.Facts) { err = k.compute(cached, params, drillDown) })
+	cacheErr := r.MetricCache.WithFacts(ctx, func(cached *metrics.Facts) { err = k.compute(cached, params, drillDown) })
 	return k.report, cmp.Or(cacheErr, k.historyErr, err)
 }
 
-func (k *reportBuilder) compute(cached *metrics.Facts, params Asking, drillDown Tracing) error {
+func (k *reportBuilder) compute(cached *metrics.Facts, params ReportParams, drillDown DrillDown) error {
 	if k.q.Unit == metrics.Money {
 		k.Archived = k.ArchivedAmong(cached, metrics.InputArchived)
 	}
@@ -168,11 +168,11 @@ func (k *reportBuilder) compute(cached *metrics.Facts, params Asking, drillDown 
 	if err := k.applyFilters(facts, params.Where); err != nil {
 		return err
 	}
-	total, rows := k.q.Answer(facts)
+	total, rows := k.q.Run(facts)
 	r := &k.report
 	r.Total, r.Text, r.Count = total.Value, k.formatValue(total.Value, k.q.Unit), total.Count
 	r.Notes = append(r.Notes, k.availabilityNotes(facts)...)
-	r.Statistics, r.Spread = total.Statistics, total.Spread
+	r.Statistics, r.Spread = total.Statistics, total.Distribution
 	r.Detail, r.RowUnit = k.describeDetail(total, facts), k.q.RowUnit()
 	for _, row := range rows {
 		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.formatValue(row.Value, r.RowUnit), row.Count})
@@ -180,21 +180,21 @@ func (k *reportBuilder) compute(cached *metrics.Facts, params Asking, drillDown 
 	if err := k.checkRow(facts, rows, drillDown.Row); err != nil {
 		return err
 	}
-	if k.q.Ranked() {
+	if k.q.IsRanked() {
 		sortTiesByLabel(r.Rows)
 	}
-	if !r.From.IsZero() && !k.q.Ahead() {
+	if !r.From.IsZero() && !k.q.IsForecast() {
 		earlier := k.q
-		earlier.Period, earlier.By, earlier.Parts = k.q.Before(), nil, nil
-		before, _ := earlier.Answer(k.factsFor(&earlier, cached))
+		earlier.Period, earlier.By, earlier.Buckets = k.q.Previous(), nil, nil
+		before, _ := earlier.Run(k.factsFor(&earlier, cached))
 		r.Before = &ReportRow{"before", k.localizer.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count}
 	}
 	if drillDown.Explain {
 		r.Definition = k.localizer.Translate(k.q.Definition) + " " + k.localizer.Translate(lateEditsNote)
-		traces := k.q.Traces(facts, drillDown.Row)
+		traces := k.q.Details(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
 		for _, one := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
-			r.Records = append(r.Records, ReportRecord{k.LinkedView(one.ID), time.UnixMilli(one.At).UTC(), k.describeContribution(one)})
+			r.Records = append(r.Records, ReportRecord{k.RecordSummary(one.ID), time.UnixMilli(one.At).UTC(), k.describeContribution(one)})
 		}
 	}
 	return nil

@@ -26,7 +26,7 @@ type reportSection struct {
 	table   pdf.Table
 }
 
-func (s reportSection) print(p *pdf.Paper, localizer api.Localizer) {
+func (s reportSection) print(p *pdf.Document, localizer api.Localizer) {
 	p.Heading(localizer.Translate(s.heading))
 	if len(s.table.Rows) == 0 {
 		p.Text(localizer.Translate("None in this period."))
@@ -53,7 +53,7 @@ func (s reportSection) cells(localizer api.Localizer) [][]tabular.Cell {
 
 // relevanceFilter returns a function that reports whether an item belongs in a report, given its customer, if any, and its services. A
 // customer never sees another customer's items.
-func relevanceFilter(r *api.Reading, q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
+func relevanceFilter(r *api.ReadContext, q *metrics.Query) func(customer record.ID, services ...record.ID) bool {
 	return func(customer record.ID, services ...record.ID) bool {
 		return !slices.ContainsFunc(q.Where, func(f metrics.Filter) bool {
 			switch {
@@ -70,10 +70,10 @@ func relevanceFilter(r *api.Reading, q *metrics.Question) func(customer record.I
 }
 
 // serviceReportSections returns the targets, outages, changes and improvements of a report's period.
-func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, localizer api.Localizer) []reportSection {
+func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, localizer api.Localizer) []reportSection {
 	isRelevant, period := relevanceFilter(r, of.query), of.query.Period
 	targets := localizer.NewTable("Agreed", "Target", "Value", "Result")
-	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
+	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
 		if isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, localizer))
 		}
@@ -82,14 +82,14 @@ func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, loca
 	continuityapi.FillOutages(r, board, period.From)
 	for _, one := range slices.Concat(board.Current, board.Past) {
 		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
-		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Shelf.One(uuid.MustParse(one.Outage.ID))) {
+		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(one.Outage.ID))) {
 			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start)})
 		}
 	}
 	changes := localizer.NewTable("Number", "Title", "Result")
 	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
-		if code := state.Text(change.FieldCloseCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
-			result := localizer.Translate(r.Label(state.Kind, change.FieldCloseCode, code))
+		if code := state.Text(change.FieldClosureCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
+			result := localizer.Translate(r.Label(state.Kind, change.FieldClosureCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
@@ -104,8 +104,8 @@ func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, loca
 	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
 }
 
-func targetLine(ctx context.Context, r *api.Reading, target *record.State, period metrics.Period, localizer api.Localizer) []string {
-	params := QuestionOf(target)
+func targetLine(ctx context.Context, r *api.ReadContext, target *record.State, period metrics.Period, localizer api.Localizer) []string {
+	params := ReportParamsOf(target)
 	params.From, params.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
 	g, verdict := ComputeGauge(ctx, r, target, params, localizer), "–"
 	if g.Missed() {

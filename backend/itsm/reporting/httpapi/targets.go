@@ -18,16 +18,16 @@ import (
 
 // Gauge compares the metric that a record specifies with its target.
 type Gauge struct {
-	Record    api.LinkedView `json:"record"`
-	Figure    string         `json:"figure"`
-	Period    string         `json:"period"`
-	By        string         `json:"by"`
-	Where     []string       `json:"where"`
-	Statistic string         `json:"statistic"`
-	Report    *Report        `json:"report,omitempty"`
-	Target    string         `json:"target"`
-	Reached   *bool          `json:"reached,omitempty" doc:"absent without a target or without data"`
-	Mistake   string         `json:"mistake,omitempty" doc:"an error in the record's settings"`
+	Record    api.RecordSummary `json:"record"`
+	Figure    string            `json:"figure"`
+	Period    string            `json:"period"`
+	By        string            `json:"by"`
+	Where     []string          `json:"where"`
+	Statistic string            `json:"statistic"`
+	Report    *Report           `json:"report,omitempty"`
+	Target    string            `json:"target"`
+	Reached   *bool             `json:"reached,omitempty" doc:"absent without a target or without data"`
+	Mistake   string            `json:"mistake,omitempty" doc:"an error in the record's settings"`
 }
 
 // GaugeList lists targets, missed ones first.
@@ -37,37 +37,37 @@ type GaugeList struct {
 
 type measureInput struct {
 	api.ByID
-	api.Reader
+	api.LocaleParams
 	Body struct {
 		As string `json:"as" enum:"baseline,measured_result"`
 	}
 }
 
 func (s routes) registerTargets(router huma.API) {
-	api.Handle(router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached", api.WithReading(s.Server, api.Localized(listTargets)))
-	api.Handle(router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for", api.WithReading(s.Server, api.Localized(getGauge)))
-	api.Handle(router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result", api.WithReading(s.Server, api.Localized(measureImprovement)))
+	api.Handle(router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached", api.WithReadContext(s.Server, api.Localized(listTargets)))
+	api.Handle(router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for", api.WithReadContext(s.Server, api.Localized(getGauge)))
+	api.Handle(router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result", api.WithReadContext(s.Server, api.Localized(measureImprovement)))
 }
 
 // ComputeGauge evaluates a record's metric against its target. It reports invalid settings in the gauge instead of failing, so that one
 // target does not hide the others.
-func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, params Asking, localizer api.Localizer) Gauge {
+func ComputeGauge(ctx context.Context, r *api.ReadContext, state *record.State, params ReportParams, localizer api.Localizer) Gauge {
 	g := Gauge{
-		Record: r.LinkedView(state.ID), Figure: state.Text(reporting.FieldFigure), Target: state.Text(reporting.FieldTarget),
+		Record: r.RecordSummary(state.ID), Figure: state.Text(reporting.FieldMetric), Target: state.Text(reporting.FieldTarget),
 		Period: params.Period, By: params.By, Where: append([]string{}, params.Where...), Statistic: params.Statistic,
 	}
 	if g.Figure == "" {
 		return g
 	}
-	report, err := ComputeReport(ctx, r, g.Figure, params, Tracing{}, localizer)
+	report, err := ComputeReport(ctx, r, g.Figure, params, DrillDown{}, localizer)
 	if err != nil {
 		g.Mistake = fault.SentenceOf(err)
 		return g
 	}
 	g.Report = &report
-	target, readable := report.query.Read(g.Target)
+	target, readable := report.query.ParseValue(g.Target)
 	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, localizer) {
-		g.Reached = new(report.query.Reaches(*report.Total, target))
+		g.Reached = new(report.query.MeetsTarget(*report.Total, target))
 	} else if !readable && g.Target != "" {
 		g.Mistake = localizer.Translate("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
 	}
@@ -76,42 +76,42 @@ func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, para
 
 // isZeroWithoutData reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
 // reached target.
-func isZeroWithoutData(ctx context.Context, r *api.Reading, report *Report, params Asking, localizer api.Localizer) bool {
-	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.Less {
+func isZeroWithoutData(ctx context.Context, r *api.ReadContext, report *Report, params ReportParams, localizer api.Localizer) bool {
+	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.LowerIsBetter {
 		return false
 	}
-	created, err := ComputeReport(ctx, r, "created", Asking{Period: params.Period, From: params.From, To: params.To}, Tracing{}, localizer)
+	created, err := ComputeReport(ctx, r, "created", ReportParams{Period: params.Period, From: params.From, To: params.To}, DrillDown{}, localizer)
 	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
 func (g *Gauge) Missed() bool { return g.Reached != nil && !*g.Reached }
 
-func listTargets(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (GaugeList, error) {
+func listTargets(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
-	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
-		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, QuestionOf(state), localizer))
+	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
+		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, ReportParamsOf(state), localizer))
 	}
-	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.Whether(b.Missed()) - metrics.Whether(a.Missed())) })
+	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.BoolValue(b.Missed()) - metrics.BoolValue(a.Missed())) })
 	return list, nil
 }
 
-func getGauge(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (Gauge, error) {
+func getGauge(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Gauge{}, err
 	}
-	return ComputeGauge(ctx, r, state, QuestionOf(state), localizer), nil
+	return ComputeGauge(ctx, r, state, ReportParamsOf(state), localizer), nil
 }
 
-func measureImprovement(ctx context.Context, r *api.Reading, in *measureInput, localizer api.Localizer) (api.RecordView, error) {
+func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInput, localizer api.Localizer) (api.RecordView, error) {
 	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldFigure), QuestionOf(state), Tracing{}, localizer)
+	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer)
 	if err != nil || report.Total == nil {
 		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."))
 	}
-	measured := state.Setting(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
-	return r.RecordResponse(r.Desk.Change(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
+	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
+	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))
 }

@@ -80,7 +80,7 @@ func expectedMetrics(incidents [][]map[string]string, from, to time.Time) map[st
 }
 
 //holdfast:slow
-func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
+func TestMetricsEqualThoseStraightFromTheLog(t *testing.T) {
 	raw, err := os.ReadFile(testinput.Shared("data/incident_event_log.csv"))
 	if err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 )
 
 // A mail arrives on a Friday at 14:00, is answered at 14:30 and is resolved on Monday at 09:00, after summer time has ended.
-func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
+func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})
 	ticket := apptest.Fields{"title": "Slow", "caller_name": "Eva", "channel": "email", "impact": "2", "urgency": "2"}
@@ -77,7 +77,7 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 	}
 }
 
-func TestASeriesGoesOnInTheNextFile(t *testing.T) {
+func TestOverlappingMeasurementImportsAreCountedOnce(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	for _, rows := range []string{"Login,2025-01-01,10\nLogin,2025-01-02,20", "Login,2025-01-02,20\nLogin,2025-01-03,90"} {
 		p.Import(t, "title,measured_at,milliseconds\n"+rows)

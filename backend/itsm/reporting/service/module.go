@@ -15,7 +15,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     reporting.Kinds(),
-		Workflows: reporting.Lifecycles(),
+		Workflows: reporting.Workflows(),
 		Rules:     map[string]desk.KindRules{reporting.KindImprovement: {Objection: improvementObjection}},
 		Facts:     map[string]func(*desk.FactContext, *metrics.Fact) error{reporting.KindMeasurement: measurementFact},
 	}
@@ -23,7 +23,7 @@ func Module() desk.Module {
 
 // improvementObjection refuses to finish an improvement whose result is not a value of its metric.
 func improvementObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
-	if to == reporting.Done && reporting.Unmeasured(d.Rulebook().Configuration.Metrics(), value) {
+	if to == reporting.Done && reporting.HasInvalidResult(d.Rulebook().Configuration.Metrics(), value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
 	return nil, ""
@@ -34,7 +34,7 @@ func measurementFact(c *desk.FactContext, f *metrics.Fact) error {
 	if state := c.State; !state.Archived {
 		f.Keys[metrics.Category] = state.Text(trait.FieldTitle)
 		at := cmp.Or(state.Time(reporting.FieldMeasuredAt), state.Created.When().Time())
-		f.Note(metrics.Measured, at, state.Integer(reporting.FieldMilliseconds))
+		f.AddValue(metrics.Measured, at, state.Integer(reporting.FieldMilliseconds))
 	}
 	return nil
 }

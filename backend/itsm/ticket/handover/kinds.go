@@ -20,11 +20,11 @@ const (
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Note, Label: "Hand-over note", Title: trait.FieldTitle, Like: "ticket",
-	}, trait.Titled, trait.Staged, trait.Staffed)}
+	}, trait.Titled, trait.HasWorkflow, trait.Assignable)}
 }
 
 // Workflows returns the workflow of a handover note.
-func Lifecycles() []workflow.Definition {
+func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Note,
 		States: []workflow.State{

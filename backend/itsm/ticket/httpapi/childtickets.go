@@ -12,18 +12,18 @@ import (
 )
 
 // ChildTicket is a ticket that is part of another, such as one report of a major incident.
-type PartView struct {
-	api.LinkedView
+type ChildTicket struct {
+	api.RecordSummary
 	Caller string `json:"caller,omitempty"`
 	Place  string `json:"place,omitempty" doc:"the ticket's location, or else its site"`
 }
 
 // ChildTickets lists the children of a ticket.
-type PartList struct {
-	Parts []PartView `json:"parts"`
+type ChildTickets struct {
+	Parts []ChildTicket `json:"parts"`
 }
 
-type answerPartsInput struct {
+type replyToChildrenInput struct {
 	api.ByID
 	Body struct {
 		Text    string `json:"text" doc:"the reply to the requesters"`
@@ -39,18 +39,18 @@ func (s routes) registerChildTickets(router huma.API) {
 		"Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back", s.replyToChildren)
 }
 
-func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[PartList], error) {
+func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[ChildTickets], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listParts", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	parts, err := ticketservice.Parts(v.Desk, state)
+	parts, err := ticketservice.ChildTickets(v.Desk, state)
 	if err != nil {
 		return nil, err
 	}
-	list := PartList{Parts: []PartView{}}
+	list := ChildTickets{Parts: []ChildTicket{}}
 	for _, part := range parts {
-		view := PartView{LinkedView: v.LinkedView(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText()}
+		view := ChildTicket{RecordSummary: v.RecordSummary(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText()}
 		if view.Place == "" {
 			view.Place = part.Space.Site()
 		}
@@ -59,13 +59,13 @@ func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[P
 	return api.Respond(list, nil)
 }
 
-func (s routes) replyToChildren(ctx context.Context, in *answerPartsInput) (*api.Body[api.ManyChanged], error) {
+func (s routes) replyToChildren(ctx context.Context, in *replyToChildrenInput) (*api.Body[api.BulkEditResult], error) {
 	v, state, err := s.LoadRecord(ctx, "api.answerParts", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	reply := ticketservice.PartsAnswer{Text: in.Body.Text, Resolve: in.Body.Resolve, Itself: in.Body.Itself}
-	result, err := ticketservice.AnswerParts(ctx, v.Desk, v.Actor, state.ID, reply, in.Body.Dry)
+	reply := ticketservice.ChildReply{Text: in.Body.Text, Resolve: in.Body.Resolve, IncludeParent: in.Body.Itself}
+	result, err := ticketservice.ReplyToChildren(ctx, v.Desk, v.Actor, state.ID, reply, in.Body.Dry)
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ type HandoverList struct {
 
 // AttentionView is an open ticket that the next shift has to look at.
 type AttentionView struct {
-	api.LinkedView
+	api.RecordSummary
 	Due       *time.Time `json:"due,omitempty" doc:"its next SLA deadline"`
 	HeldUntil *time.Time `json:"heldUntil,omitempty" doc:"when its hold ends"`
 }
@@ -82,7 +82,7 @@ func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverLis
 		}
 	}
 	waiting := map[string][]string{query.FacetPhase: {string(workflow.Open)}, trait.FieldTeam: append(mine, query.None)}
-	for _, id := range v.Tables.For(handover.Note).Having(waiting) {
+	for _, id := range v.Tables.For(handover.Note).Matching(waiting) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -111,7 +111,7 @@ func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[
 		wanted[trait.FieldTeam] = []string{in.Team}
 	}
 	var found []attentionItem
-	for _, id := range table.Having(wanted) {
+	for _, id := range table.Matching(wanted) {
 		row, there := table.Row(id)
 		if !there {
 			continue
@@ -125,7 +125,7 @@ func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[
 	list := AttentionList{Tickets: []AttentionView{}}
 	found, list.MoreComing, list.MoreOverdue = selectForHandover(found, clock.At(v.Now()))
 	for _, one := range found {
-		view, at := AttentionView{LinkedView: v.LinkedView(one.ticket)}, one.at.Time()
+		view, at := AttentionView{RecordSummary: v.RecordSummary(one.ticket)}, one.at.Time()
 		if one.held {
 			view.HeldUntil = &at
 		} else {

@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-func TestABacklogCrowdsNothingOutOfAHandover(t *testing.T) {
+func TestOverdueBacklogDoesNotDisplaceUpcomingTickets(t *testing.T) {
 	const now = 100
 	found := []attentionItem{{at: 500, held: true}}
 	for at := clock.Stamp(1); at <= now+35; at++ {

@@ -11,7 +11,7 @@ import (
 
 // MergedTicket is a ticket that was merged into another, with its requester and watchers.
 type MergedTicket struct {
-	api.LinkedView
+	api.RecordSummary
 	Caller   string   `json:"caller,omitempty"`
 	Watchers []string `json:"watchers,omitempty" doc:"the watchers' names"`
 }
@@ -19,7 +19,7 @@ type MergedTicket struct {
 // addMergeInfo adds to view the ticket into which this one was merged, or the tickets merged into it and their conversations.
 func addMergeInfo(v *api.Services, state *record.State, view *TicketView) error {
 	if into := v.Desk.MergedInto(state); into != (record.ID{}) {
-		linked := v.LinkedView(into)
+		linked := v.RecordSummary(into)
 		view.MergedInto = &linked
 	}
 	merged, err := ticketservice.MergedFrom(v.Desk, state)
@@ -32,7 +32,7 @@ func addMergeInfo(v *api.Services, state *record.State, view *TicketView) error 
 }
 
 func mergedTicket(v *api.Services, state *record.State) MergedTicket {
-	view := MergedTicket{LinkedView: v.LinkedView(state.ID), Caller: requesterName(v, state)}
+	view := MergedTicket{RecordSummary: v.RecordSummary(state.ID), Caller: requesterName(v, state)}
 	for _, watcher := range state.Fields[trait.FieldWatchers].Elements {
 		view.Watchers = append(view.Watchers, v.Ref(watcher.Value.AsRef()).Title)
 	}

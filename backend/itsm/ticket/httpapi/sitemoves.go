@@ -18,19 +18,19 @@ import (
 )
 
 // MoveTarget is a site to which a ticket can be moved.
-type Place struct {
+type MoveTarget struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
 }
 
 // MoveTargets lists the sites to which this device can move tickets.
-type Places struct {
-	Places []Place `json:"places"`
+type MoveTargets struct {
+	Places []MoveTarget `json:"places"`
 }
 
 // TicketMove names the site to which a ticket was moved, or from which it came.
-type Whereabouts struct {
-	Place
+type TicketMove struct {
+	MoveTarget
 	Number string   `json:"number,omitempty" doc:"its number there, once it has one"`
 	Ticket *api.Ref `json:"ticket,omitempty" doc:"the ticket there, when this device holds that site"`
 }
@@ -47,17 +47,17 @@ func (s routes) registerSiteMoves(router huma.API) {
 	api.Handle(router, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
 }
 
-func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[Places], error) {
+func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[MoveTargets], error) {
 	v, err := s.Services("api.places")
 	if err != nil {
 		return nil, err
 	}
 	places, err := moveTargets(v)
-	return api.Respond(Places{places}, err)
+	return api.Respond(MoveTargets{places}, err)
 }
 
 // moveTargets returns this device's sites. A node can move tickets to every site of the organisation.
-func moveTargets(v *api.Services) ([]Place, error) {
+func moveTargets(v *api.Services) ([]MoveTarget, error) {
 	device, err := v.Store.View(identity.DeviceRecord(v.Device))
 	if err != nil {
 		return nil, err
@@ -74,11 +74,11 @@ func moveTargets(v *api.Services) ([]Place, error) {
 			}
 		}
 	}
-	places := make([]Place, 0, len(codes))
+	places := make([]MoveTarget, 0, len(codes))
 	for _, code := range codes {
-		places = append(places, Place{code, cmp.Or(known[code], code)})
+		places = append(places, MoveTarget{code, cmp.Or(known[code], code)})
 	}
-	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
+	slices.SortFunc(places, func(a, b MoveTarget) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
 	return places, nil
 }
 
@@ -111,7 +111,7 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(places, func(p Place) bool { return p.Code == in.Body.Site }) {
+	if !slices.ContainsFunc(places, func(p MoveTarget) bool { return p.Code == in.Body.Site }) {
 		return nil, fault.Newf(
 			fault.Forbidden,
 			op,
@@ -132,7 +132,7 @@ type tentativeReader struct{ store api.Store }
 func (r tentativeReader) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
 
 // movedTo returns where a ticket was moved, or nil if it was not.
-func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
+func movedTo(v *api.Services, state *record.State) (*TicketMove, error) {
 	site := sitemove.MovedTo(state)
 	if site == "" {
 		return nil, nil
@@ -141,8 +141,8 @@ func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
 	if err != nil {
 		return nil, err
 	}
-	where := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
-	_, there, err := sitemove.Landing(tentativeReader{v.Store}, state)
+	where := &TicketMove{MoveTarget: MoveTarget{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
+	_, there, err := sitemove.Destination(tentativeReader{v.Store}, state)
 	if err == nil && there != nil {
 		where.Ticket = v.Ref(there.ID)
 	}
@@ -150,7 +150,7 @@ func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
 }
 
 // movedFrom returns where a ticket came from, or nil if it was created at this site.
-func movedFrom(v *api.Services, state *record.State) (*Whereabouts, error) {
+func movedFrom(v *api.Services, state *record.State) (*TicketMove, error) {
 	old, site := sitemove.MovedFrom(state)
 	if old == (record.ID{}) {
 		return nil, nil
@@ -159,7 +159,7 @@ func movedFrom(v *api.Services, state *record.State) (*Whereabouts, error) {
 	if err != nil {
 		return nil, err
 	}
-	from := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}}
+	from := &TicketMove{MoveTarget: MoveTarget{site, cmp.Or(names[site], site)}}
 	if row, ok := v.Tables.Row(old); ok {
 		from.Ticket, from.Number = v.Ref(old), row.Number
 	}

@@ -20,7 +20,7 @@ import (
 )
 
 // SLANotice reports that a ticket's running SLA clock reached a warning threshold or was breached.
-type ClockNotice struct {
+type SLANotice struct {
 	ID     string     `json:"id" doc:"a stable id, so that clients do not notify twice"`
 	Record api.Ref    `json:"record"`
 	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
@@ -32,8 +32,8 @@ type ClockNotice struct {
 }
 
 // SLANotices lists the user's SLA notices.
-type ClockNotices struct {
-	Notices []ClockNotice `json:"notices"`
+type SLANotices struct {
+	Notices []SLANotice `json:"notices"`
 }
 
 // maxNoticeTickets limits the tickets examined. Those due first are kept.
@@ -44,12 +44,12 @@ func (s routes) registerSLANotices(router huma.API) {
 		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.listSLANotices)
 }
 
-func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[ClockNotices], error) {
+func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[SLANotices], error) {
 	v, err := s.Services("api.clockNotices")
 	if err != nil {
 		return nil, err
 	}
-	all := ClockNotices{Notices: []ClockNotice{}}
+	all := SLANotices{Notices: []SLANotice{}}
 	for _, row := range actorsOpenTickets(v) {
 		state, err := v.Store.View(row.ID)
 		if err != nil {
@@ -59,7 +59,7 @@ func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[ClockN
 			all.Notices = append(all.Notices, latestSLANotices(v, state)...)
 		}
 	}
-	slices.SortStableFunc(all.Notices, func(a, b ClockNotice) int { return cmp.Or(api.CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At)) })
+	slices.SortStableFunc(all.Notices, func(a, b SLANotice) int { return cmp.Or(api.CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At)) })
 	return api.Respond(all, nil)
 }
 
@@ -68,8 +68,8 @@ func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[ClockN
 func actorsOpenTickets(v *api.Services) []query.Row {
 	table := v.Tables.For(ticket.Incident)
 	open := []string{string(workflow.Open)}
-	ids := table.Having(map[string][]string{query.FacetPhase: open, trait.FieldAssignee: {v.Actor.Person.String()}})
-	ids = append(slices.Clip(ids), table.Having(map[string][]string{
+	ids := table.Matching(map[string][]string{query.FacetPhase: open, trait.FieldAssignee: {v.Actor.Person.String()}})
+	ids = append(slices.Clip(ids), table.Matching(map[string][]string{
 		query.FacetPhase: open, trait.FieldAssignee: {query.None}, trait.FieldTeam: v.MyTeams(),
 	})...)
 	var rows []query.Row
@@ -83,29 +83,29 @@ func actorsOpenTickets(v *api.Services) []query.Row {
 }
 
 // latestSLANotices returns the newest reminder or breach of each running SLA clock of a ticket.
-func latestSLANotices(v *api.Services, state *record.State) []ClockNotice {
+func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 	reminders, breaches := state.Fields[ticket.FieldReminders].Items, state.Fields[ticket.FieldBreaches].Items
 	if len(reminders)+len(breaches) == 0 {
 		return nil
 	}
-	var notices []ClockNotice
+	var notices []SLANotice
 	for _, c := range ticketservice.Clocks(v.Desk, state, v.Now()) {
-		if c.Condition != sla.Running {
+		if c.Status != sla.Running {
 			continue
 		}
-		var newest *ClockNotice
+		var newest *SLANotice
 		note := func(item *record.Item, step string) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
-				newest = &ClockNotice{ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step, At: at}
+				newest = &SLANotice{ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step, At: at}
 			}
 		}
 		for i := range reminders {
-			if r, ok := ticket.ReminderIn(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party && sameMillisecond(r.Start, c.Start) {
+			if r, ok := ticket.ParseReminder(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party && sameMillisecond(r.Start, c.Start) {
 				note(&reminders[i], r.Step)
 			}
 		}
 		for i := range breaches {
-			b, retracted, ok := ticket.BreachIn(breaches[i].Value)
+			b, retracted, ok := ticket.ParseBreach(breaches[i].Value)
 			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party && sameMillisecond(b.Start, c.Start) {
 				note(&breaches[i], "")
 			}
@@ -124,10 +124,10 @@ func sameMillisecond(a, b time.Time) bool { return a.UnixMilli() == b.UnixMilli(
 
 // describeSLAEntry returns the display text of an SLA reminder or breach.
 func describeSLAEntry(_ *api.Services, _ string, value record.Value) (string, bool) {
-	if reminder, ok := ticket.ReminderIn(value); ok {
+	if reminder, ok := ticket.ParseReminder(value); ok {
 		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric], reminder.Metric) + ": " + reminder.Step, true
 	}
-	if breach, retracted, ok := ticket.BreachIn(value); ok {
+	if breach, retracted, ok := ticket.ParseBreach(value); ok {
 		words := cmp.Or(breach.Party, ClockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
 		if retracted {
 			words = "✓ " + words

@@ -23,18 +23,18 @@ import (
 )
 
 // SLAImpact previews how edits to calendars and SLAs would affect open tickets.
-type LevelEffects struct {
-	Tickets  int           `json:"tickets" doc:"the number of open tickets examined"`
-	Left     int           `json:"left" doc:"the number of open tickets not examined; see the parameter all"`
-	Earlier  int           `json:"earlier" doc:"tickets that would be due earlier, or would get a due date"`
-	Later    int           `json:"later" doc:"tickets that would be due later, or would lose their due date"`
-	Overdue  int           `json:"overdue" doc:"tickets among the earlier ones that would be overdue at once"`
-	Past     PastLevels    `json:"past"`
-	Examples []LevelEffect `json:"examples" doc:"the first affected tickets, by new due date"`
+type SLAImpact struct {
+	Tickets  int               `json:"tickets" doc:"the number of open tickets examined"`
+	Left     int               `json:"left" doc:"the number of open tickets not examined; see the parameter all"`
+	Earlier  int               `json:"earlier" doc:"tickets that would be due earlier, or would get a due date"`
+	Later    int               `json:"later" doc:"tickets that would be due later, or would lose their due date"`
+	Overdue  int               `json:"overdue" doc:"tickets among the earlier ones that would be overdue at once"`
+	Past     PastSLACompliance `json:"past"`
+	Examples []DueDateShift    `json:"examples" doc:"the first affected tickets, by new due date"`
 }
 
 // DueDateShift is a ticket whose due date would change.
-type LevelEffect struct {
+type DueDateShift struct {
 	ID     string     `json:"id"`
 	Number string     `json:"number"`
 	Title  string     `json:"title"`
@@ -43,7 +43,7 @@ type LevelEffect struct {
 }
 
 // PastSLACompliance compares the actual SLA compliance of finished tickets, in percent, with the compliance under the draft.
-type PastLevels struct {
+type PastSLACompliance struct {
 	Tickets int      `json:"tickets" doc:"the number of recent tickets examined"`
 	Left    int      `json:"left"`
 	Kept    *float64 `json:"kept,omitempty"`
@@ -61,7 +61,7 @@ func (s routes) registerSLAPreview(router huma.API) {
 		"What the draft would change for open tickets, with one file as it is typed", s.previewSLAImpact)
 }
 
-func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[LevelEffects], error) {
+func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[SLAImpact], error) {
 	v, err := s.Services("api.configEffects")
 	if err != nil {
 		return nil, err
@@ -71,10 +71,10 @@ func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput
 
 // PreviewSLAs reports what publishing the draft, with the file at path replaced by text, would change for due times and SLA compliance.
 // Without all, it reads only the newest tickets.
-func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bool) (LevelEffects, error) {
+func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bool) (SLAImpact, error) {
 	draft, retroactive, err := v.Config.DraftDesks(ctx, path, text)
 	if err != nil {
-		return LevelEffects{}, err
+		return SLAImpact{}, err
 	}
 	effects, err := compareDueTimes(ctx, v, draft, all)
 	if err != nil || retroactive == nil {
@@ -85,16 +85,16 @@ func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bo
 }
 
 // compareDueTimes compares the due times of open tickets with those that the draft would give them.
-func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (LevelEffects, error) {
+func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (SLAImpact, error) {
 	tickets, now := v.Tables.For(ticket.Incident), v.Now()
-	open := tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
+	open := tickets.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
 	rows := make([]query.Row, 0, len(open))
 	for _, id := range open {
 		if row, listed := tickets.Row(id); listed {
 			rows = append(rows, row)
 		}
 	}
-	effects := LevelEffects{Examples: []LevelEffect{}}
+	effects := SLAImpact{Examples: []DueDateShift{}}
 	for _, row := range configsync.PreviewRows(rows, all) {
 		if ctx.Err() != nil {
 			break
@@ -119,12 +119,12 @@ func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all
 		} else {
 			effects.Later++
 		}
-		effects.Examples = append(effects.Examples, LevelEffect{
+		effects.Examples = append(effects.Examples, DueDateShift{
 			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: optionalTime(before), After: optionalTime(after),
 		})
 	}
 	effects.Left = len(rows) - effects.Tickets
-	slices.SortStableFunc(effects.Examples, func(a, b LevelEffect) int {
+	slices.SortStableFunc(effects.Examples, func(a, b DueDateShift) int {
 		return cmp.Or(compareOptionalTimes(a.After, b.After), cmp.Compare(a.Number, b.Number))
 	})
 	effects.Examples = effects.Examples[:min(len(effects.Examples), maxPreviewExamples)]
@@ -132,7 +132,7 @@ func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all
 }
 
 // compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft.
-func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (past PastLevels, err error) {
+func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (past PastSLACompliance, err error) {
 	table, now := v.Tables.For(ticket.Incident), v.Now()
 	wanted := query.Request{
 		Filters: map[string][]string{query.FacetPhase: {string(workflow.Resolved), string(workflow.Closed)}},
@@ -146,7 +146,7 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 		}
 		for _, row := range page.Rows {
 			for at := range facts {
-				fact, err := metriccache.Read(ctx, v.Tally.Store, at, row.ID, now)
+				fact, err := metriccache.ReadFact(ctx, v.MetricCache.Store, at, row.ID, now)
 				if err != nil {
 					return past, err
 				}
@@ -157,10 +157,10 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 		past.Left = page.Total - past.Tickets
 		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < maxPastTickets)
 	}
-	compliance, err := metrics.Standard().Called("sla")
-	q := metrics.Question{Figure: compliance, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
-	before, _ := q.Answer(metrics.FactsOf(facts[v.Desk]...))
-	after, _ := q.Answer(metrics.FactsOf(facts[draft]...))
+	compliance, err := metrics.Standard().Lookup("sla")
+	q := metrics.Query{Metric: compliance, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
+	before, _ := q.Run(metrics.PackFacts(facts[v.Desk]...))
+	after, _ := q.Run(metrics.PackFacts(facts[draft]...))
 	past.Kept, past.Would = before.Value, after.Value
 	return past, err
 }

@@ -24,20 +24,20 @@ type ratingInput struct {
 }
 
 func (s routes) registerSurveys(router huma.API) {
-	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReading(s.Server, getSurvey))
-	api.Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", api.WithReading(s.Server, answerSurvey))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReadContext(s.Server, getSurvey))
+	api.Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", api.WithReadContext(s.Server, answerSurvey))
 }
 
-func getSurvey(ctx context.Context, r *api.Reading, in *api.ByID) (Survey, error) {
+func getSurvey(ctx context.Context, r *api.ReadContext, in *api.ByID) (Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err
 	}
-	rating, given := ticket.RatingOn(state)
+	rating, given := ticket.LatestRating(state)
 	return Survey{ticketservice.IsRateable(r.Desk, state), rating, r.Ref(given.Author)}, nil
 }
 
-func answerSurvey(ctx context.Context, r *api.Reading, in *ratingInput) (Survey, error) {
+func answerSurvey(ctx context.Context, r *api.ReadContext, in *ratingInput) (Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err

@@ -18,7 +18,7 @@ import (
 )
 
 // SLAClock is one SLA clock with an explanation of its due time.
-type Clock struct {
+type SLAClock struct {
 	Name    string     `json:"name"`
 	Label   string     `json:"label"`
 	Due     *time.Time `json:"due"`
@@ -30,14 +30,14 @@ type Clock struct {
 type TicketView struct {
 	api.RecordView
 	Status       api.StatusView          `json:"status"`
-	Next         []api.Step              `json:"next"`
+	Next         []api.Transition        `json:"next"`
 	Priority     api.PriorityView        `json:"priority"`
 	Conversation []api.ConversationEntry `json:"conversation"`
-	Parked       []api.Parked            `json:"parked"`
-	Clocks       []Clock                 `json:"clocks"`
-	MovedTo      *Whereabouts            `json:"movedTo,omitempty" doc:"the site to which the ticket was moved; this record is the stub left behind"`
-	MovedFrom    *Whereabouts            `json:"movedFrom,omitempty" doc:"the site that the ticket came from"`
-	MergedInto   *api.LinkedView         `json:"mergedInto,omitempty" doc:"the ticket into which this one was merged"`
+	Parked       []api.ParkedEdit        `json:"parked"`
+	Clocks       []SLAClock              `json:"clocks"`
+	MovedTo      *TicketMove             `json:"movedTo,omitempty" doc:"the site to which the ticket was moved; this record is the stub left behind"`
+	MovedFrom    *TicketMove             `json:"movedFrom,omitempty" doc:"the site that the ticket came from"`
+	MergedInto   *api.RecordSummary      `json:"mergedInto,omitempty" doc:"the ticket into which this one was merged"`
 	Merged       []MergedTicket          `json:"merged,omitempty" doc:"the tickets merged into this one"`
 	// Approval is the current round. SinceDecided lists what changed after the last decision.
 	Approval     *api.ApprovalView    `json:"approval,omitempty" doc:"the approvers and their votes"`
@@ -51,7 +51,7 @@ type takeInput struct {
 	}
 }
 
-type sayInput struct {
+type entryInput struct {
 	api.ByID
 	Body struct {
 		Text  string   `json:"text"`
@@ -80,11 +80,11 @@ func (s routes) registerTickets(router huma.API) {
 	api.Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "One ticket with conversation, steps and clocks", s.getTicket)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Write to the caller",
-		func(ctx context.Context, in *sayInput) (*api.Body[TicketView], error) {
+		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
 			return s.addEntry(ctx, trait.FieldReplies, in)
 		})
 	api.Handle(router, http.MethodPost, "/tickets/{id}/note", "note-ticket", "Write an internal note",
-		func(ctx context.Context, in *sayInput) (*api.Body[TicketView], error) {
+		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
 			return s.addEntry(ctx, trait.FieldNotes, in)
 		})
 }
@@ -108,14 +108,14 @@ func (s routes) takeTicket(ctx context.Context, in *takeInput) (*api.Body[Ticket
 			return nil, err
 		}
 	}
-	if state, err = v.Desk.Take(ctx, v.Actor, state.ID, expected); err != nil {
+	if state, err = v.Desk.Claim(ctx, v.Actor, state.ID, expected); err != nil {
 		return nil, err
 	}
 	return api.Respond(BuildTicketView(ctx, v, state))
 }
 
 // addEntry appends a reply or a note, depending on field.
-func (s routes) addEntry(ctx context.Context, field string, in *sayInput) (*api.Body[TicketView], error) {
+func (s routes) addEntry(ctx context.Context, field string, in *entryInput) (*api.Body[TicketView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.say", in.ID)
 	if err != nil {
 		return nil, err
@@ -130,7 +130,7 @@ func (s routes) addEntry(ctx context.Context, field string, in *sayInput) (*api.
 	if err != nil {
 		return nil, err
 	}
-	if state, err = v.Desk.Say(ctx, v.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
+	if state, err = v.Desk.AddComment(ctx, v.Actor, state.ID, field, in.Body.Text, item, files...); err != nil {
 		return nil, err
 	}
 	return api.Respond(BuildTicketView(ctx, v, state))
@@ -144,11 +144,11 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 		Priority:   v.PriorityView(state),
 		Clocks:     slaClocks(v, state),
 	}
-	steps, err := v.Desk.StepsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
+	steps, err := v.Desk.OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
 	if err != nil {
 		return view, err
 	}
-	view.Next = v.StepViews(state.Kind, steps)
+	view.Next = v.TransitionViews(state.Kind, steps)
 	view.Approval = v.ApprovalView(state)
 	view.Conversation = v.Conversation(state)
 	if err := addMergeInfo(v, state, &view); err != nil {
@@ -186,17 +186,17 @@ func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketFo
 	}
 	form := TicketForm{Fields: []api.FormField{}, Templates: []api.FormTemplate{}}
 	kind, known := v.Kinds.Kind(in.Kind)
-	if !known || !ticket.Is(in.Kind) {
+	if !known || !ticket.IsTicket(in.Kind) {
 		return api.Respond(form, nil)
 	}
 	var needed []string
-	if machine, ok := v.Desk.Machine(in.Kind); ok {
+	if machine, ok := v.Desk.Workflow(in.Kind); ok {
 		needed = machine.Required("", machine.Initial())
 	}
 	for _, name := range formFields {
 		if definition, ok := kind.Field(name); ok {
 			field := v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, name))
-			if preset := v.Desk.Usual(name); preset != "" {
+			if preset := v.Desk.DefaultValue(name); preset != "" {
 				field.Default, field.Required = preset, true
 			}
 			byPhone := func(choice api.Choice) bool { return choice.Key == defaultChannel }
@@ -207,7 +207,7 @@ func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketFo
 		}
 	}
 	for _, definition := range kind.Fields {
-		if strings.HasPrefix(definition.Name, record.OwnPrefix) {
+		if strings.HasPrefix(definition.Name, record.CustomFieldPrefix) {
 			form.Fields = append(form.Fields, v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)))
 		}
 	}
@@ -216,11 +216,11 @@ func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketFo
 }
 
 // slaClocks returns the SLA clocks of a ticket.
-func slaClocks(v *api.Services, state *record.State) []Clock {
-	clocks := []Clock{}
+func slaClocks(v *api.Services, state *record.State) []SLAClock {
+	clocks := []SLAClock{}
 	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
-		view := Clock{
-			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Condition), Explain: clock.Deadline.Explanation.String(),
+		view := SLAClock{
+			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status), Explain: clock.Deadline.Explanation.String(),
 		}
 		if due := clock.Deadline.Due; !due.IsZero() {
 			view.Due = &due
@@ -228,7 +228,7 @@ func slaClocks(v *api.Services, state *record.State) []Clock {
 		if clock.Party != "" { // an agreement is labelled with its team or supplier
 			view.Name, view.Label = view.Name+" "+clock.Party, clock.PartyName
 		}
-		if len(clock.Breaches) > 0 && clock.Condition != sla.Paused {
+		if len(clock.Breaches) > 0 && clock.Status != sla.Paused {
 			view.State = "breached"
 		}
 		clocks = append(clocks, view)

@@ -102,7 +102,7 @@ func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.F
 	return facts
 }
 
-func printTimes(p *pdf.Paper, visits *JobVisits, localizer api.Localizer, day time.Time) {
+func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day time.Time) {
 	p.Heading(localizer.Translate("Time on site"))
 	if len(visits.Visits) == 0 {
 		p.Note(localizer.Translate("Nobody was there yet."))
@@ -125,7 +125,7 @@ func printTimes(p *pdf.Paper, visits *JobVisits, localizer api.Localizer, day ti
 }
 
 // printWork prints each technician's description of the work, or else the ticket's resolution.
-func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
+func printWork(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(described) == 0 && resolution == "" {
@@ -137,16 +137,16 @@ func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVi
 	}
 	for _, one := range described {
 		if len(described) > 1 {
-			p.Said(one.Technician.TitleOrEmpty(), "")
+			p.Byline(one.Technician.TitleOrEmpty(), "")
 		}
 		p.Markdown(one.Done, true)
 	}
 }
 
 // printPhotos prints the images that technicians attached after setting off. It omits those from requesters and internal notes.
-func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
+func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	taken := func(f attachment.File) bool {
-		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
+		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
 			at := visitStart(&one)
 			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
 		})
@@ -164,7 +164,7 @@ func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *Job
 	}
 }
 
-func printSignatures(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
+func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
 			p.Heading(localizer.Translate("Signature"))
@@ -175,17 +175,17 @@ func printSignatures(v *api.Services, p *pdf.Paper, state *record.State, visits 
 			continue
 		}
 		p.Signature(v.Picture(&file, signature.Signer+", "+localizer.DateTime(signature.At), localizer))
-		if signature.Holds {
+		if signature.Valid {
 			continue
 		}
 		p.Note(localizer.Translate("Times or parts were changed after this signature. Signed were:"))
-		for _, line := range visit.Signed(file.Signed) {
+		for _, line := range visit.ParseStatement(file.Signed) {
 			p.Note(signedLine(line, localizer))
 		}
 	}
 }
 
-func signedLine(line visit.Line, localizer api.Localizer) string {
+func signedLine(line visit.StatementLine, localizer api.Localizer) string {
 	day := line.SetOff
 	if day.IsZero() {
 		day = line.Arrived

@@ -34,15 +34,15 @@ type Contact struct {
 
 // JobView is a ticket or task that needs a site visit.
 type JobView struct {
-	api.LinkedView
-	About   *api.LinkedView `json:"about,omitempty" doc:"the record that a task belongs to"`
-	Start   *time.Time      `json:"start" doc:"the planned arrival"`
-	Due     *time.Time      `json:"due"`
-	Place   string          `json:"place" doc:"the ticket's location, such as a building or a room"`
-	Address string          `json:"address" doc:"the site's address"`
-	Contact *Contact        `json:"contact"`
-	Visit   *VisitView      `json:"visit" doc:"the user's newest visit"`
-	Pending bool            `json:"pending" doc:"it has edits that are not synced yet"`
+	api.RecordSummary
+	About   *api.RecordSummary `json:"about,omitempty" doc:"the record that a task belongs to"`
+	Start   *time.Time         `json:"start" doc:"the planned arrival"`
+	Due     *time.Time         `json:"due"`
+	Place   string             `json:"place" doc:"the ticket's location, such as a building or a room"`
+	Address string             `json:"address" doc:"the site's address"`
+	Contact *Contact           `json:"contact"`
+	Visit   *VisitView         `json:"visit" doc:"the user's newest visit"`
+	Pending bool               `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
 // VisitView is one technician's travel to a job and work there.
@@ -63,11 +63,11 @@ type VisitView struct {
 
 // DeviceAtJob is an asset that a job concerns, with its previous ticket.
 type DeviceAtJob struct {
-	Device     api.LinkedView  `json:"device"`
-	Last       *api.LinkedView `json:"last" doc:"the newest other ticket about it"`
-	At         *time.Time      `json:"at" doc:"when that ticket was created"`
-	Resolution string          `json:"resolution" doc:"that ticket's resolution"`
-	Presumed   bool            `json:"presumed,omitempty" doc:"the job names no asset, but its requester uses this one"`
+	Device     api.RecordSummary  `json:"device"`
+	Last       *api.RecordSummary `json:"last" doc:"the newest other ticket about it"`
+	At         *time.Time         `json:"at" doc:"when that ticket was created"`
+	Resolution string             `json:"resolution" doc:"that ticket's resolution"`
+	Presumed   bool               `json:"presumed,omitempty" doc:"the job names no asset, but its requester uses this one"`
 }
 
 // Signature is a customer's signature on the visits of a job.
@@ -75,7 +75,7 @@ type Signature struct {
 	Item   string    `json:"item" doc:"the attached picture"`
 	Signer string    `json:"signer"`
 	At     time.Time `json:"at"`
-	Holds  bool      `json:"holds" doc:"the signed visits are unchanged since the signature"`
+	Valid  bool      `json:"holds" doc:"the signed visits are unchanged since the signature"`
 }
 
 // JobVisits combines all visits for one job.
@@ -134,7 +134,7 @@ func jobsForDay(v *api.Services, now time.Time) (DayOfJobs, error) {
 	tomorrow := midnight.AddDate(0, 0, 1)
 	mine := map[string][]string{trait.FieldAssignee: {v.Actor.Person.String()}, query.FacetPhase: {string(workflow.Open)}}
 	for _, kind := range []string{ticket.Incident, task.Task} { // requests share the list of incidents
-		for _, id := range v.Tables.For(kind).Having(mine) {
+		for _, id := range v.Tables.For(kind).Matching(mine) {
 			state, err := v.Store.View(id)
 			if err != nil {
 				return day, err
@@ -192,7 +192,7 @@ func inRouteOrder(jobs []JobView) []JobView {
 
 // jobView returns what a technician needs to get to a job.
 func jobView(v *api.Services, state *record.State) (JobView, error) {
-	job := JobView{LinkedView: v.LinkedView(state.ID), Pending: state.Pending > 0}
+	job := JobView{RecordSummary: v.RecordSummary(state.ID), Pending: state.Pending > 0}
 	about := state // the record that holds location and requester
 	if parent := state.Shown(task.FieldFor).AsRef(); parent != (record.ID{}) {
 		other, err := v.Store.View(parent)
@@ -200,7 +200,7 @@ func jobView(v *api.Services, state *record.State) (JobView, error) {
 			return job, err
 		}
 		if other != nil {
-			linked := v.LinkedView(parent)
+			linked := v.RecordSummary(parent)
 			job.About, about = &linked, other
 		}
 	}
@@ -267,7 +267,7 @@ func siteAddress(v *api.Services, site string) (string, error) {
 // loadVisits returns a record's visits in order of their start, and which of them have tentative edits.
 func loadVisits(v *api.Services, of record.ID) (reports []visit.Report, pending map[record.ID]bool, err error) {
 	pending = map[record.ID]bool{}
-	for _, id := range v.Tables.For(visit.Visit).Having(map[string][]string{visit.FieldFor: {of.String()}}) {
+	for _, id := range v.Tables.For(visit.Visit).Matching(map[string][]string{visit.FieldFor: {of.String()}}) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, nil, err
@@ -292,7 +292,7 @@ func visitViews(v *api.Services, reports []visit.Report, pending map[record.ID]b
 	for _, r := range reports {
 		views = append(views, VisitView{
 			ID: r.ID.String(), Technician: v.Ref(r.Technician), Mine: r.Technician == v.Actor.Person,
-			SetOff: api.TimeOrNil(r.SetOff), Arrived: api.TimeOrNil(r.Arrived), Left: api.TimeOrNil(r.Left), Travel: r.Travel(), Work: r.Work(), Misordered: r.Misordered(),
+			SetOff: api.TimeOrNil(r.SetOff), Arrived: api.TimeOrNil(r.Arrived), Left: api.TimeOrNil(r.Left), Travel: r.TravelMinutes(), Work: r.WorkMinutes(), Misordered: r.IsOutOfOrder(),
 			Parts: append([]string{}, r.Parts...), Done: r.Done, Pending: pending[r.ID],
 		})
 	}
@@ -352,14 +352,14 @@ func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	for _, one := range view.Visits {
 		view.Travel, view.Work = view.Travel+one.Travel, view.Work+one.Work
 	}
-	for _, part := range visit.Together(reports) {
+	for _, part := range visit.SumParts(reports) {
 		view.Parts = append(view.Parts, part.String())
 	}
 	view.Statement = visit.Statement(reports, func(r visit.Report) string { return technicianName(v, r) })
 	for _, f := range attachment.Of(state) {
 		if f.Signer != "" && !isSignedAtFormerSite(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
-				Item: f.ID.String(), Signer: f.Signer, At: api.OriginTime(f.Origin), Holds: visit.Holds(f.Signed, reports),
+				Item: f.ID.String(), Signer: f.Signer, At: api.OriginTime(f.Origin), Valid: visit.StatementMatches(f.Signed, reports),
 			})
 		}
 	}
@@ -413,7 +413,7 @@ func jobDevices(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 	}
 	presumed := len(found) == 0
 	if requester := about.Shown(trait.FieldCaller).AsRef(); presumed && requester != (record.ID{}) {
-		found = v.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldUser: {requester.String()}, query.FacetPhase: {string(workflow.Open)}})
+		found = v.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldUser: {requester.String()}, query.FacetPhase: {string(workflow.Open)}})
 		slices.SortFunc(found, func(a, b record.ID) int { return slices.Compare(a[:], b[:]) })
 		found = found[:min(len(found), maxPresumedDevices)]
 	}
@@ -430,7 +430,7 @@ func jobDevices(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 
 // deviceWithLastTicket returns an asset with its newest linked ticket, ignoring the excluded ones.
 func deviceWithLastTicket(v *api.Services, id record.ID, excluded ...record.ID) (DeviceAtJob, error) {
-	device := DeviceAtJob{Device: v.LinkedView(id)}
+	device := DeviceAtJob{Device: v.RecordSummary(id)}
 	state, err := v.Store.View(id)
 	if err != nil || state == nil {
 		return device, err
@@ -442,7 +442,7 @@ func deviceWithLastTicket(v *api.Services, id record.ID, excluded ...record.ID) 
 	var newest query.Row
 	for _, link := range links {
 		row, listed := v.Tables.Row(link.To)
-		if listed && ticket.Is(row.Kind) && !slices.Contains(excluded, link.To) && row.Created > newest.Created {
+		if listed && ticket.IsTicket(row.Kind) && !slices.Contains(excluded, link.To) && row.Created > newest.Created {
 			newest = row
 		}
 	}
@@ -453,7 +453,7 @@ func deviceWithLastTicket(v *api.Services, id record.ID, excluded ...record.ID) 
 	if err != nil || last == nil {
 		return device, err
 	}
-	linked := v.LinkedView(newest.ID)
+	linked := v.RecordSummary(newest.ID)
 	device.Last, device.At, device.Resolution = &linked, api.TimeOrNil(newest.Created), last.Shown(trait.FieldResolutionText).AsText()
 	return device, nil
 }

@@ -75,7 +75,7 @@ func TestResolvedTicketsCloseOnceTenDaysAfterTheirResolution(t *testing.T) {
 	}
 }
 
-func TestWhatIsHeldUntilADayGoesOnThen(t *testing.T) {
+func TestTicketOnHoldResumesAtItsDate(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	id := p.ReportIncident(t)
 	p.CommitMutations(t, id, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")},

@@ -19,13 +19,13 @@ then:
   note: Sorted by {title}.
 `
 
-func TestAPublishedRuleActsOnceAndIsRehearsedOnWhatWasThere(t *testing.T) {
+func TestRuleDryRunsOnOldTicketsAndActsOnceOnNewOnes(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	before := p.ReportIncident(t)
 	p.AwaitLists(t.Context())
 	const file = "automation/signal.yaml"
-	dryRun, err := p.Services().Config.Rehearse(t.Context(), file, routingRule, false)
-	if err != nil || dryRun.Records != 1 || dryRun.Met != 1 || dryRun.Examples[0].ID != before.String() {
+	dryRun, err := p.Services().Config.DryRunRule(t.Context(), file, routingRule, false)
+	if err != nil || dryRun.Records != 1 || dryRun.Matched != 1 || dryRun.Examples[0].ID != before.String() {
 		t.Errorf("the ticket from before is met %+v, %v; want once", dryRun, err)
 	}
 	p.PublishFile(t, file, routingRule)
@@ -56,13 +56,13 @@ fields: {title: Change the backup tapes, category: hardware}
 tags: [backup]
 `
 
-func TestARecurringTicketComesOnceADayFromItsPublicationOn(t *testing.T) {
+func TestRecurringTicketIsCreatedOnceADayAfterPublication(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.PublishFile(t, "recurring/tapes.yaml", recurringTicket)
 	count := func() int {
 		t.Helper()
 		p.RunJobs(t)
-		return len(p.Tables().For(ticket.Request).Having(map[string][]string{"tags": {"backup"}}))
+		return len(p.Tables().For(ticket.Request).Matching(map[string][]string{"tags": {"backup"}}))
 	}
 	if created := count(); created != 0 {
 		t.Errorf("%d tickets are made for the time before the file was published", created)

@@ -23,7 +23,7 @@ func pendingBreachEdits(h *desktest.Harness, id record.ID) []record.Draft {
 // describeBreaches lists the breaches and retractions that a ticket holds.
 func describeBreaches(h *desktest.Harness, id record.ID) (list []string) {
 	for _, item := range h.States[id].Fields[ticket.FieldBreaches].Items {
-		breach, untrue, ok := ticket.BreachIn(item.Value)
+		breach, untrue, ok := ticket.ParseBreach(item.Value)
 		if !ok {
 			h.T.Fatalf("an entry cannot be read: %v", item)
 		}
@@ -150,7 +150,7 @@ func TestBreachesAreRecordedOnceInEveryOrder(t *testing.T) {
 		}
 		seen := map[string]int{}
 		for _, item := range h.States[id].Fields[ticket.FieldBreaches].Items {
-			breach, untrue, _ := ticket.BreachIn(item.Value)
+			breach, untrue, _ := ticket.ParseBreach(item.Value)
 			if seen[breach.Metric]%2 == 1 != untrue {
 				r.Fatalf("noted are %v", describeBreaches(h, id))
 			}

@@ -10,9 +10,9 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.PartView {
+func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.ChildTicket {
 	t.Helper()
-	var list ticketapi.PartList
+	var list ticketapi.ChildTickets
 	answer := p.Request(t, "GET", "/tickets/"+id.String()+"/parts", nil)
 	if err := json.Unmarshal(answer.Body.Bytes(), &list); err != nil || answer.Code != 200 {
 		t.Fatalf("the parts answered %d: %s", answer.Code, answer.Body)
@@ -22,7 +22,7 @@ func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.PartVi
 
 // A major incident has three child tickets, one of them already cancelled. The others are resolved with it in one step, and undoing
 // that restores them.
-func TestAllOpenPartsOfATicketAreResolvedAtOnceAndThatIsUndone(t *testing.T) {
+func TestOpenChildTicketsAreResolvedTogetherAndUndone(t *testing.T) {
 	p := apptest.New(t)
 	major, first, second, cancelled := p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)
 	service := record.ID{1}
@@ -43,11 +43,11 @@ func TestAllOpenPartsOfATicketAreResolvedAtOnceAndThatIsUndone(t *testing.T) {
 	}
 	path := "/tickets/" + major.String() + "/parts/answer"
 	request := map[string]any{"text": "The switch was replaced", "resolve": "solved", "itself": true, "dry": true}
-	if plan := apptest.Post[api.ManyChanged](t, p, path, request); plan.Changed != 3 || plan.Refused != 0 {
+	if plan := apptest.Post[api.BulkEditResult](t, p, path, request); plan.Changed != 3 || plan.Refused != 0 {
 		t.Fatalf("%+v", plan)
 	}
 	delete(request, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, path, request)
+	done := apptest.Post[api.BulkEditResult](t, p, path, request)
 	for _, id := range []record.ID{major, first, second} {
 		page := ticketView(t, p, id)
 		if page.Status.Key != "resolved" || len(page.Conversation) != 1 || page.Conversation[0].Kind != "reply" {
@@ -55,7 +55,7 @@ func TestAllOpenPartsOfATicketAreResolvedAtOnceAndThatIsUndone(t *testing.T) {
 		}
 	}
 	p.WaitCommitted(t)
-	if back := apptest.Post[api.ManyChanged](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 3 {
+	if back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 3 {
 		t.Errorf("%+v", back)
 	}
 	p.WaitCommitted(t)

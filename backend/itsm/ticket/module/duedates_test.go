@@ -34,7 +34,7 @@ func makeUrgent(t *testing.T, p *apptest.App, id record.ID) {
 	waittest.Equal(t, "the time until the ticket is due", 15*time.Minute, func() time.Duration { return dueIn(p, id) })
 }
 
-func TestListsFollowAPublishedServiceLevel(t *testing.T) {
+func TestDueDatesFollowAPublishedSLA(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	other := p.AddDesktop(t, "Ben")
 	id := p.ReportIncident(t)
@@ -54,7 +54,7 @@ func TestListsFollowAPublishedServiceLevel(t *testing.T) {
 	}
 }
 
-func TestListsFollowTheServiceLevelOfAService(t *testing.T) {
+func TestDueDatesFollowTheSLAOfAService(t *testing.T) {
 	p := apptest.New(t)
 	service, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: catalog.Service, Fields: map[string]record.Value{
 		catalog.FieldTitle: record.Text("E-mail"), catalog.FieldSLA: record.Text("standard"),
@@ -90,7 +90,7 @@ func TestATicketThatIsRefusedLeavesListsAndSearch(t *testing.T) {
 		return fmt.Sprintf("listed: %t, hits: %v, error: %v", listed, hits, err), err == nil && !listed && len(hits) == 0
 	})
 	if answer := p.Request(t, http.MethodGet, "/tickets/"+id.String(), nil); answer.Code != http.StatusNotFound ||
-		!strings.Contains(answer.Body.String(), string(api.CodeNeverMade)) {
+		!strings.Contains(answer.Body.String(), string(api.CodeNeverCreated)) {
 		t.Errorf("its page says %s", answer.Body)
 	}
 }

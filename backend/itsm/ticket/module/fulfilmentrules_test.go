@@ -33,7 +33,7 @@ func TestAFormWithoutApprovalGoesStraightToFulfilment(t *testing.T) {
 		t.Errorf("an edit of the description repeats the tasks: %v, %v", again, err)
 	}
 
-	h.MustEdit(desktest.Admin, asked, h.States[asked].Setting("form", record.Text("mouse")))
+	h.MustEdit(desktest.Admin, asked, h.States[asked].SetMutation("form", record.Text("mouse")))
 	if got := h.Status(asked); got != "awaiting_approval" {
 		t.Errorf("a request that was switched to a form without approval is %s", got)
 	}
@@ -45,7 +45,7 @@ func withPhoneForm(t *testing.T) *desktest.Harness {
 	asked := &form.Form{
 		Key: "phone", Title: "Phone for {name}", Done: "The phone of {name} is ready.",
 		Questions: []form.Question{{Key: "name", Type: form.Text, Required: true}, {Key: "contract", Type: form.Flag}},
-		Approval:  &approval.Policy{Groups: []approval.Asked{{Label: "Owner", People: []string{"Ana"}}}},
+		Approval:  &approval.Policy{Groups: []approval.GroupRule{{Label: "Owner", People: []string{"Ana"}}}},
 		Tasks: []form.Task{
 			{Key: "phone", Label: "Order the phone"},
 			{Key: "card", Label: "Order the card", After: []string{"phone"}, When: map[string][]string{"contract": {"yes"}}},
@@ -62,7 +62,7 @@ func newPhoneRequest(h *desktest.Harness, answers map[string]string) record.ID {
 	h.T.Helper()
 	filled := h.Rules.Form("phone").Fill(answers)
 	given := map[string]record.Value{}
-	for question, answer := range filled.Given {
+	for question, answer := range filled.Answers {
 		given[question] = record.Text(answer)
 	}
 	defer h.SwitchDevice("b")()
@@ -204,14 +204,14 @@ func TestCancellationOrReapprovalDropsTheTasks(t *testing.T) {
 	expectTasks(h, id, "awaiting_approval", "Order the phone: dropped, Set it up for Mia: dropped, Stick the label on: dropped")
 	desktest.Must(t, h.CastVote("a", desktest.Ana, id, true, ""))
 	runFulfilment(h, id)
-	if open, err := h.OpenTasks(id); err != nil || open != 3 {
+	if open, err := h.CountOpenTasks(id); err != nil || open != 3 {
 		t.Errorf("approved again it has %d tasks, %v", open, err)
 	}
 	h.MustEdit(desktest.Admin, id, record.Mutation{
 		Op: record.OpTransition, Field: "status", Value: record.Text("cancelled"), With: []record.Pair{{Field: "cancel_reason", Value: record.Text("Found one")}},
 	})
 	runFulfilment(h, id)
-	if open, err := h.OpenTasks(id); err != nil || open != 0 {
+	if open, err := h.CountOpenTasks(id); err != nil || open != 0 {
 		t.Errorf("cancelled it has %d tasks, %v", open, err)
 	}
 }

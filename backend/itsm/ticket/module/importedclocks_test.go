@@ -22,15 +22,15 @@ func TestClocksOfTicketsImportedAsFinishedAreStopped(t *testing.T) {
 			t.Fatalf("%s: there are %d clocks", status, len(clocks))
 		}
 		for _, clock := range clocks {
-			if clock.Condition != sla.Met || len(clock.Breaches) > 0 || !clock.MetAt.Equal(reported) {
-				t.Errorf("%s: %s is %s since %v with %d breaches", status, clock.Metric, clock.Condition, clock.MetAt, len(clock.Breaches))
+			if clock.Status != sla.Met || len(clock.Breaches) > 0 || !clock.MetAt.Equal(reported) {
+				t.Errorf("%s: %s is %s since %v with %d breaches", status, clock.Metric, clock.Status, clock.MetAt, len(clock.Breaches))
 			}
 		}
 	}
 	open := h.ImportTicket("in_progress", h.Clock.Add(-time.Minute))
 	for _, clock := range ticketservice.Clocks(h.Desk, h.States[open], h.Clock) {
-		if clock.Condition != sla.Running {
-			t.Errorf("of an open ticket %s is %s", clock.Metric, clock.Condition)
+		if clock.Status != sla.Running {
+			t.Errorf("of an open ticket %s is %s", clock.Metric, clock.Status)
 		}
 	}
 }
@@ -50,8 +50,8 @@ func TestClocksStopWhenALaterImportFinishesATicket(t *testing.T) {
 	})
 	h.Expect(record.Applied, "")
 	for _, clock := range ticketservice.Clocks(h.Desk, h.States[id], h.Clock) {
-		if clock.Condition != sla.Met || !clock.MetAt.Equal(done) {
-			t.Errorf("%s is %s since %v, want met at %v", clock.Metric, clock.Condition, clock.MetAt, done)
+		if clock.Status != sla.Met || !clock.MetAt.Equal(done) {
+			t.Errorf("%s is %s since %v, want met at %v", clock.Metric, clock.Status, clock.MetAt, done)
 		}
 	}
 }

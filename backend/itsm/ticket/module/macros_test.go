@@ -13,25 +13,25 @@ import (
 )
 
 // The macros of the starter configuration are bound to the keys 1 to 3.
-func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T) {
+func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 	p := apptest.New(t)
 	var offered api.Macros
 	if err := json.Unmarshal(p.Request(t, "GET", "/macros?kind=incident", nil).Body.Bytes(), &offered); err != nil || len(offered.Macros) != 3 {
 		t.Fatalf("offered are %+v: %v", offered, err)
 	}
 	taking := offered.Macros[0]
-	if taking.Key != "take-over" || taking.Digit != 1 || !slices.Contains(taking.Says, "Status: In progress") {
+	if taking.Key != "take-over" || taking.Digit != 1 || !slices.Contains(taking.Effects, "Status: In progress") {
 		t.Errorf("the first one is %+v", taking)
 	}
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
 	closed := ids[2]
 	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
 	request := map[string]any{"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true}
-	if plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
+	if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
 		t.Errorf("the preview says %+v", plan)
 	}
 	delete(request, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
+	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
 	me := p.Actor().Person
 	for _, id := range ids[:2] {
 		state, err := p.Store().View(id)
@@ -48,7 +48,7 @@ func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T
 		}
 	}
 	p.WaitCommitted(t)
-	if back := apptest.Post[api.ManyChanged](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 2 {
+	if back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits}); back.Changed != 2 {
 		t.Errorf("taken back: %+v", back)
 	}
 	state, err := p.Store().View(ids[0])
@@ -57,11 +57,11 @@ func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T
 	}
 }
 
-func TestAMacroLeavesRecordsOfOtherKindsAsTheyAreAndSaysWhy(t *testing.T) {
+func TestMacroSkipsOtherKindsWithAReason(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t)
 	request := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
+	done := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
 	if done.Changed != 1 || done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "not for records of this kind") {
 		t.Errorf("%+v", done)
 	}

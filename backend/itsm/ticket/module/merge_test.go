@@ -40,7 +40,7 @@ func addNote(t *testing.T, p *apptest.App, id record.ID, text string) {
 }
 
 // The attachments of a merged ticket, including later ones, are listed on the merge target but keep their own paths.
-func TestFilesOfAMergedTicketAreShownWithTheOneThatStays(t *testing.T) {
+func TestMergeTargetListsAttachmentsOfMergedTicket(t *testing.T) {
 	p := apptest.New(t)
 	target, merged := p.ReportIncident(t), p.ReportIncident(t)
 	p.Attach(t, target.String(), "mine.txt", "text/plain", []byte("1"))
@@ -68,7 +68,7 @@ func TestFilesOfAMergedTicketAreShownWithTheOneThatStays(t *testing.T) {
 }
 
 // While both are offline, Ben merges one ticket into another, and Cem merges them the other way round and adds notes to both.
-func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
+func TestOppositeOfflineMergesShowOneConversation(t *testing.T) {
 	p, ben, cem := apptest.NewOffice(t)
 	first, second := ben.ReportIncident(t), ben.ReportIncident(t)
 	cem.WaitForStatus(t, first.String(), "new")
@@ -103,7 +103,7 @@ func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
 		if merged.Status.Phase != "merged" || merged.MergedInto == nil || merged.MergedInto.ID != second.String() {
 			t.Errorf("the other one is %s in %+v", merged.Status.Phase, merged.MergedInto)
 		}
-		if open := d.Tables().For(ticket.Incident).Having(map[string][]string{"phase": {"open"}}); !slices.Equal(open, []record.ID{second}) {
+		if open := d.Tables().For(ticket.Incident).Matching(map[string][]string{"phase": {"open"}}); !slices.Equal(open, []record.ID{second}) {
 			t.Errorf("open are %v", open)
 		}
 	}
@@ -123,7 +123,7 @@ func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
 	}
 }
 
-func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
+func TestMergeTargetShowsTasksAndVisitsOfMergedTicket(t *testing.T) {
 	p := apptest.New(t)
 	target, merged := p.ReportIncident(t), p.ReportIncident(t)
 	p.Create(t, "task", map[string]any{"title": "Fetch the ladder", "task_for": merged.String()})
@@ -140,7 +140,7 @@ func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
 	if tasks := apptest.Get[api.TaskList](t, p, path+"/tasks").Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
 		t.Errorf("the tasks are %+v", tasks)
 	}
-	if open, err := p.Desk().OpenTasks(target); err != nil || open != 1 {
+	if open, err := p.Desk().CountOpenTasks(target); err != nil || open != 1 {
 		t.Errorf("%d tasks are open, %v; want 1", open, err)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, path+"/paper?notes=true", "merged"), "Fetch the ladder", "Called her back")

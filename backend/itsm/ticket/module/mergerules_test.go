@@ -20,13 +20,13 @@ func mergeMutation(id record.ID) record.Mutation {
 }
 
 // mergeTickets merges other tickets into one as Ana.
-func mergeTickets(h *desktest.Harness, remaining record.ID, others ...record.ID) *desk.Together {
+func mergeTickets(h *desktest.Harness, remaining record.ID, others ...record.ID) *desk.BulkResult {
 	h.T.Helper()
 	var intents []desk.Intent
 	for _, id := range others {
 		intents = append(intents, desk.Intent{Record: id, Action: "merge", Mutations: []record.Mutation{mergeMutation(remaining)}})
 	}
-	result, err := h.ChangeTogether(h.T.Context(), desktest.Admin, intents, false)
+	result, err := h.BulkEdit(h.T.Context(), desktest.Admin, intents, false)
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func TestTicketsStayMergedUntilTheMergeIsUndone(t *testing.T) {
 	mergeTickets(h, second, third)
 	mergeTickets(h, stays, second)
 	expectMerged(h, stays, second, third)
-	if steps, _ := h.Steps(h.States[third], "status", desktest.Ana); len(steps) > 0 {
+	if steps, _ := h.OfferedTransitions(h.States[third], "status", desktest.Ana); len(steps) > 0 {
 		t.Errorf("a merged ticket offers %d steps", len(steps))
 	}
 	// Ben has not heard of it, and goes on.
@@ -63,7 +63,7 @@ func TestTicketsStayMergedUntilTheMergeIsUndone(t *testing.T) {
 	h.Expect(record.Applied, "")
 	expectMerged(h, stays, second, third)
 
-	if _, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: second, Action: "unmerge", Mutations: []record.Mutation{mergeMutation(record.ID{})}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: second, Action: "unmerge", Mutations: []record.Mutation{mergeMutation(record.ID{})}}); err != nil {
 		t.Fatal(err)
 	}
 	expectMerged(h, stays)

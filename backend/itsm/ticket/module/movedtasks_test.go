@@ -42,7 +42,7 @@ func TestAMovedRequestKeepsItsTasks(t *testing.T) {
 	here := moveAndComplete(h, id)
 	runFulfilment(h, here)
 	expectTasks(h, here, status, work)
-	if open, err := h.OpenTasks(id); err != nil || open > 0 {
+	if open, err := h.CountOpenTasks(id); err != nil || open > 0 {
 		t.Errorf("%d tasks are still open at the old site: %v", open, err)
 	}
 	h.OnDevice("b", func() { finishTask(h, here, "Order the card", task.Done) })
@@ -58,7 +58,7 @@ func TestWorkRecordedConcurrentlyWithAMoveFollowsTheTicket(t *testing.T) {
 	for kind, fields := range map[string]map[string]record.Value{
 		task.Task: {"title": record.Text("Bring toner"), task.FieldFor: record.Ref(id)},
 		visit.Visit: {
-			"title": record.Text("Visit"), visit.FieldFor: record.Ref(id), visit.FieldDone: record.Text("Cleaned the drum"),
+			"title": record.Text("Visit"), visit.FieldFor: record.Ref(id), visit.FieldWorkDone: record.Text("Cleaned the drum"),
 			visit.FieldArrived: record.Instant(arrived), visit.FieldLeft: record.Instant(arrived.Add(45 * time.Minute)),
 		},
 	} {

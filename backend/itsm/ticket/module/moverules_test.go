@@ -33,7 +33,7 @@ func withTwoSites(t *testing.T) *desktest.Harness {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.Cluster().Admit(t.Context(), desk.DeviceFacts{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
+	if _, err := h.Cluster().Admit(t.Context(), desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
 		t.Fatal(err)
 	}
 	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})
@@ -68,13 +68,13 @@ func completeMove(h *desktest.Harness, id record.ID) {
 
 func moveToBerlin(h *desktest.Harness, device string, who, id record.ID) {
 	h.T.Helper()
-	h.Force(device, who, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
+	h.Force(device, who, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
 }
 
 // arrivedTicket returns a moved ticket at its new site.
 func arrivedTicket(h *desktest.Harness, old record.ID) *record.State {
 	h.T.Helper()
-	_, here, err := sitemove.Landing(h, h.States[old])
+	_, here, err := sitemove.Destination(h, h.States[old])
 	if err != nil || here == nil {
 		h.T.Fatalf("it has not arrived: %v", err)
 	}
@@ -125,10 +125,10 @@ func TestAMovedTicketArrivesComplete(t *testing.T) {
 	for _, element := range here.Fields[record.FieldFormerNumbers].Elements {
 		former = append(former, element.Value.AsText())
 	}
-	if !slices.Contains(former, old.Shown("number").AsText()) || !slices.Contains(former, desk.Provisional(itsm.Kinds(), old)) {
+	if !slices.Contains(former, old.Shown("number").AsText()) || !slices.Contains(former, desk.ProvisionalNumber(itsm.Kinds(), old)) {
 		t.Errorf("its former numbers are %v", former)
 	}
-	if document := h.Document(old); strings.Contains(document.Text, "drops") || !slices.Contains(document.Names, number) {
+	if document := h.SearchDocument(old); strings.Contains(document.Text, "drops") || !slices.Contains(document.Names, number) {
 		t.Errorf("what stays behind is found by %v and %q", document.Names, document.Text)
 	}
 	if h.PhaseOf(old) != desk.PhaseMoved || h.PhaseOf(here) != "open" {
@@ -145,18 +145,18 @@ func TestMovingATicketNeedsADeviceForBothSites(t *testing.T) {
 		h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedAs, Value: record.Text("INC-BER-00001")})
 		h.Expect(record.Parked, "not_a_move")
 	})
-	h.Force("c", cem, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
+	h.Force("c", cem, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
 	h.Expect(record.Parked, "not_a_move")
-	h.Force("c", cem, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("LYO")})
+	h.Force("c", cem, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO")})
 	h.Expect(record.Parked, "not_a_site")
-	h.Force("a", desktest.Ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("OSL")})
+	h.Force("a", desktest.Ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("OSL")})
 	h.Expect(record.Parked, "not_your_site")
-	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
+	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
 	h.Expect(record.Parked, "not_a_move")
 	fields := desktest.TicketFields(nil)
 	made := h.ForceTicket("c", cem, desk.ActionImport, fields)
 	h.Expect(record.Applied, "")
-	h.Force("c", cem, made, desk.ActionImport, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("BER")})
+	h.Force("c", cem, made, desk.ActionImport, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
 	h.Expect(record.Parked, "not_a_move")
 	moveToBerlin(h, "a", desktest.Ana, id) // the founding device is a node, and Berlin is known
 	h.Expect(record.Applied, "")
@@ -191,7 +191,7 @@ func TestEditsConcurrentWithAMoveAreCopiedOrParked(t *testing.T) {
 	if got := here.Shown("title").AsText(); got != "VPN drops" {
 		t.Errorf("the title there is %q", got)
 	}
-	_, err := h.Change(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{{Op: record.OpSet, Field: "title", Value: record.Text("x")}}})
+	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{{Op: record.OpSet, Field: "title", Value: record.Text("x")}}})
 	if !fault.Is(err, desk.ReasonMoved) {
 		t.Errorf("the desk lets it be changed where it was: %v", err)
 	}
@@ -221,7 +221,7 @@ func TestATicketCanBeMovedBack(t *testing.T) {
 	moveToBerlin(h, "c", cem, id)
 	completeMove(h, id)
 	there := arrivedTicket(h, id).ID
-	h.Force("c", cem, there, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward("LYO")})
+	h.Force("c", cem, there, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO")})
 	h.Expect(record.Applied, "")
 	item := uuid.New()
 	h.Force("b", desktest.Ben, id, "note", desktest.CommentMutation("notes", "Late", item)) // two moves behind
@@ -240,7 +240,7 @@ func TestATakenIDDoesNotKeepATicketFromArriving(t *testing.T) {
 	h := withTwoSites(t)
 	id := h.NewIncident().ID
 	moveToBerlin(h, "c", cem, id)
-	place, _, err := sitemove.Landing(h, h.States[id])
+	place, _, err := sitemove.Destination(h, h.States[id])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -355,7 +355,7 @@ func TestARecoveryRollsBackAMove(t *testing.T) {
 	id := h.NewIncident().ID
 	sent := *h.States[id]
 	sent.Fields = maps.Clone(sent.Fields)
-	sent.Fields[sitemove.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.Toward("BER")}}}
+	sent.Fields[sitemove.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.MovedToValue("BER")}}}
 	before := h.States[id]
 	h.States[id] = &sent // as the cluster decided it before the recovery
 	drafts, err := ticketservice.MoveEdits(h.Desk, h, id, false)

@@ -13,7 +13,7 @@ import (
 
 // Scenario 32: two offline devices put the same ticket on hold and resume it, across the end of summer time. Whichever syncs first, all
 // replicas compute the same due time and record the breach once.
-func TestAClockThatTwoDevicesStopApartRunsOutAtOneInstant(t *testing.T) {
+func TestSLAPausedOnTwoOfflineDevicesBreachesAtOneInstant(t *testing.T) {
 	t.Parallel()
 	hold := apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: trait.FieldHoldReason, Value: record.Text("caller")})
 	for _, first := range []string{"the one that stopped it first", "the one that stopped it last"} {

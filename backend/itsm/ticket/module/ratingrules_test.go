@@ -28,10 +28,10 @@ func TestOnlyTheRequesterChangesTheirRating(t *testing.T) {
 	h.Expect(record.Applied, "")
 	rate("b", desktest.Ben, desktest.Ben, 5)
 	h.Expect(record.Parked, "forbidden")
-	h.Force("b", desktest.Ben, id, "edit", h.States[id].Setting("caller", record.Ref(desktest.Ben)))
+	h.Force("b", desktest.Ben, id, "edit", h.States[id].SetMutation("caller", record.Ref(desktest.Ben)))
 	rate("b", desktest.Ben, desktest.Ben, 5)
 	h.Expect(record.Parked, "forbidden")
-	if rating, _ := ticket.RatingOn(h.States[id]); rating.Mark != 1 {
+	if rating, _ := ticket.LatestRating(h.States[id]); rating.Mark != 1 {
 		t.Errorf("the rating is %d, want the requester's 1", rating.Mark)
 	}
 }

@@ -30,7 +30,7 @@ func clocksOf(t *testing.T, p *apptest.App, id record.ID, now time.Time) map[sla
 	return clocks
 }
 
-func TestAStoppedClockKeepsTheVersionThatItStoppedUnder(t *testing.T) {
+func TestStoppedSLAKeepsTheTargetInForceWhenItStopped(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("4 hours", "24 hours"))
 	created, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
@@ -49,7 +49,7 @@ func TestAStoppedClockKeepsTheVersionThatItStoppedUnder(t *testing.T) {
 	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("1 hour", "2 hours"))
 	p.Clock.Advance(time.Minute)
 	got := clocksOf(t, p, id, p.Clock.Now())
-	if c := got[sla.FirstResponse]; c.Condition != sla.Met || len(c.Breaches) > 0 || c.Deadline.Explanation.Target.String() != "4 hours" {
+	if c := got[sla.FirstResponse]; c.Status != sla.Met || len(c.Breaches) > 0 || c.Deadline.Explanation.Target.String() != "4 hours" {
 		t.Errorf("answered in time by what was promised then: %+v", c)
 	}
 	if c := got[sla.Resolution]; len(c.Breaches) != 1 || c.Deadline.Explanation.Target.String() != "2 hours" {
@@ -66,7 +66,7 @@ func slaTargets(response, resolution string) string {
 	return lines.String()
 }
 
-func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
+func TestSLARemindersAreRecordedOnce(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("4 hours", "10 hours"))
 	id := p.ReportIncident(t)
@@ -84,7 +84,7 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 	assertReminders(1)
 	assertNotices := func(want string) {
 		t.Helper()
-		notices := apptest.Get[ticketapi.ClockNotices](t, p, "/clock-notices")
+		notices := apptest.Get[ticketapi.SLANotices](t, p, "/clock-notices")
 		got := ""
 		for _, one := range notices.Notices {
 			got += one.Clock + " " + one.Step + ";"
@@ -102,7 +102,7 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 	assertNotices("resolution 75%;")
 }
 
-func TestWhatADraftWouldChangeForOpenTickets(t *testing.T) {
+func TestSLADraftPreviewsItsEffectOnOpenTickets(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	const file = "sla/standard.yaml"
 	level := func(resolution string) string {

@@ -24,10 +24,10 @@ func recordedBreaches(t *testing.T, p *apptest.App, id record.ID) []ticket.Breac
 	if err != nil || state == nil {
 		t.Fatalf("the ticket is not there: %v", err)
 	}
-	return ticket.NotedOn(state).Standing()
+	return ticket.ReadBreachLog(state).Active()
 }
 
-func TestBrokenPromisesAreNotedOnceEach(t *testing.T) {
+func TestEachSLABreachIsRecordedOnce(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	id := p.ReportIncident(t)
 	p.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("1")},
@@ -62,7 +62,7 @@ func TestBrokenPromisesAreNotedOnceEach(t *testing.T) {
 
 // An import can bring thousands of tickets that were breached or resolved long ago. Their breaches and closures are recorded with the
 // import, so the jobs have nothing left to do.
-func TestWhatComesInMassesIsDecidedInMasses(t *testing.T) {
+func TestImportedTicketsNeedNoFollowUpEdits(t *testing.T) {
 	const count = 1_500
 	p := apptest.New(t, apptest.Frozen())
 	var file bytes.Buffer
@@ -102,10 +102,10 @@ func TestWhatComesInMassesIsDecidedInMasses(t *testing.T) {
 	}
 	broken := 0
 	err := p.Store().EachView(t.Context(), func(state *record.State) error {
-		if !ticket.Is(state.Kind) {
+		if !ticket.IsTicket(state.Kind) {
 			return nil
 		}
-		standing := len(ticket.NotedOn(state).Standing())
+		standing := len(ticket.ReadBreachLog(state).Active())
 		if open := state.Shown(trait.FieldStatus).AsText() == "in_progress"; open != (standing == 2) || !open && standing > 0 {
 			t.Errorf("a ticket that is %s has %d broken promises", state.Shown(trait.FieldStatus).AsText(), standing)
 		}

@@ -10,7 +10,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.Clock {
+func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.SLAClock {
 	t.Helper()
 	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.Name == "resolution" {
@@ -18,7 +18,7 @@ func resolutionClock(t *testing.T, p *apptest.App, id record.ID) ticketapi.Clock
 		}
 	}
 	t.Fatal("the ticket has no resolution clock")
-	return ticketapi.Clock{}
+	return ticketapi.SLAClock{}
 }
 
 func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {

@@ -42,8 +42,8 @@ func lowerPriority(h *desktest.Harness, id record.ID) {
 func TestAChangeOfPriorityDoesWhatThePolicySays(t *testing.T) {
 	for rule, want := range map[sla.ChangeRule]time.Duration{sla.Retroactive: 4 * time.Hour, sla.Restart: 5 * time.Hour} {
 		h := desktest.WithSLA(t)
-		before := h.Rules.Promise
-		h.Rules.Promise = func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
+		before := h.Rules.SLATargets
+		h.Rules.SLATargets = func(kind, named, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
 			promise, policy, _ := before(kind, named, priority)
 			return promise, policy, rule
 		}
@@ -73,7 +73,7 @@ func TestADueTimeSetByHandNeedsAReason(t *testing.T) {
 	h := desktest.WithSLA(t)
 	id := h.NewIncident().ID
 	due := h.Clock.Add(72 * time.Hour)
-	set := record.Mutation{Op: record.OpSet, Field: ticket.FieldDueSet, Value: record.Instant(clock.At(due))}
+	set := record.Mutation{Op: record.OpSet, Field: ticket.FieldDueOverride, Value: record.Instant(clock.At(due))}
 	h.Force("a", desktest.Ana, id, "edit", set)
 	h.Expect(record.Parked, "reason_missing")
 	h.Force("a", desktest.Ana, id, "edit", set, record.Mutation{Op: record.OpSet, Field: ticket.FieldDueReason, Value: record.Text("The part comes on Thursday")})
@@ -83,7 +83,7 @@ func TestADueTimeSetByHandNeedsAReason(t *testing.T) {
 	if got := latestClock(h, id, sla.Resolution).Deadline.Due; !got.Equal(due) {
 		t.Errorf("due %s, want what was set by hand, %s", got, due)
 	}
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldDueSet, Seen: h.States[id].SeenIn(ticket.FieldDueSet)})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldDueOverride, Seen: h.States[id].SeenIn(ticket.FieldDueOverride)})
 	h.Expect(record.Applied, "")
 	if got := latestClock(h, id, sla.Resolution).Deadline; !got.Explanation.FixedDue.IsZero() || got.Due.Equal(due) {
 		t.Errorf("released, and still due %s", got.Due)
@@ -101,21 +101,21 @@ func TestOnlyTheSystemRecordsFormerTermsAndReminders(t *testing.T) {
 
 func TestApprovalsAndTeamsHaveTheirOwnClocks(t *testing.T) {
 	h := desktest.WithSLA(t)
-	h.Rules.Promise = func(string, string, string) (*sla.Promise, string, sla.ChangeRule) {
-		return &sla.Promise{
-			Approval: sla.Target{Amount: 2, Unit: sla.Hours}, Manner: sla.Manner{ApprovalState: "awaiting_approval"},
+	h.Rules.SLATargets = func(string, string, string) (*sla.TargetSet, string, sla.ChangeRule) {
+		return &sla.TargetSet{
+			Approval: sla.Target{Amount: 2, Unit: sla.Hours}, Options: sla.ClockOptions{ApprovalState: "awaiting_approval"},
 			Agreements: []sla.PartyTarget{{Party: "Network", Target: sla.Target{Amount: 3, Unit: sla.Hours}}},
 		}, "standard", sla.Retroactive
 	}
 	id := h.NewRequest("900")
 	asked := h.Clock
-	if got := latestClock(h, id, sla.Approval); got.Condition != sla.Running || !got.Deadline.Due.Equal(asked.Add(2*time.Hour)) {
+	if got := latestClock(h, id, sla.Approval); got.Status != sla.Running || !got.Deadline.Due.Equal(asked.Add(2*time.Hour)) {
 		t.Errorf("waiting for the decision: %+v", got)
 	}
 	h.Clock = asked.Add(time.Hour)
 	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", From: "awaiting_approval", Value: record.Text("approved")})
 	h.Clock = asked.Add(5 * time.Hour)
-	if got := latestClock(h, id, sla.Approval); got.Condition != sla.Met || got.Elapsed.Round(time.Minute) != time.Hour || len(got.Breaches) > 0 {
+	if got := latestClock(h, id, sla.Approval); got.Status != sla.Met || got.Elapsed.Round(time.Minute) != time.Hour || len(got.Breaches) > 0 {
 		t.Errorf("decided after an hour: %+v", got)
 	}
 	network, helpdesk := newNamedTeam(h, "Network"), newNamedTeam(h, "Helpdesk")
@@ -124,22 +124,22 @@ func TestApprovalsAndTeamsHaveTheirOwnClocks(t *testing.T) {
 	}
 	hand(network)
 	h.Clock = h.Clock.Add(4 * time.Hour)
-	if got := latestClock(h, id, sla.Agreement); got.Party != "Network" || got.Condition != sla.Running || len(got.Breaches) != 1 {
+	if got := latestClock(h, id, sla.Agreement); got.Party != "Network" || got.Status != sla.Running || len(got.Breaches) != 1 {
 		t.Errorf("the network team is an hour late: %+v", got)
 	}
 	hand(helpdesk)
 	h.Clock = h.Clock.Add(4 * time.Hour)
-	if got := latestClock(h, id, sla.Agreement); got.Condition != sla.Met || got.Elapsed.Round(time.Minute) != 4*time.Hour {
+	if got := latestClock(h, id, sla.Agreement); got.Status != sla.Met || got.Elapsed.Round(time.Minute) != 4*time.Hour {
 		t.Errorf("handed on after four hours: %+v", got)
 	}
 }
 
 func TestEachReminderIsRecordedOnce(t *testing.T) {
 	h := desktest.WithSLA(t)
-	before := h.Rules.Promise
-	h.Rules.Promise = func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
+	before := h.Rules.SLATargets
+	h.Rules.SLATargets = func(kind, named, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
 		promise, policy, rule := before(kind, named, priority)
-		promise.Manner.Steps = sla.UsualReminders()
+		promise.Options.Steps = sla.DefaultReminders()
 		return promise, policy, rule
 	}
 	id := h.NewIncident().ID
@@ -176,14 +176,14 @@ func newNamedTeam(h *desktest.Harness, name string) record.ID {
 
 func TestAPhoneCallCountsAsTheFirstResponse(t *testing.T) {
 	h := desktest.WithSLA(t)
-	for channel, want := range map[string]sla.Condition{"phone": sla.Met, "email": sla.Running} {
+	for channel, want := range map[string]sla.ClockStatus{"phone": sla.Met, "email": sla.Running} {
 		state, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "incident", Fields: map[string]record.Value{
 			"title": record.Text("VPN drops"), "caller": record.Ref(desktest.Ben), "channel": record.Text(channel),
 		}})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := latestClock(h, state.ID, sla.FirstResponse).Condition; got != want {
+		if got := latestClock(h, state.ID, sla.FirstResponse).Status; got != want {
 			t.Errorf("%s: the first response is %s, want %s", channel, got, want)
 		}
 	}
@@ -196,11 +196,11 @@ func TestAutomaticRepliesAreNoResponse(t *testing.T) {
 	automatic.Record = id
 	h.CommitAsLeader(record.Draft{Space: record.SiteSpace("LYO"), Action: "reply", Mutations: []record.Mutation{automatic}})
 	h.Force("b", desktest.Ben, id, "note", desktest.CommentMutation("notes", "Looks like the cable", desktest.NewID(t)))
-	if got := latestClock(h, id, sla.FirstResponse); got.Condition != sla.Running {
+	if got := latestClock(h, id, sla.FirstResponse); got.Status != sla.Running {
 		t.Errorf("an automatic reply and an internal note count as an answer: %+v", got)
 	}
 	h.Force("b", desktest.Ben, id, "reply", desktest.CommentMutation("replies", "Look at the cable", desktest.NewID(t)))
-	if got := latestClock(h, id, sla.FirstResponse); got.Condition != sla.Met {
+	if got := latestClock(h, id, sla.FirstResponse); got.Status != sla.Met {
 		t.Errorf("a reply does not: %+v", got)
 	}
 }
@@ -224,7 +224,7 @@ func TestClocksUseTheCorrectedTimeOfASkewedDevice(t *testing.T) {
 	}
 	h.States[id] = states[id]
 	answered := latestClock(h, id, sla.FirstResponse)
-	if answered.Condition != sla.Met || answered.Elapsed > 20*time.Minute || len(answered.Breaches) > 0 {
+	if answered.Status != sla.Met || answered.Elapsed > 20*time.Minute || len(answered.Breaches) > 0 {
 		t.Errorf("answered after %s, breaches %v", answered.Elapsed, answered.Breaches)
 	}
 }

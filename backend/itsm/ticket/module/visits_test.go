@@ -17,7 +17,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
+func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
 	site := apptest.Get[api.Page](t, p, "/sites").Rows[0].ID
@@ -83,7 +83,7 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 		{"op": "set", "field": "left_at", "value": clock(120)},
 	}})
 	visits = apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
-	if visits.Work != 155 || len(visits.Signatures) != 1 || visits.Signatures[0].Holds {
+	if visits.Work != 155 || len(visits.Signatures) != 1 || visits.Signatures[0].Valid {
 		t.Errorf("after a later end the visits come to %d minutes of work, signed %+v", visits.Work, visits.Signatures)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, report, "visit-report-changed"), "Unterschrieben wurde", "2 × Toner 26X")

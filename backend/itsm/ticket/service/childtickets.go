@@ -14,7 +14,7 @@ import (
 )
 
 // ChildTickets returns the child tickets of a record, such as a major incident, in the order in which they were linked.
-func Parts(d *desk.Desk, of *record.State) ([]*record.State, error) {
+func ChildTickets(d *desk.Desk, of *record.State) ([]*record.State, error) {
 	links, err := d.Links(of)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func Parts(d *desk.Desk, of *record.State) ([]*record.State, error) {
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && !state.Archived && ticket.Is(state.Kind) {
+		if state != nil && !state.Archived && ticket.IsTicket(state.Kind) {
 			children = append(children, state)
 		}
 	}
@@ -36,15 +36,15 @@ func Parts(d *desk.Desk, of *record.State) ([]*record.State, error) {
 }
 
 // ChildReply is a reply to all open child tickets of a ticket, which may also resolve them.
-type PartsAnswer struct {
-	Text    string
-	Resolve string // the resolution code, or "" to leave them open
-	Itself  bool   // the parent ticket gets it too
+type ChildReply struct {
+	Text          string
+	Resolve       string // the resolution code, or "" to leave them open
+	IncludeParent bool   // the parent ticket gets it too
 }
 
 // ReplyToChildren replies on all open child tickets of a ticket in one batch, and resolves them if the reply says so. With dry, nothing
 // is saved.
-func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer PartsAnswer, dry bool) (*desk.Together, error) {
+func ReplyToChildren(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer ChildReply, dry bool) (*desk.BulkResult, error) {
 	const op = "desk.AnswerParts"
 	parent, err := d.Find(op, id)
 	if err != nil {
@@ -53,11 +53,11 @@ func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.
 	if answer.Text = strings.TrimSpace(answer.Text); answer.Text == "" {
 		return nil, fault.New(workflow.FieldMissing, op, "Write down what the callers are to hear.")
 	}
-	children, err := Parts(d, parent)
+	children, err := ChildTickets(d, parent)
 	if err != nil {
 		return nil, err
 	}
-	if answer.Itself {
+	if answer.IncludeParent {
 		children = append(children, parent)
 	}
 	var intents []desk.Intent
@@ -66,7 +66,7 @@ func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.
 			continue
 		}
 		intent := desk.Intent{Record: child.ID, Action: "reply"}
-		if step, resolves := ResolveAsAnswered(d, parent, child, answer); resolves {
+		if step, resolves := ResolveChild(d, parent, child, answer); resolves {
 			intent.Action, intent.Mutations = "resolve", []record.Mutation{step}
 		}
 		entry, err := d.NewEntry(child, trait.FieldReplies, answer.Text)
@@ -79,13 +79,13 @@ func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.
 	if len(intents) == 0 {
 		return nil, fault.New(fault.Invalid, op, "None of the tickets that are part of this one is open any more.")
 	}
-	return d.ChangeTogether(ctx, actor, intents, dry)
+	return d.BulkEdit(ctx, actor, intents, dry)
 }
 
 // ResolveChild returns the transition that resolves a child ticket with a reply's code and text. A child without a service gets its
 // parent's.
-func ResolveAsAnswered(d *desk.Desk, parent, child *record.State, answer PartsAnswer) (record.Mutation, bool) {
-	machine, ok := d.MachineOf(child)
+func ResolveChild(d *desk.Desk, parent, child *record.State, answer ChildReply) (record.Mutation, bool) {
+	machine, ok := d.WorkflowOf(child)
 	if !ok || answer.Resolve == "" {
 		return record.Mutation{}, false
 	}

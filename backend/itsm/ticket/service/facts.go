@@ -18,22 +18,22 @@ import (
 
 // addPolicyAndRating adds the name of a ticket's SLA policy and its satisfaction rating to its fact.
 func addPolicyAndRating(d *desk.Desk, r record.Reader, state *record.State, f *metrics.Fact) {
-	if promise := d.Rulebook().Promise; promise != nil {
+	if promise := d.Rulebook().SLATargets; promise != nil {
 		c := slaChoiceOf(r, state.Shown)
 		_, versioned, _ := promise(state.Kind, c.level, c.priority)
 		f.Keys[metrics.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}
-	if rating, given := ticket.RatingOn(state); rating != nil {
-		f.Note(metrics.Rated, given.When().Time(), rating.Mark)
+	if rating, given := ticket.LatestRating(state); rating != nil {
+		f.AddValue(metrics.Rated, given.When().Time(), rating.Mark)
 		if rating.Recommend != nil {
-			f.Note(metrics.Recommended, given.When().Time(), *rating.Recommend)
+			f.AddValue(metrics.Recommended, given.When().Time(), *rating.Recommend)
 		}
 	}
 }
 
 // outcomeOfStatus classifies a status as resolved, cancelled or, if it is not final, reopened.
-func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Happening {
-	machine, known := d.Machine(kind)
+func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Event {
+	machine, known := d.Workflow(kind)
 	switch {
 	case !known || !desk.IsFinalPhase(machine.Phase(status)):
 		return metrics.Reopened
@@ -44,11 +44,11 @@ func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Happening {
 }
 
 // ticketTimeline returns a ticket's creation, responses, status changes and team handovers for reports.
-func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.Life, error) {
+func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.TicketHistory, error) {
 	channel := state.Text(ticket.FieldChannel)
-	life := &metrics.Life{
+	life := &metrics.TicketHistory{
 		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: state.Created.On != 0,
-		Called: slices.Contains(inPersonChannels, channel) && !wasAnsweredInPerson(state), Responses: responseTimes(state),
+		FromConversation: slices.Contains(inPersonChannels, channel) && !wasAnsweredInPerson(state), Responses: responseTimes(state),
 	}
 	// An unedited ticket from a spreadsheet has no history beyond its fields. One from an event log has its steps in the work log.
 	logged := len(state.Fields[trait.FieldWork].Items) > 0
@@ -59,41 +59,41 @@ func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.
 		}
 		replayHistory(d, state, rows, life)
 	}
-	life.Turn(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
+	life.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
 	// A spreadsheet gives the time of resolution, but not that of each transition.
-	if end, resolvedAt := life.Ended(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt)); len(life.Turns) == 1 && !logged && !resolvedAt.IsZero() {
-		life.Turns = nil
-		life.Turn(end.To, resolvedAt)
+	if end, resolvedAt := life.LastTransition(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt)); len(life.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
+		life.Transitions = nil
+		life.AddTransition(end.To, resolvedAt)
 	}
 	if d.MergedInto(state) != (record.ID{}) {
-		life.Turn(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
+		life.AddTransition(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
 	}
 	return life, nil
 }
 
 // replayHistory adds the status changes and team handovers of a ticket's history to life, without those that were undone.
-func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, life *metrics.Life) {
+func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, life *metrics.TicketHistory) {
 	var team record.ID
 	for _, row := range rows {
 		undone := row.Action == desk.ActionUndo
 		switch row.Field {
 		case trait.FieldStatus:
-			before := len(life.Turns)
-			life.Turn(outcomeOfStatus(d, state.Kind, row.To.AsText()), row.At.Time())
-			if undone && before > 0 && len(life.Turns) > before {
-				life.Turns = life.Turns[:before-1]
+			before := len(life.Transitions)
+			life.AddTransition(outcomeOfStatus(d, state.Kind, row.To.AsText()), row.At.Time())
+			if undone && before > 0 && len(life.Transitions) > before {
+				life.Transitions = life.Transitions[:before-1]
 			}
 		case trait.FieldTeam:
 			next := cmp.Or(row.To.AsRef(), team)
-			if handed := team != (record.ID{}) && next != team; handed && undone && len(life.HandOvers) > 0 {
-				life.HandOvers = life.HandOvers[:len(life.HandOvers)-1]
+			if handed := team != (record.ID{}) && next != team; handed && undone && len(life.Reassignments) > 0 {
+				life.Reassignments = life.Reassignments[:len(life.Reassignments)-1]
 			} else if handed {
-				life.HandOvers = append(life.HandOvers, row.At.Time())
+				life.Reassignments = append(life.Reassignments, row.At.Time())
 			}
 			team = next
 		}
 	}
-	slices.SortFunc(life.HandOvers, time.Time.Compare)
+	slices.SortFunc(life.Reassignments, time.Time.Compare)
 }
 
 // responseTimes returns when agents responded to the requester.
@@ -102,7 +102,7 @@ func responseTimes(state *record.State) (responses []time.Time) {
 		responses = append(responses, state.Created.When().Time())
 	}
 	for _, event := range replyEvents(state) {
-		if event.What == sla.Answered {
+		if event.Type == sla.Answered {
 			responses = append(responses, event.At)
 		}
 	}
@@ -119,7 +119,7 @@ func ticketFact(c *desk.FactContext, f *metrics.Fact) error {
 		return err
 	}
 	life.Clocks = clocksFrom(c.Desk, c.Reader, c.State, max(clock.At(c.Now), c.State.Changed.At).Time())
-	life.Tell(f)
+	life.AddPointsTo(f)
 	addPolicyAndRating(c.Desk, c.Reader, c.State, f)
 	return nil
 }

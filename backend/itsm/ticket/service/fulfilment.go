@@ -24,7 +24,7 @@ func mayNeedFulfilment(d *desk.Desk, state *record.State) bool {
 	if state.Kind == task.Task {
 		return len(state.Shown(task.FieldFor)) > 0
 	}
-	return d.Kinds().Has(state.Kind, trait.Approved) && len(state.Shown(trait.FieldForm)) > 0
+	return d.Kinds().Has(state.Kind, trait.HasApprovals) && len(state.Shown(trait.FieldForm)) > 0
 }
 
 // Fulfil returns the next system edit that fulfils a request made with a form, or nil if there is nothing to do now. state is the
@@ -40,7 +40,7 @@ func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, 
 	if state == nil || state.Archived || sitemove.MovedTo(state) != "" || !mayNeedFulfilment(d, state) || state.Kind == task.Task {
 		return nil, nil
 	}
-	machine, hasWorkflow := d.MachineOf(state)
+	machine, hasWorkflow := d.WorkflowOf(state)
 	if !hasWorkflow || len(state.Fields[trait.FieldStatus].Values) != 1 {
 		return nil, nil
 	}
@@ -98,7 +98,7 @@ func taskID(request, round record.ID, place int) record.ID {
 }
 
 func (w *fulfilment) roundID() record.ID {
-	if round := approval.RoundOn(w.request); round != nil {
+	if round := approval.CurrentRound(w.request); round != nil {
 		return round.ID
 	}
 	return record.ID{}
@@ -143,7 +143,7 @@ func (w *fulfilment) nextMutations() ([]record.Mutation, error) {
 	status := w.request.Shown(trait.FieldStatus).AsText()
 	phase := w.machine.Phase(status)
 	withdrawn := phase == workflow.Closed && len(w.request.Shown(trait.FieldResolvedAt)) == 0
-	if withdrawn || !w.machine.Granted(status) {
+	if withdrawn || !w.machine.IsPastApproval(status) {
 		return w.dropTasks(), nil
 	}
 	if phase == workflow.Resolved || phase == workflow.Closed {
@@ -171,11 +171,11 @@ func (w *fulfilment) createTasks() ([]record.Mutation, error) {
 	round, places := w.roundID(), map[string]int{}
 	begun := w.request.Fields[trait.FieldStatus].Values[0].When().Time().UnixMicro()
 	var all []record.Mutation
-	for place, one := range filled.Work() {
+	for place, one := range filled.FulfilmentTasks() {
 		places[one.Key] = place
 		c := desk.Creation{Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{}}
 		c.Fields = map[string]record.Value{
-			task.FieldFor: record.Ref(w.request.ID), task.FieldPlace: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
+			task.FieldFor: record.Ref(w.request.ID), task.FieldPosition: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
 			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
 			trait.FieldTeam: w.teamNamed(one.File, one.Team),
 		}
@@ -185,7 +185,7 @@ func (w *fulfilment) createTasks() ([]record.Mutation, error) {
 		if len(one.After) > 0 && hasState(w.desk, task.Task, task.Waiting) {
 			c.Fields[trait.FieldStatus] = record.Text(task.Waiting)
 		}
-		draft, _, err := w.desk.DraftOf(desk.Actor{}, c)
+		draft, _, err := w.desk.CreationDraft(desk.Actor{}, c)
 		if err != nil {
 			return nil, err
 		}
@@ -196,7 +196,7 @@ func (w *fulfilment) createTasks() ([]record.Mutation, error) {
 
 // hasState reports whether the workflow of a kind has a state.
 func hasState(d *desk.Desk, kind, state string) bool {
-	machine, hasWorkflow := d.Machine(kind)
+	machine, hasWorkflow := d.Workflow(kind)
 	return hasWorkflow && slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == state })
 }
 
@@ -226,7 +226,7 @@ func (w *fulfilment) openReadyTasks() []record.Mutation {
 // dropTasks returns the transitions that drop the unfinished tasks, because the request was cancelled or rejected, or needs approval
 // again.
 func (w *fulfilment) dropTasks() []record.Mutation {
-	machine, hasWorkflow := w.desk.Machine(task.Task)
+	machine, hasWorkflow := w.desk.Workflow(task.Task)
 	var steps []record.Mutation
 	for _, one := range w.generated {
 		if hasWorkflow && !one.Archived && !w.desk.IsFinished(one) && machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
@@ -256,7 +256,7 @@ func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 		return nil
 	}
 	if open > 0 {
-		if _, decided := w.machine.JudgedFrom(status); !decided {
+		if _, decided := w.machine.ApprovalStateBefore(status); !decided {
 			return nil
 		}
 		for _, step := range w.machine.Next(status) {
@@ -272,7 +272,7 @@ func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 	}
 	for _, state := range w.machine.States() {
 		if state.Phase == workflow.Resolved {
-			if path := w.machine.Way(status, state.Key, nil); path != nil {
+			if path := w.machine.ShortestPath(status, state.Key, nil); path != nil {
 				return w.transitionsAlong(path)
 			}
 		}
@@ -298,8 +298,8 @@ func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 
 // resolutionText returns the form's completion text, or else the titles of the tasks that were not dropped.
 func (w *fulfilment) resolutionText() string {
-	if filled := w.desk.Approvals().FormOf(w.request); filled != nil && filled.Done() != "" {
-		return filled.Done()
+	if filled := w.desk.Approvals().FormOf(w.request); filled != nil && filled.CompletionMessage() != "" {
+		return filled.CompletionMessage()
 	}
 	var titles []string
 	for _, one := range w.all {
@@ -322,13 +322,13 @@ func generatedTask(r record.Reader, request *record.State, round record.ID, plac
 	if err != nil || former == nil {
 		return nil, err
 	}
-	if landing, _, err := sitemove.Landing(r, former); err != nil || landing != request.ID {
+	if landing, _, err := sitemove.Destination(r, former); err != nil || landing != request.ID {
 		return nil, err // an import may name any origin
 	}
 	made, err = generatedTask(r, former, round, place)
 	if err != nil || made == nil {
 		return nil, err
 	}
-	_, arrived, err := sitemove.Landing(r, made)
+	_, arrived, err := sitemove.Destination(r, made)
 	return cmp.Or(arrived, made), err
 }

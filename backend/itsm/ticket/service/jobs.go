@@ -64,10 +64,10 @@ func systemActions() map[string]desk.SystemAction {
 			return isFulfilmentObsolete(c.Desk, c.Reader, c.State, c.Edit)
 		}},
 		desk.ActionArrive: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return hasArrived(c.Reader, c.Edit) }},
-		desk.ActionGoAlong: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
+		desk.ActionMoveTasks: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || sitemove.MovedTo(c.State) != "", nil
 		}},
-		desk.ActionFollow: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
+		desk.ActionCopyEntries: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || desk.HasAllEntries(c.State, c.Edit.Mutations), nil // no record: its arrival was refused
 		}},
 		desk.ActionForward: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isForwardingObsolete(c.Reader, c.State) }},

@@ -29,7 +29,7 @@ func openTicketsOfService(tables *query.Tables, service *record.State) []record.
 		return nil
 	}
 	wanted := map[string][]string{trait.FieldService: {service.ID.String()}, query.FacetPhase: {string(workflow.Open)}}
-	return tables.For(ticket.Incident).Having(wanted)
+	return tables.For(ticket.Incident).Matching(wanted)
 }
 
 // mergeTargets returns the tickets into which the changed ones are merged, or were until now. Their pages show the comments of all merged
@@ -45,7 +45,7 @@ func mergeTargets(tables *query.Tables, changed []*record.State) []record.ID {
 	}
 	follow = func(id record.ID) { note(listedMergeTarget(tables, id)) }
 	for _, state := range changed {
-		if ticket.Is(state.Kind) && state.Changed.Edit != state.Created.Edit {
+		if ticket.IsTicket(state.Kind) && state.Changed.Edit != state.Created.Edit {
 			note(state.Shown(ticket.FieldMergedInto).AsRef())
 			follow(state.ID)
 		}

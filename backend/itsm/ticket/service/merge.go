@@ -31,7 +31,7 @@ func mergeTarget(r record.Reader, state *record.State) record.ID {
 
 // MergedFrom returns the tickets that were merged into one, directly or through others, oldest first.
 func MergedFrom(d *desk.Desk, into *record.State) ([]*record.State, error) {
-	if !ticket.Is(into.Kind) {
+	if !ticket.IsTicket(into.Kind) {
 		return nil, nil
 	}
 	var merged []*record.State
@@ -80,18 +80,18 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 			return nil, err
 		}
 		other, err := r.Committed(m.Value.AsRef())
-		if err != nil || state == nil || other == nil || !ticket.Is(state.Kind) {
+		if err != nil || state == nil || other == nil || !ticket.IsTicket(state.Kind) {
 			return nil, err
 		}
 		refuse := func(sentence string) (*record.Reason, error) {
 			return &record.Reason{Code: string(NotMergeable), Sentence: sentence}, nil
 		}
-		switch makesCycle, err := ticket.Encircles(r, state.ID, other.ID); {
+		switch makesCycle, err := ticket.WouldCreateMergeCycle(r, state.ID, other.ID); {
 		case err != nil:
 			return nil, err
 		case makesCycle:
 			return refuse("These two are one already. Undo that merge first to have it the other way round.")
-		case !ticket.Is(other.Kind):
+		case !ticket.IsTicket(other.Kind):
 			return refuse("Only a ticket can take in another ticket. Link the two instead.")
 		case other.Archived:
 			return refuse("The ticket that would take it in is archived. Bring that one back first.")
@@ -111,7 +111,7 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 
 // hidesOpenTicket reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
 func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State) (bool, error) {
-	records := d.ShelfOn(r)
+	records := d.RecordsFrom(r)
 	if further := MergeTargets(records, target); len(further) > 0 {
 		target = further[len(further)-1].Ticket
 	}
@@ -132,5 +132,5 @@ func isReverseMerge(r record.Reader, e *record.Edit) (bool, error) {
 	if m.Op != record.OpSet || m.Field != ticket.FieldMergedInto || len(m.Value) == 0 || m.Value.AsRef() == m.Record {
 		return false, nil
 	}
-	return ticket.Encircles(r, m.Record, m.Value.AsRef())
+	return ticket.WouldCreateMergeCycle(r, m.Record, m.Value.AsRef())
 }

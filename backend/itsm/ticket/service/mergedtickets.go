@@ -13,7 +13,7 @@ import (
 
 // MergeAudience returns the ids of a merge target and the tickets merged into it that selects accepts. It returns none for a ticket
 // without merges.
-func MergeAudience(s *desk.Shelf, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
+func MergeAudience(s *desk.RecordCache, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
 	family := WithMerged(s, target)
 	for _, one := range family {
 		if len(family) > 1 && selects(one) {
@@ -24,12 +24,12 @@ func MergeAudience(s *desk.Shelf, target *record.State, selects func(*record.Sta
 }
 
 // WithMerged returns a ticket followed by the tickets that were merged into it, directly or through others.
-func WithMerged(s *desk.Shelf, state *record.State) []*record.State {
+func WithMerged(s *desk.RecordCache, state *record.State) []*record.State {
 	return append([]*record.State{state}, MergedTickets(s, state)...)
 }
 
 // IsRequester reports whether a person is the requester of a ticket, or of one that was merged into it.
-func IsRequester(s *desk.Shelf, state *record.State, person record.ID) bool {
+func IsRequester(s *desk.RecordCache, state *record.State, person record.ID) bool {
 	return person != (record.ID{}) &&
 		slices.ContainsFunc(WithMerged(s, state), func(one *record.State) bool { return one.Ref(trait.FieldCaller) == person })
 }
@@ -41,15 +41,15 @@ type MergeTarget struct {
 }
 
 // MergeTargets returns the ticket that one was merged into, followed by those that the target was merged into or moved to in turn.
-func MergeTargets(s *desk.Shelf, merged *record.State) (targets []MergeTarget) {
+func MergeTargets(s *desk.RecordCache, merged *record.State) (targets []MergeTarget) {
 	var since clock.Stamp
 	for state := merged; len(targets) < maxHops; {
-		next := s.One(s.Desk().MergedIntoBy(s.Reader(), state))
+		next := s.Get(s.Desk().MergedIntoBy(s.Reader(), state))
 		if next != nil {
 			since = max(since, state.Origin(ticket.FieldMergedInto).When())
 		} else if state != merged && sitemove.MovedTo(state) != "" {
 			var err error
-			_, next, err = sitemove.Landing(s.Reader(), state)
+			_, next, err = sitemove.Destination(s.Reader(), state)
 			s.Fail(err)
 		}
 		if state = next; state == nil {
@@ -61,31 +61,31 @@ func MergeTargets(s *desk.Shelf, merged *record.State) (targets []MergeTarget) {
 }
 
 // MergedTickets returns the tickets that were merged into one, including those merged before it moved here from another site.
-func MergedTickets(s *desk.Shelf, target *record.State) (merged []*record.State) {
+func MergedTickets(s *desk.RecordCache, target *record.State) (merged []*record.State) {
 	for hops := 0; target != nil && hops < maxHops; hops++ {
 		more, err := MergedFrom(s.Desk(), target)
 		s.Fail(err)
 		for _, one := range more {
-			if one = s.One(one.ID); one != nil {
+			if one = s.Get(one.ID); one != nil {
 				merged = append(merged, one)
 			}
 		}
 		earlier, _ := sitemove.MovedFrom(target)
-		target = s.One(earlier)
+		target = s.Get(earlier)
 	}
 	return merged
 }
 
 // JoinedByMerge reports whether a person who is no agent is involved in a ticket only through another one that was merged into it.
 // What they write there is for the agents: their name is often their address, and the ticket's own requester must not learn it.
-func JoinedByMerge(s *desk.Shelf, target *record.State, person record.ID) bool {
-	return !TakesPart(target, person) &&
-		slices.ContainsFunc(MergedTickets(s, target), func(merged *record.State) bool { return TakesPart(merged, person) }) &&
+func JoinedByMerge(s *desk.RecordCache, target *record.State, person record.ID) bool {
+	return !IsParticipant(target, person) &&
+		slices.ContainsFunc(MergedTickets(s, target), func(merged *record.State) bool { return IsParticipant(merged, person) }) &&
 		!s.Desk().IsAgent(person)
 }
 
 // IsParticipant reports whether a person is a ticket's requester or one of its watchers.
-func TakesPart(state *record.State, person record.ID) bool {
+func IsParticipant(state *record.State, person record.ID) bool {
 	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
 }
 
@@ -93,12 +93,12 @@ func TakesPart(state *record.State, person record.ID) bool {
 const maxHops = 100
 
 // CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil.
-func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
+func CurrentTicket(s *desk.RecordCache, state *record.State) *record.State {
 	for hops := 0; state != nil && hops < maxHops; hops++ {
-		next := s.One(s.Desk().MergedInto(state))
+		next := s.Get(s.Desk().MergedInto(state))
 		if sitemove.MovedTo(state) != "" {
 			var err error
-			_, next, err = sitemove.Landing(s.Reader(), state)
+			_, next, err = sitemove.Destination(s.Reader(), state)
 			s.Fail(err)
 		}
 		if next == nil {

@@ -31,10 +31,10 @@ type Message struct {
 }
 
 // CreationFromMessage returns the system edit that creates a record from a message, in the name of its sender.
-func OpeningEdit(d *desk.Desk, c desk.Creation, m *Message) (record.Draft, error) {
+func CreationFromMessage(d *desk.Desk, c desk.Creation, m *Message) (record.Draft, error) {
 	c.ID, c.Action = m.ID, m.Action
-	draft, _, err := d.DraftOf(desk.Actor{}, c)
-	return m.Sign(draft, m.ID), err
+	draft, _, err := d.CreationDraft(desk.Actor{}, c)
+	return m.ApplyTo(draft, m.ID), err
 }
 
 // MessageEntry returns the mutation that appends a message to a record's replies or notes.
@@ -45,10 +45,10 @@ func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 	}
 	values := map[string]record.Value{
 		trait.ItemText: record.Text(text), trait.ItemQuoted: record.Integer(int64(len(m.Quoted))),
-		trait.ItemOutside: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
+		trait.ItemExternal: record.Flag(!d.IsAgent(m.From)), trait.ItemMailed: record.Flag(m.Mailed),
 	}
 	if len(m.Audience) > 0 {
-		values[ticket.ItemAudience] = ticket.Audience(on, m.Audience)
+		values[ticket.ItemAudience] = ticket.EncodeAudience(on, m.Audience)
 	}
 	entry := record.Mutation{Op: record.OpAppend, Record: on, Field: trait.FieldReplies, Item: m.ID, Value: record.Named(values)}
 	if m.Note {
@@ -61,11 +61,11 @@ func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 // resolved, even if it is kept as a note. The note of a requester who is an agent is ordinary work on the ticket.
 func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft {
 	entry := MessageEntry(d, state.ID, m)
-	state.Complete(&entry)
-	drafts := []record.Draft{m.Sign(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
+	state.FillSeen(&entry)
+	drafts := []record.Draft{m.ApplyTo(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)}
 	phase := workflow.Phase(d.PhaseOf(state))
 	waits := phase == workflow.Resolved || phase == workflow.Paused && state.Text(trait.FieldHoldReason) != ""
-	answers := waits && !(m.Note && d.IsAgent(m.From)) && IsRequester(d.Shelf(), state, m.From)
+	answers := waits && !(m.Note && d.IsAgent(m.From)) && IsRequester(d.Records(), state, m.From)
 	if step := d.Transitions().ResumeTransition(state); answers && step.Op != "" {
 		step.By = m.From
 		drafts = append(drafts, record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{step}})
@@ -74,7 +74,7 @@ func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft 
 }
 
 // ApplyTo adds the message's files to a draft, as attachments of the record on, and attributes all mutations to the sender.
-func (m *Message) Sign(draft record.Draft, on record.ID) record.Draft {
+func (m *Message) ApplyTo(draft record.Draft, on record.ID) record.Draft {
 	for _, file := range m.Files {
 		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value()})
 	}

@@ -17,12 +17,12 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:     slices.Concat(ticket.Kinds(), visit.Kinds(), handover.Kinds()),
-		Workflows: handover.Lifecycles(),
+		Workflows: handover.Workflows(),
 		Rules: map[string]desk.KindRules{
 			ticket.Incident: ticketRules(),
 			ticket.Request:  ticketRules(),
 			ticket.Category: {ImportedWithTickets: true, Permission: func(*record.Mutation) string { return policy.TicketEdit }},
-			visit.Visit:     {Derived: visit.Implied},
+			visit.Visit:     {Derived: visit.DerivedFields},
 		},
 		Fields: desk.FieldRules{
 			SystemOnly: []string{ticket.FieldBreaches, ticket.FieldReminders, ticket.FieldTerms},

@@ -48,12 +48,12 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 	var sent []record.Mutation
 	for _, one := range tasks {
 		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < maxCopyItems {
-			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(here.Space.Site())})
+			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(here.Space.Site())})
 		}
 	}
 	var drafts []record.Draft
 	if len(sent) > 0 {
-		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionGoAlong, sent))
+		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionMoveTasks, sent))
 	}
 	visits, err := childRecords(d, r, visit.Visit, visit.FieldFor, old.ID, recent)
 	if err != nil {
@@ -67,7 +67,7 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(summary)}), By: report.Technician, On: report.Left,
 		}}
 		if report.Left != 0 && !desk.HasAllEntries(here, note) {
-			drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionFollow, note))
+			drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionCopyEntries, note))
 		}
 	}
 	return drafts, nil
@@ -87,7 +87,7 @@ func remapTaskReferences(r record.Reader, mutations []record.Mutation) error {
 		if named == nil || sitemove.MovedTo(named) == "" {
 			continue
 		}
-		id, _, err := sitemove.Landing(r, named)
+		id, _, err := sitemove.Destination(r, named)
 		if err != nil {
 			return err
 		}

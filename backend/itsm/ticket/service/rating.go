@@ -21,7 +21,7 @@ import (
 // mayRate allows the first rating, a correction by whoever entered it, and a new rating by the requester. Somebody who became the
 // requester after the rating was given does not count.
 func mayRate(state *record.State, author record.ID) bool {
-	rating, given := ticket.RatingOn(state)
+	rating, given := ticket.LatestRating(state)
 	if rating == nil || given.Author == author {
 		return true
 	}
@@ -30,7 +30,7 @@ func mayRate(state *record.State, author record.ID) bool {
 
 // IsRateable reports whether a ticket was resolved, not cancelled, so that its requester can rate it.
 func IsRateable(d *desk.Desk, state *record.State) bool {
-	return state != nil && ticket.Is(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) && outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
+	return state != nil && ticket.IsTicket(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) && outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
 }
 
 // RatingEdit returns the system edit that records a requester's rating. A rating that turns bad creates a follow-up task for the team's
@@ -40,16 +40,16 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 		return record.Draft{}, fault.New(fault.Invalid, "desk.Rating", "A ticket that is resolved takes a mark from 1 to 5.")
 	}
 	entry := record.Mutation{Op: record.OpAppend, Record: state.ID, Field: ticket.FieldRatings, Item: m.ID, Value: rating.Value()}
-	draft := m.Sign(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)
-	if before, _ := ticket.RatingOn(state); !rating.Bad() || before.Bad() {
+	draft := m.ApplyTo(record.Draft{Space: state.Space, Action: m.Action, Mutations: []record.Mutation{entry}}, state.ID)
+	if before, _ := ticket.LatestRating(state); !rating.IsPoor() || before.IsPoor() {
 		return draft, nil
 	}
-	records := d.Shelf()
-	team, service := cmp.Or(records.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(records.One(state.Ref(trait.FieldService)), &record.State{})
+	records := d.Records()
+	team, service := cmp.Or(records.Get(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(records.Get(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(desk.WithoutInactive(d.Views(), leads)...)
-	title := fmt.Sprintf(desk.InLanguage(records.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
-	followUp, _, err := d.DraftOf(desk.Actor{}, desk.Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
+	title := fmt.Sprintf(desk.InLanguage(records.Get(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
+	followUp, _, err := d.CreationDraft(desk.Actor{}, desk.Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)), task.FieldFor: record.Ref(state.ID),
 		trait.FieldTeam: record.Ref(team.ID), trait.FieldAssignee: record.Ref(lead),
 	}})
@@ -68,7 +68,7 @@ func Rate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.Sta
 		return err
 	}
 	draft.Author = actor.Person
-	if err := d.PermitLocally("desk.Rate", draft); err != nil {
+	if err := d.CheckLocally("desk.Rate", draft); err != nil {
 		return err
 	}
 	_, err = d.Store().Append(ctx, draft)
@@ -77,7 +77,7 @@ func Rate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.Sta
 
 // guardRating refuses to overwrite a ticket's rating unless mayRate allows it.
 func guardRating(c *desk.GuardContext) (*record.Reason, error) {
-	if c.Mutation.Field == ticket.FieldRatings && !mayRate(c.Shelf.One(c.Mutation.Record), c.Author) {
+	if c.Mutation.Field == ticket.FieldRatings && !mayRate(c.Records.Get(c.Mutation.Record), c.Author) {
 		return desk.Forbidden("This ticket already has a rating. Only the requester can change it."), nil
 	}
 	return nil, nil

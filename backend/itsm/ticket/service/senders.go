@@ -14,8 +14,8 @@ import (
 
 // PersonByAddress returns the id of the person with a mail address. If there is none, it also returns the system edit that creates
 // them, without a role.
-func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
-	if person := book.At(who.Email); person != nil {
+func PersonByAddress(d *desk.Desk, book identity.AddressBook, who mail.Address, action string) (record.ID, []record.Draft, error) {
+	if person := book.ByAddress(who.Email); person != nil {
 		return person.ID, nil, nil
 	}
 	if who.Email == "" {
@@ -27,7 +27,7 @@ func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action 
 			return id, nil, err
 		}
 		if person == nil {
-			drafts, err := d.Keeping(desk.Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
+			drafts, err := d.UpsertDrafts(desk.Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
 				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email), identity.FieldActive: record.Flag(true),
 			}})
 			return id, drafts, err

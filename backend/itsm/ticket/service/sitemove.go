@@ -24,10 +24,10 @@ func hasArrived(r record.Reader, e *record.Edit) (bool, error) {
 		return true, err
 	}
 	old, err := r.Committed(from)
-	if err != nil || !desk.WasSentTo(old, e.Space) {
+	if err != nil || !desk.WasMovedTo(old, e.Space) {
 		return false, err
 	}
-	next, here, err := sitemove.Landing(r, old)
+	next, here, err := sitemove.Destination(r, old)
 	return id != next || here != nil, err
 }
 
@@ -37,7 +37,7 @@ func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	if old == nil || len(old.Shown(sitemove.FieldMovedAs)) > 0 {
 		return true, nil
 	}
-	_, here, err := sitemove.Landing(r, old)
+	_, here, err := sitemove.Destination(r, old)
 	return here == nil, err
 }
 
@@ -60,8 +60,8 @@ func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.I
 	if sitemove.MovedTo(state) == site {
 		return state, nil // a repeated request
 	}
-	return d.Change(ctx, actor, desk.Intent{Record: id, Action: desk.ActionMove, Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(site),
+	return d.Edit(ctx, actor, desk.Intent{Record: id, Action: desk.ActionMove, Mutations: []record.Mutation{{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(site),
 	}}})
 }
 
@@ -108,7 +108,7 @@ func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, recent recor
 	if old == nil || sitemove.MovedTo(old) == "" || !d.Kinds().Has(old.Kind, trait.Movable) {
 		return drafts, nil
 	}
-	id, here, err := sitemove.Landing(r, old)
+	id, here, err := sitemove.Destination(r, old)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, recent recor
 		return drafts, nil
 	}
 	if following := missingEntries(old, here, nil); len(following) > 0 {
-		drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionFollow, withRecord(here.ID, following)))
+		drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionCopyEntries, withRecord(here.ID, following)))
 	}
 	if now := here.Shown(trait.FieldNumber); number == "" && len(now) > 0 {
 		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionForward, []record.Mutation{{
@@ -157,7 +157,7 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	mutations := []record.Mutation{{Op: record.OpCreate, Kind: old.Kind, By: old.Created.Author, On: old.Created.When()}}
 	var names []string
 	for name := range old.Fields {
-		if !sitemove.IsMoving(name) && name != record.FieldArchived && name != trait.FieldNumber {
+		if !sitemove.IsMoveField(name) && name != record.FieldArchived && name != trait.FieldNumber {
 			names = append(names, name)
 		}
 	}
@@ -169,12 +169,12 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	if err := remapTaskReferences(r, mutations); err != nil {
 		return record.Draft{}, err
 	}
-	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.Provisional(d.Kinds(), old), old.Shown(sitemove.FieldMovedAs).AsText()} {
+	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.ProvisionalNumber(d.Kinds(), old), old.Shown(sitemove.FieldMovedAs).AsText()} {
 		if number != "" {
 			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: record.FieldFormerNumbers, Value: record.Text(number)})
 		}
 	}
-	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.From(old)})
+	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.MovedFromValue(old)})
 	text, err := arrivalNote(d, r, old)
 	if err != nil {
 		return record.Draft{}, err

@@ -44,26 +44,26 @@ func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.
 	if err != nil {
 		return nil, nil, time.Time{} // a target more than a hundred years away is never breached
 	}
-	recorded := ticket.NotedOn(state)
+	recorded := ticket.ReadBreachLog(state)
 	var real []ticket.Breach
 	for i := range clocks {
 		c := &clocks[i]
-		if due := c.Deadline.Due; c.Condition == sla.Running && due.After(now) && (next.IsZero() || due.Before(next)) {
+		if due := c.Deadline.Due; c.Status == sla.Running && due.After(now) && (next.IsZero() || due.Before(next)) {
 			next = due
 		}
 		for _, b := range c.Breaches {
 			breach := ticket.Breach{Metric: string(c.Metric), Party: c.Party, Start: c.Start, Target: b.Target.String(), Policy: b.Policy, When: b.At}
 			real = append(real, breach)
-			if !recorded.Stands(breach) {
-				turn := recorded.Turn(breach)
+			if !recorded.IsActive(breach) {
+				turn := recorded.Toggle(breach)
 				turn.On = clock.At(b.At) // the entries of one edit are ordered by the time of the breach
 				breached = append(breached, turn)
 			}
 		}
 	}
-	for _, b := range recorded.Standing() {
+	for _, b := range recorded.Active() {
 		if !slices.ContainsFunc(real, b.Same) && wasUnderTarget(events, b) { // a breach of an earlier, stricter target stays
-			retracted = append(retracted, recorded.Turn(b))
+			retracted = append(retracted, recorded.Toggle(b))
 		}
 	}
 	return breached, retracted, next
@@ -73,10 +73,10 @@ func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.
 // or refute it.
 func wasUnderTarget(events []sla.Event, b ticket.Breach) bool {
 	return slices.ContainsFunc(events, func(e sla.Event) bool {
-		if e.Promise == nil {
+		if e.Targets == nil {
 			return false
 		}
-		target, _ := e.Promise.For(sla.Metric(b.Metric), b.Party)
+		target, _ := e.Targets.TargetFor(sla.Metric(b.Metric), b.Party)
 		return target.String() == b.Target
 	})
 }
@@ -85,7 +85,7 @@ func wasUnderTarget(events []sla.Event, b ticket.Breach) bool {
 // it is finished, perhaps late, or already has some. Tickets that were imported finished get none, and overdue imported ones get theirs
 // on arrival.
 func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
-	if !d.Kinds().Has(state.Kind, trait.Promised) {
+	if !d.Kinds().Has(state.Kind, trait.HasSLA) {
 		return false
 	}
 	if len(state.Fields[ticket.FieldBreaches].Items) > 0 {

@@ -46,7 +46,7 @@ func NextDue(d *desk.Desk, state *record.State) clock.Stamp {
 
 // slaEvents returns a ticket's history as input for the SLA clocks, or nil if no SLA applies.
 func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
-	if !d.Kinds().Has(state.Kind, trait.Promised) || d.Rulebook().Promise == nil || d.IsWorkedOnElsewhere(r, state) {
+	if !d.Kinds().Has(state.Kind, trait.HasSLA) || d.Rulebook().SLATargets == nil || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
 	events, hasSLA := targetEvents(d, r, state)
@@ -58,7 +58,7 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 	for _, item := range state.Fields[trait.FieldPhases].Items {
 		phase := workflow.Phase(item.Value.AsNamed()[trait.ItemText].AsText())
 		for _, what := range phaseChangeEvents(before, phase) {
-			events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})
+			events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), Type: what})
 		}
 		before = phase
 	}
@@ -75,9 +75,9 @@ func isCancelled(d *desk.Desk, state *record.State) bool {
 // markCancelled turns the last ending of a ticket into a cancellation. A ticket records only its phases, and those do not tell closing
 // from cancelling.
 func markCancelled(events []sla.Event) {
-	for i := len(events) - 1; i >= 0 && events[i].What != sla.Reopened; i-- {
-		if events[i].What == sla.Done {
-			events[i].What = sla.Withdrawn
+	for i := len(events) - 1; i >= 0 && events[i].Type != sla.Reopened; i-- {
+		if events[i].Type == sla.Done {
+			events[i].Type = sla.Withdrawn
 		}
 	}
 }
@@ -86,16 +86,16 @@ func markCancelled(events []sla.Event) {
 // count.
 func replyEvents(state *record.State) (events []sla.Event) {
 	replies := state.Fields[trait.FieldReplies].Items
-	retracted := trait.TakenBack(replies)
+	retracted := trait.Retracted(replies)
 	for _, item := range replies {
 		if _, doesNotCount := retracted[item.ID]; doesNotCount || item.Author == (record.ID{}) { // an automatic reply is no response
 			continue
 		}
 		what := sla.Answered
-		if item.Author == state.Shown(trait.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemOutside].AsFlag() {
-			what = sla.Asked
+		if item.Author == state.Shown(trait.FieldCaller).AsRef() || item.Value.AsNamed()[trait.ItemExternal].AsFlag() {
+			what = sla.CustomerWrote
 		}
-		events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})
+		events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), Type: what})
 	}
 	return events
 }
@@ -125,9 +125,9 @@ func importedCompletionEvents(d *desk.Desk, state *record.State) []sla.Event {
 	done = max(done, state.Created.When())       // some sources say that a ticket was finished before it was created
 	tie := state.Created.Edit.String() + " done" // sorts after the creation if both have the same time
 	if isCancelled(d, state) {
-		return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Done}}
+		return []sla.Event{{At: done.Time(), Tie: tie, Type: sla.Done}}
 	}
-	return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Answered}, {At: done.Time(), Tie: tie, What: sla.Done}}
+	return []sla.Event{{At: done.Time(), Tie: tie, Type: sla.Answered}, {At: done.Time(), Tie: tie, Type: sla.Done}}
 }
 
 // slaNameOf returns the name of the SLA that is set on the ticket, or else that of its service, or "".
@@ -147,7 +147,7 @@ func slaNameOf(r record.Reader, value func(field string) record.Value) string {
 }
 
 // phaseChangeEvents returns what a change of phase means for the SLA clocks. A hold ends with its phase, whichever phase follows.
-func phaseChangeEvents(from, to workflow.Phase) (all []sla.Happening) {
+func phaseChangeEvents(from, to workflow.Phase) (all []sla.EventType) {
 	switch {
 	case from != workflow.Paused && to == workflow.Paused:
 		all = append(all, sla.Held)

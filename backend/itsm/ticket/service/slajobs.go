@@ -26,7 +26,7 @@ func proposeBreaches(ctx context.Context, env *scheduler.Env) error {
 	return env.Overdue.Scan(env.Rulebook(), func(previous slaChecks) (slaChecks, error) {
 		now, tickets := env.Now(), env.Tables.For(ticket.Incident)
 		checks, proposals := make(slaChecks, len(previous)), env.Proposals()
-		for _, id := range tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+		for _, id := range tickets.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 			row, listed := tickets.Row(id)
 			if !listed || row.Due == 0 || row.Due.Time().After(now) {
 				continue
@@ -64,13 +64,13 @@ const maxReminderReads = 5000
 // proposeReminders records the reminder steps that SLA clocks have reached since the last run. It costs nothing if no SLA has steps.
 func proposeReminders(ctx context.Context, env *scheduler.Env) error {
 	rules := env.Rulebook()
-	if !rules.Reminds {
+	if !rules.HasReminders {
 		return nil
 	}
 	return scheduler.State[reminderChecks](env).Scan(rules, func(previous slaChecks) (slaChecks, error) {
 		now, tickets := env.Now(), env.Tables.For(ticket.Incident)
 		checks, proposals, read := make(slaChecks, len(previous)), env.Proposals(), 0
-		for _, id := range tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
+		for _, id := range tickets.Matching(map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 			row, listed := tickets.Row(id)
 			if !listed || row.Due == 0 {
 				continue

@@ -21,19 +21,19 @@ func slaChoiceOf(r record.Reader, value func(field string) record.Value) slaChoi
 // targetEvents returns the SLA events that do not come from phases or replies: each set of targets that applied, a response in person,
 // a manual due time, and team and approval periods. It reports false if no SLA ever applied.
 func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []sla.Event, hasSLA bool) {
-	former := ticket.TermsOf(state)
+	former := ticket.PastTerms(state)
 	currentChoice := slaChoiceOf(r, state.Shown)
-	from := sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String(), What: sla.Created}
+	from := sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String(), Type: sla.Created}
 	add := func(c slaChoice) {
-		from.Promise, from.Policy, from.OnChange = d.Rulebook().Promise(state.Kind, c.level, c.priority)
-		from.Then = historicTargets(d, state, c)
-		hasSLA = hasSLA || from.Promise != nil
+		from.Targets, from.Policy, from.OnChange = d.Rulebook().SLATargets(state.Kind, c.level, c.priority)
+		from.TargetsAt = historicTargets(d, state, c)
+		hasSLA = hasSLA || from.Targets != nil
 		events = append(events, from)
 	}
 	for _, terms := range former {
 		if terms.Chosen {
 			add(slaChoice{terms.Level, terms.Priority})
-			from = sla.Event{At: terms.Until, Tie: terms.Edit, What: sla.Retargeted}
+			from = sla.Event{At: terms.Until, Tie: terms.Edit, Type: sla.Retargeted}
 		}
 	}
 	add(currentChoice)
@@ -41,15 +41,15 @@ func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []
 		return nil, false
 	}
 	if wasAnsweredInPerson(state) { // sorts after the creation, which has the same time
-		events = append(events, sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String() + " spoken", What: sla.Answered})
+		events = append(events, sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String() + " spoken", Type: sla.Answered})
 	}
-	if due := state.Shown(ticket.FieldDueSet); len(due) > 0 {
-		set := state.Fields[ticket.FieldDueSet].Values[0]
+	if due := state.Shown(ticket.FieldDueOverride); len(due) > 0 {
+		set := state.Fields[ticket.FieldDueOverride].Values[0]
 		events = append(events, sla.Event{
-			At: set.When().Time(), Tie: set.Edit.String(), What: sla.Fixed, Due: due.AsInstant().Time(), Reason: state.Shown(ticket.FieldDueReason).AsText(),
+			At: set.When().Time(), Tie: set.Edit.String(), Type: sla.DueOverridden, Due: due.AsInstant().Time(), Reason: state.Shown(ticket.FieldDueReason).AsText(),
 		})
 	}
-	if current := events[len(events)-1].Promise; current == nil || len(current.Agreements) > 0 || !current.Approval.IsZero() {
+	if current := events[len(events)-1].Targets; current == nil || len(current.Agreements) > 0 || !current.Approval.IsZero() {
 		events = append(events, handlingEvents(d, r, state, former)...)
 	}
 	return events, true
@@ -68,16 +68,16 @@ func wasAnsweredInPerson(state *record.State) bool {
 
 // historicTargets returns a function that looks up the SLA targets in force at an instant. An imported ticket is never under an older
 // version than that of its import.
-func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (*sla.Promise, string) {
+func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (*sla.TargetSet, string) {
 	rules := d.Rulebook()
 	if rules.At == nil {
 		return nil
 	}
-	return func(at time.Time) (*sla.Promise, string) {
+	return func(at time.Time) (*sla.TargetSet, string) {
 		if came := state.Created.At.Time(); at.Before(came) {
 			at = came
 		}
-		targets, policy, _ := rules.At(at).Promise(state.Kind, c.level, c.priority)
+		targets, policy, _ := rules.At(at).SLATargets(state.Kind, c.level, c.priority)
 		return targets, policy
 	}
 }
@@ -85,26 +85,26 @@ func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.T
 // handlingEvents returns the SLA events for the periods in which teams had a ticket, and in which it waited for approval.
 func handlingEvents(d *desk.Desk, r record.Reader, state *record.State, former []ticket.Terms) []sla.Event {
 	var events []sla.Event
-	add := func(at time.Time, tie string, what sla.Happening, team record.ID) {
-		event := sla.Event{At: at, Tie: tie, What: what}
+	add := func(at time.Time, tie string, what sla.EventType, team record.ID) {
+		event := sla.Event{At: at, Tie: tie, Type: what}
 		if team != (record.ID{}) {
-			event.Party, event.Agreed = d.TitleLookup(r)(team), agreementMatcher(d, r, team)
+			event.Party, event.MatchesParty = d.TitleLookup(r)(team), agreementMatcher(d, r, team)
 		}
 		events = append(events, event)
 	}
 	for _, terms := range former {
 		if terms.Team != (record.ID{}) {
-			add(terms.TeamSince, terms.Edit, sla.Handed, terms.Team)
-			add(terms.Until, terms.Edit, sla.Handed, record.ID{})
+			add(terms.TeamSince, terms.Edit, sla.Assigned, terms.Team)
+			add(terms.Until, terms.Edit, sla.Assigned, record.ID{})
 		}
 		if !terms.ApprovalSince.IsZero() {
 			add(terms.ApprovalSince, terms.Edit, sla.Submitted, record.ID{})
-			add(terms.Until, terms.Edit, sla.Judged, record.ID{})
+			add(terms.Until, terms.Edit, sla.Decided, record.ID{})
 		}
 	}
 	if team := state.Shown(trait.FieldTeam).AsRef(); team != (record.ID{}) {
 		given := state.Fields[trait.FieldTeam].Values[0]
-		add(given.When().Time(), given.Edit.String()+" to", sla.Handed, team) // sorts after it left the previous team
+		add(given.When().Time(), given.Edit.String()+" to", sla.Assigned, team) // sorts after it left the previous team
 	}
 	if since := awaitingApprovalSince(d, r, state); !since.IsZero() {
 		add(since, state.Changed.Edit.String(), sla.Submitted, record.ID{})
@@ -124,18 +124,18 @@ func agreementMatcher(d *desk.Desk, r record.Reader, team record.ID) func(*sla.P
 func awaitingApprovalSince(d *desk.Desk, r record.Reader, state *record.State) time.Time {
 	targets := currentTargets(d, r, state)
 	status := state.Fields[trait.FieldStatus].Values
-	if targets == nil || targets.Approval.IsZero() || len(status) != 1 || status[0].Value.AsText() != targets.Manner.ApprovalState {
+	if targets == nil || targets.Approval.IsZero() || len(status) != 1 || status[0].Value.AsText() != targets.Options.ApprovalState {
 		return time.Time{}
 	}
 	return status[0].When().Time()
 }
 
-func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.Promise {
-	if d.Rulebook().Promise == nil {
+func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.TargetSet {
+	if d.Rulebook().SLATargets == nil {
 		return nil
 	}
 	c := slaChoiceOf(r, state.Shown)
-	targets, _, _ := d.Rulebook().Promise(state.Kind, c.level, c.priority)
+	targets, _, _ := d.Rulebook().SLATargets(state.Kind, c.level, c.priority)
 	return targets
 }
 
@@ -143,7 +143,7 @@ func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.Pro
 // clocks can be computed from the record alone.
 func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, consequences := c.Desk, c.Reader, c.Edit, c.State, c.Derived
-	if e.Action == desk.ActionImport || !d.Kinds().Has(state.Kind, trait.Promised) {
+	if e.Action == desk.ActionImport || !d.Kinds().Has(state.Kind, trait.HasSLA) {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
@@ -174,5 +174,5 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	if terms.Empty() {
 		return nil
 	}
-	return []record.Mutation{terms.Note(state, e)}
+	return []record.Mutation{terms.Mutation(state, e)}
 }

@@ -46,7 +46,7 @@ func Section() config.Section {
 
 // categoryChoices returns the configured categories. They apply to tickets only, so it returns nil for other kinds.
 func categoryChoices(c *config.Configuration, kind string) []config.Choice {
-	if !ticket.Is(kind) {
+	if !ticket.IsTicket(kind) {
 		return nil
 	}
 	var choices []config.Choice

@@ -19,7 +19,7 @@ const (
 	FieldLeft       = "left_at"
 	FieldTravel     = "travel_minutes"
 	FieldWork       = "work_minutes"
-	FieldDone       = "work_done"  // the technician's description of the work
+	FieldWorkDone   = "work_done"  // the technician's description of the work
 	FieldParts      = "parts"      // see Part
 	FieldFromStock  = "from_stock" // the supplies from which parts were taken
 )
@@ -38,7 +38,7 @@ func Kinds() []record.Kind {
 			{Name: FieldLeft, Label: "Left at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldTravel, Label: "Travel in minutes", Rule: register, Type: record.TypeInteger},
 			{Name: FieldWork, Label: "Work in minutes", Rule: register, Type: record.TypeInteger},
-			{Name: FieldDone, Label: "What was done", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			{Name: FieldWorkDone, Label: "What was done", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldParts, Label: "Parts used", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldFromStock, Label: "Taken from stock", Rule: record.RuleSet, Type: record.TypeRef, Target: "supply"},
 		},
@@ -46,11 +46,11 @@ func Kinds() []record.Kind {
 }
 
 // DerivedFields computes the travel and work minutes from a visit's times.
-func Implied(value func(field string) record.Value) map[string]record.Value {
+func DerivedFields(value func(field string) record.Value) map[string]record.Value {
 	times := Times{
 		SetOff: value(FieldDeparted).AsInstant(), Arrived: value(FieldArrived).AsInstant(), Left: value(FieldLeft).AsInstant(),
 	}
-	return map[string]record.Value{FieldTravel: minutesValue(times.Travel()), FieldWork: minutesValue(times.Work())}
+	return map[string]record.Value{FieldTravel: minutesValue(times.TravelMinutes()), FieldWork: minutesValue(times.WorkMinutes())}
 }
 
 func minutesValue(count int64) record.Value {

@@ -18,7 +18,7 @@ type Part struct {
 var partPattern = regexp.MustCompile(`^(\d{1,9}(?:[.,]\d{1,3})?)\s*[×x*]\s+(.+)$`)
 
 // ParsePart parses the stored form of a part. The amount defaults to one.
-func PartIn(text string) Part {
+func ParsePart(text string) Part {
 	text = strings.TrimSpace(text)
 	if found := partPattern.FindStringSubmatch(text); found != nil {
 		if amount, ok := new(big.Rat).SetString(strings.Replace(found[1], ",", ".", 1)); ok {
@@ -37,11 +37,11 @@ func formatAmount(amount *big.Rat) string {
 }
 
 // SumParts adds up the parts of several visits by name, ignoring case, and sorts them by name.
-func Together(reports []Report) []Part {
+func SumParts(reports []Report) []Part {
 	var parts []Part
 	for _, report := range reports {
 		for _, text := range report.Parts {
-			part := PartIn(text)
+			part := ParsePart(text)
 			at := slices.IndexFunc(parts, func(p Part) bool { return strings.EqualFold(p.Name, part.Name) })
 			if at < 0 {
 				parts = append(parts, part)
@@ -56,10 +56,10 @@ func Together(reports []Report) []Part {
 
 // AdjustPart adds amount, which may be negative, to the named part, which the list holds only once. It returns the entries to remove
 // and the entry to add; that is empty if nothing is left.
-func Using(parts []string, name string, amount int64) (removed []string, added string) {
+func AdjustPart(parts []string, name string, amount int64) (removed []string, added string) {
 	sum := new(big.Rat).SetInt64(amount)
 	for _, text := range parts {
-		if part := PartIn(text); strings.EqualFold(part.Name, name) {
+		if part := ParsePart(text); strings.EqualFold(part.Name, name) {
 			removed = append(removed, text)
 			sum.Add(sum, part.Amount)
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 // StatementLine is the part of a signed statement that describes one visit.
-type Line struct {
+type StatementLine struct {
 	Visit      string    `json:"visit"`
 	Technician string    `json:"technician"` // the name at the time of signing
 	SetOff     time.Time `json:"setOff,omitzero"`
@@ -22,9 +22,9 @@ type Line struct {
 // Statement returns the JSON description of the visits that a customer signs for. It is stored with the signature, so that later edits
 // can be detected. named returns a technician's name.
 func Statement(reports []Report, named func(Report) string) string {
-	lines := make([]Line, 0, len(reports))
+	lines := make([]StatementLine, 0, len(reports))
 	for _, r := range reports {
-		lines = append(lines, Line{
+		lines = append(lines, StatementLine{
 			Visit: r.ID.String(), Technician: named(r), SetOff: utcTime(r.SetOff), Arrived: utcTime(r.Arrived), Left: utcTime(r.Left), Parts: r.Parts, Done: r.Done,
 		})
 	}
@@ -43,8 +43,8 @@ func utcTime(stamp clock.Stamp) time.Time {
 }
 
 // ParseStatement decodes a statement. It returns nil if the text is not one.
-func Signed(statement string) []Line {
-	var lines []Line
+func ParseStatement(statement string) []StatementLine {
+	var lines []StatementLine
 	if json.Unmarshal([]byte(statement), &lines) != nil {
 		return nil
 	}
@@ -52,9 +52,9 @@ func Signed(statement string) []Line {
 }
 
 // StatementMatches reports whether the visits in a signed statement are unchanged. Visits that were added later are ignored.
-func Holds(statement string, reports []Report) bool {
-	now := Signed(Statement(reports, func(Report) string { return "" }))
-	for _, signed := range Signed(statement) {
+func StatementMatches(statement string, reports []Report) bool {
+	now := ParseStatement(Statement(reports, func(Report) string { return "" }))
+	for _, signed := range ParseStatement(statement) {
 		if !slices.ContainsFunc(now, signed.equal) {
 			return false
 		}
@@ -62,7 +62,7 @@ func Holds(statement string, reports []Report) bool {
 	return true
 }
 
-func (l Line) equal(other Line) bool {
+func (l StatementLine) equal(other StatementLine) bool {
 	return l.Visit == other.Visit && l.SetOff.Equal(other.SetOff) && l.Arrived.Equal(other.Arrived) && l.Left.Equal(other.Left) &&
 		slices.Equal(l.Parts, other.Parts) && l.Done == other.Done
 }

@@ -17,10 +17,10 @@ type Times struct {
 }
 
 // TravelMinutes returns the minutes from departure to arrival, or 0 if either is missing or they are out of order.
-func (t Times) Travel() int64 { return minutesBetween(t.SetOff, t.Arrived) }
+func (t Times) TravelMinutes() int64 { return minutesBetween(t.SetOff, t.Arrived) }
 
 // WorkMinutes returns the minutes from arrival to leaving, or 0 if either is missing or they are out of order.
-func (t Times) Work() int64 { return minutesBetween(t.Arrived, t.Left) }
+func (t Times) WorkMinutes() int64 { return minutesBetween(t.Arrived, t.Left) }
 
 // minutesBetween truncates both times to the minute before subtracting, as a person reading a clock would.
 func minutesBetween(from, to clock.Stamp) int64 {
@@ -31,7 +31,7 @@ func minutesBetween(from, to clock.Stamp) int64 {
 }
 
 // IsOutOfOrder reports whether a time is earlier than one that it must follow.
-func (t Times) Misordered() bool {
+func (t Times) IsOutOfOrder() bool {
 	var last clock.Stamp
 	for _, at := range []clock.Stamp{t.SetOff, t.Arrived, t.Left} {
 		if at == 0 {
@@ -60,7 +60,7 @@ type Report struct {
 // Read returns the report that a visit record holds.
 func Read(state *record.State) Report {
 	r := Report{
-		ID: state.ID, Technician: state.Shown(FieldTechnician).AsRef(), Done: state.Shown(FieldDone).AsText(),
+		ID: state.ID, Technician: state.Shown(FieldTechnician).AsRef(), Done: state.Shown(FieldWorkDone).AsText(),
 		Times: Times{
 			SetOff: state.Shown(FieldDeparted).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(), Left: state.Shown(FieldLeft).AsInstant(),
 		},
@@ -83,7 +83,7 @@ func Sort(reports []Report) {
 // Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
 // visit.
 func (r Report) Summary(site string) string {
-	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.Travel(), r.Work())}
+	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.TravelMinutes(), r.WorkMinutes())}
 	for _, part := range r.Parts {
 		lines = append(lines, "- "+part)
 	}

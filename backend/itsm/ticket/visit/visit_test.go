@@ -16,7 +16,7 @@ func at(hour, minute, second int) time.Time {
 
 func stamp(hour, minute, second int) clock.Stamp { return clock.At(at(hour, minute, second)) }
 
-func TestMinutesAreThoseOfAClockWithoutSeconds(t *testing.T) {
+func TestMinutesIgnoreSeconds(t *testing.T) {
 	for _, c := range []struct {
 		name         string
 		times        visit.Times
@@ -28,14 +28,14 @@ func TestMinutesAreThoseOfAClockWithoutSeconds(t *testing.T) {
 		{"still there", visit.Times{SetOff: stamp(9, 0, 0), Arrived: stamp(9, 30, 0)}, 30, 0, false},
 		{"left before arriving", visit.Times{Arrived: stamp(10, 0, 0), Left: stamp(9, 0, 0)}, 0, 0, true},
 	} {
-		if got := c.times; got.Travel() != c.travel || got.Work() != c.work || got.Misordered() != c.misordered {
-			t.Errorf("%s: %d minutes of travel, %d of work, misordered %t", c.name, got.Travel(), got.Work(), got.Misordered())
+		if got := c.times; got.TravelMinutes() != c.travel || got.WorkMinutes() != c.work || got.IsOutOfOrder() != c.misordered {
+			t.Errorf("%s: %d minutes of travel, %d of work, misordered %t", c.name, got.TravelMinutes(), got.WorkMinutes(), got.IsOutOfOrder())
 		}
 	}
 }
 
 func TestPartsOfTwoTechniciansAreAddedUp(t *testing.T) {
-	parts := visit.Together([]visit.Report{
+	parts := visit.SumParts([]visit.Report{
 		{Parts: []string{"2 × Toner 26X", "Netzteil 65 W"}},
 		{Parts: []string{"1 x toner 26X", "2,5 × Kabel Cat 6 (m)", "0.5 × Kabel Cat 6 (m)", "10x20 plate"}},
 	})
@@ -49,27 +49,27 @@ func TestPartsOfTwoTechniciansAreAddedUp(t *testing.T) {
 	}
 }
 
-func TestASignatureHoldsAsLongAsWhatWasSigned(t *testing.T) {
+func TestStatementMatchesUntilASignedVisitIsEdited(t *testing.T) {
 	mine := visit.Report{ID: record.ID{1}, Times: visit.Times{Arrived: stamp(9, 0, 0), Left: stamp(10, 0, 0)}, Parts: []string{"1 × Fan"}}
 	signed := visit.Statement([]visit.Report{mine}, func(visit.Report) string { return "Ana" })
 	colleague := visit.Report{ID: record.ID{2}, Times: visit.Times{Arrived: stamp(9, 0, 0)}}
-	if !visit.Holds(signed, []visit.Report{colleague, mine}) {
+	if !visit.StatementMatches(signed, []visit.Report{colleague, mine}) {
 		t.Error("a colleague's visit that came later changes what was signed")
 	}
 	changed := mine
 	changed.Left = stamp(11, 0, 0)
-	if visit.Holds(signed, []visit.Report{changed}) {
+	if visit.StatementMatches(signed, []visit.Report{changed}) {
 		t.Error("a later end is taken for what was signed")
 	}
-	if visit.Holds(signed, nil) {
+	if visit.StatementMatches(signed, nil) {
 		t.Error("a visit that is gone is taken for what was signed")
 	}
-	if lines := visit.Signed(signed); len(lines) != 1 || lines[0].Technician != "Ana" || !lines[0].Left.Equal(at(10, 0, 0)) {
+	if lines := visit.ParseStatement(signed); len(lines) != 1 || lines[0].Technician != "Ana" || !lines[0].Left.Equal(at(10, 0, 0)) {
 		t.Errorf("what was signed reads %+v", lines)
 	}
 }
 
-func TestTheDayGoesByTimeAndPlace(t *testing.T) {
+func TestRouteOrdersStopsByTimeAndPlace(t *testing.T) {
 	order := visit.Route([]visit.Stop{
 		{Place: "Depot", Due: at(17, 0, 0)},                    // 0
 		{Place: "Lyon", Start: at(14, 0, 0)},                   // 1
