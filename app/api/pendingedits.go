@@ -124,7 +124,7 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 		}
 		edits = append(edits, edit)
 	}
-	if err := v.Desk.GiveUp(ctx, v.Actor, edits); err != nil {
+	if err := v.Desk.Review().GiveUp(ctx, v.Actor, edits); err != nil {
 		return nil, err
 	}
 	return Respond(pendingEdits(v, pendingEditsShown))
@@ -157,7 +157,7 @@ func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], 
 	if edit == nil {
 		return nil, fault.New(fault.NotFound, op, "This change is not on this device any more. Somebody may have settled it already.")
 	}
-	id, err := v.Desk.Retry(ctx, v.Actor, edit)
+	id, err := v.Desk.Review().Retry(ctx, v.Actor, edit)
 	if err != nil {
 		return nil, err
 	}

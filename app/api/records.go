@@ -228,7 +228,7 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 		}
 	}
 	if field := stateField(kind); field != "" {
-		steps, err := v.Desk.OfferedTransitionsAt(state, field, v.Actor.Person, v.Now())
+		steps, err := v.Desk.Transitions().OfferedTransitionsAt(state, field, v.Actor.Person, v.Now())
 		if err != nil {
 			return nil, err
 		}

@@ -73,12 +73,12 @@ func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], 
 			return nil, err
 		}
 	}
-	return Respond(None{}, v.Desk.MoveTask(ctx, v.Actor, state.ID, before))
+	return Respond(None{}, v.Desk.Checklists().MoveTask(ctx, v.Actor, state.ID, before))
 }
 
 func taskList(v *Services, of record.ID) (TaskList, error) {
 	list := TaskList{Tasks: []TaskView{}}
-	tasks, err := v.Desk.TasksWithMerged(of)
+	tasks, err := v.Desk.Checklists().TasksWithMerged(of)
 	open := map[record.ID]string{}
 	for _, state := range tasks {
 		if phase := v.Desk.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {

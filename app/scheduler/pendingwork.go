@@ -38,17 +38,17 @@ func NewQueue(d *desk.Desk, now time.Time) *Queue {
 
 // addAtLoad is Add for a record that is read during a full load. It skips old records without persistent work.
 func (t *Queue) addAtLoad(state *record.State) {
-	if t.desk.HasPersistentWork(state) || state.Changed.At >= t.recent {
+	if t.desk.Jobs().HasPersistentWork(state) || state.Changed.At >= t.recent {
 		t.Add(state)
 	}
 }
 
 // Add queues a record if it may have pending work, and wakes the scheduler.
 func (t *Queue) Add(state *record.State) {
-	if !t.desk.MayHaveWork(state) {
+	if !t.desk.Jobs().MayHaveWork(state) {
 		return
 	}
-	lasting := t.desk.HasPersistentWork(state)
+	lasting := t.desk.Jobs().HasPersistentWork(state)
 	t.mu.Lock()
 	t.ids[state.ID] = lasting
 	t.mu.Unlock()
@@ -188,7 +188,7 @@ func (s *Scheduler) pendingWorkOf(id record.ID) ([]record.Draft, error) {
 	if err != nil || state == nil {
 		return nil, err
 	}
-	return s.env.Desk.PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled()})
+	return s.env.Desk.Jobs().PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled()})
 }
 
 // retryLater queues records again without waking the scheduler, so that they are retried in the next round.

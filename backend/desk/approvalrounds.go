@@ -319,7 +319,7 @@ func (d Approvals) CheckApproval(state *record.State, person record.ID, mutation
 
 // OfferedTransitionsAt is like OfferedTransitions, but also disallows the transitions that other approvers still have to decide at that
 // instant.
-func (d *Desk) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
+func (d Transitions) OfferedTransitionsAt(state *record.State, field string, person record.ID, now time.Time) ([]OfferedTransition, error) {
 	steps, err := d.OfferedTransitions(state, field, person)
 	state = d.Approvals().withPredictedRound(state)
 	for i := range steps {

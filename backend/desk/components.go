@@ -39,6 +39,24 @@ type Timers struct{ *Desk }
 // Timers returns the desk's time-driven operations.
 func (d *Desk) Timers() Timers { return Timers{d} }
 
+// Checklists lists, creates and orders the tasks of a record.
+type Checklists struct{ *Desk }
+
+// Checklists returns the desk's operations on tasks.
+func (d *Desk) Checklists() Checklists { return Checklists{d} }
+
+// Jobs finds the system edits that are pending after a record has changed.
+type Jobs struct{ *Desk }
+
+// Jobs returns the desk's follow-up jobs.
+func (d *Desk) Jobs() Jobs { return Jobs{d} }
+
+// Review retries or gives up edits that are parked or waiting.
+type Review struct{ *Desk }
+
+// Review returns the desk's operations on parked and waiting edits.
+func (d *Desk) Review() Review { return Review{d} }
+
 // validator checks the fields and values of an edit.
 type validator struct{ *Desk }
 

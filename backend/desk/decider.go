@@ -72,7 +72,7 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	}
 	reason, err := d.desk.Permissions().authorize(r, e.Author, e.Action, e.Mutations)
 	if err == nil && reason == nil {
-		reason, err = d.desk.refuseEditOfMoved(r, e.Author, e.Mutations)
+		reason, err = d.desk.Permissions().refuseEditOfMoved(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
 		reason, err = d.desk.Approvals().refuseLateVote(r, e)

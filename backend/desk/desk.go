@@ -251,7 +251,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err := d.Permissions().checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
 		return nil, err
 	}
-	tasks, err := d.PlannedTasks(actor, id, c)
+	tasks, err := d.Checklists().PlannedTasks(actor, id, c)
 	if err != nil {
 		return nil, err
 	}

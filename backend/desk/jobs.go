@@ -61,19 +61,19 @@ type ProposalContext struct {
 }
 
 // MayHaveWork reports whether an automation rule or a job may have to do something about a record.
-func (d *Desk) MayHaveWork(state *record.State) bool {
-	return len(automation.PendingRuns(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
+func (d Jobs) MayHaveWork(state *record.State) bool {
+	return len(automation.PendingRuns(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
 }
 
 // HasPersistentWork reports whether a record must be queued at start-up however long ago it changed.
-func (d *Desk) HasPersistentWork(state *record.State) bool {
+func (d Jobs) HasPersistentWork(state *record.State) bool {
 	return len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 
 // PendingWork returns the system edits that jobs and automation rules propose for a committed record.
-func (d *Desk) PendingWork(c JobContext) ([]record.Draft, error) {
-	c.Desk = d
+func (d Jobs) PendingWork(c JobContext) ([]record.Draft, error) {
+	c.Desk = d.Desk
 	var early, late []record.Draft
 	for _, job := range d.hooks.jobs {
 		drafts, err := job.Propose(&c)

@@ -49,7 +49,7 @@ func (d Transitions) openTasksObjection(state *record.State, to string) string {
 	if at < 0 || states[at].TasksDone == "" {
 		return ""
 	}
-	tasks, err := d.TasksWithMerged(state.ID)
+	tasks, err := d.Checklists().TasksWithMerged(state.ID)
 	if err != nil {
 		return fault.SentenceOf(err)
 	}

@@ -25,7 +25,7 @@ type OfferedTransition struct {
 
 // OfferedTransitions returns the transitions offered to a person: the workflow's direct ones, followed by shortcuts to resolved states
 // that are further away. It returns none for a moved or merged record.
-func (d *Desk) OfferedTransitions(state *record.State, field string, person record.ID) ([]OfferedTransition, error) {
+func (d Transitions) OfferedTransitions(state *record.State, field string, person record.ID) ([]OfferedTransition, error) {
 	machine, ok := d.WorkflowOf(state)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !ok || !known || d.IsWorkedOnElsewhere(d.Views(), state) {
@@ -35,7 +35,7 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 	if err != nil {
 		return nil, err
 	}
-	open, err := d.CountOpenTasks(state.ID)
+	open, err := d.Checklists().CountOpenTasks(state.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 			step.Defaults = rules.Defaults(step.To, state.Shown)
 		}
 		if rules.PreviewTransition != nil {
-			if err := rules.PreviewTransition(d, state, &step, person); err != nil {
+			if err := rules.PreviewTransition(d.Desk, state, &step, person); err != nil {
 				return nil, err
 			}
 		}

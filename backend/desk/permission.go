@@ -207,7 +207,7 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 		}
 		return fault.New(fault.Forbidden, op, reason.Sentence)
 	}
-	if reason, err = d.refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
+	if reason, err = d.Permissions().refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
 	if reason != nil {

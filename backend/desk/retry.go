@@ -11,7 +11,7 @@ import (
 // Retry saves a parked edit again, based on the record's current state, and marks the parked one as settled. Entries that the record
 // already has are skipped. It returns the record's id. It fails with the refusal's code if the edit would be refused again, with
 // fault.Conflict if it touches several records, and with fault.NotFound.
-func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
+func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"
 	if len(parked.Mutations) == 0 {
 		return record.ID{}, fault.New(fault.Conflict, op, "This change cannot be read here, so it cannot be tried again.")
@@ -44,7 +44,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
 		}
-		if err := rebaseMutation(d, actor, parked, state, &m); err != nil {
+		if err := rebaseMutation(d.Desk, actor, parked, state, &m); err != nil {
 			return id, err
 		}
 		again = append(again, m)

@@ -31,7 +31,7 @@ var SiteCodePattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
 
 // refuseEditOfMoved refuses a person's edit of a ticket that was moved to another site, unless isAllowedAfterMove accepts its
 // mutations.
-func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+func (d Permissions) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return nil, nil
 	}

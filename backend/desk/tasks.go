@@ -16,7 +16,7 @@ import (
 )
 
 // Tasks returns the tasks of a record in their display order, without archived ones.
-func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
+func (d Checklists) Tasks(of record.ID) ([]*record.State, error) {
 	var tasks []*record.State
 	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {of.String()}}) {
 		state, err := d.store.View(id)
@@ -33,14 +33,14 @@ func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 
 // TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. KindRules.Family may name other
 // records.
-func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
+func (d Checklists) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	state, err := d.store.View(of)
 	if err != nil || state == nil {
 		return nil, err
 	}
 	var merged []*record.State
 	if family := d.RulesOf(state.Kind).Family; family != nil {
-		merged, err = family(d, state)
+		merged, err = family(d.Desk, state)
 	} else {
 		merged, err = d.MergedFrom(state)
 		merged = slices.Insert(merged, 0, state)
@@ -60,7 +60,7 @@ func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 }
 
 // CountOpenTasks counts the open and paused tasks among TasksWithMerged.
-func (d *Desk) CountOpenTasks(of record.ID) (int, error) {
+func (d Checklists) CountOpenTasks(of record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(of)
 	open := 0
 	for _, state := range tasks {
@@ -72,7 +72,7 @@ func (d *Desk) CountOpenTasks(of record.ID) (int, error) {
 }
 
 // PlannedTasks returns the mutations that create the tasks of a creation, for the edit that creates the record.
-func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
+func (d Checklists) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
 	var made []record.Mutation
 	for place, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
@@ -96,7 +96,7 @@ func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mut
 }
 
 // MoveTask puts a task before another one of the same record, or last where before is zero.
-func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) error {
+func (d Checklists) MoveTask(ctx context.Context, actor Actor, id, before record.ID) error {
 	const op = "desk.MoveTask"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -125,7 +125,7 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 	if len(intents) == 0 {
 		return nil
 	}
-	return editAllOrNone(ctx, d, actor, intents)
+	return editAllOrNone(ctx, d.Desk, actor, intents)
 }
 
 // editAllOrNone edits several records in one batch, and saves nothing if any of them would be refused.
@@ -146,7 +146,7 @@ func editAllOrNone(ctx context.Context, d *Desk, actor Actor, intents []Intent) 
 const ActionFulfil = "fulfil"
 
 // IsTaskReady reports whether a task is still waiting although all its predecessors are finished.
-func (d *Desk) IsTaskReady(one *record.State, all []*record.State) bool {
+func (d Checklists) IsTaskReady(one *record.State, all []*record.State) bool {
 	after := one.Fields[task.FieldAfter].Elements
 	if one.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
 		return false
@@ -162,7 +162,7 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {
 		return nil, nil
 	}
-	all, err := d.Tasks(ended.Shown(task.FieldFor).AsRef())
+	all, err := d.Checklists().Tasks(ended.Shown(task.FieldFor).AsRef())
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +170,7 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 	var drafts []record.Draft
 	for _, one := range others {
 		waited := slices.ContainsFunc(one.Fields[task.FieldAfter].Elements, func(e record.Element) bool { return e.Value.AsRef() == ended.ID })
-		if !waited || !d.IsTaskReady(one, others) {
+		if !waited || !d.Checklists().IsTaskReady(one, others) {
 			continue
 		}
 		draft := record.Draft{Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)}}

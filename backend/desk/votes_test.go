@@ -126,7 +126,7 @@ func TestATransitionCountsAsAVoteIfOneVoteDecides(t *testing.T) {
 	if err := h.Approvals().CheckApproval(h.States[id], desktest.Ana, []record.Mutation{desktest.ApproveMutation()}, h.Clock); fault.CodeOf(err) != desk.ApprovalOpen {
 		t.Errorf("Ana hears of it later only: %v", err)
 	}
-	steps, err := h.OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
+	steps, err := h.Transitions().OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
 	desktest.Must(t, err)
 	for _, step := range steps {
 		if step.To == "approved" && step.Allowed {

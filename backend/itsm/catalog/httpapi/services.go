@@ -43,7 +43,7 @@ func (s routes) getService(ctx context.Context, in *api.ByID) (*api.Body[Service
 		view.Gate.Missing = append(view.Gate.Missing, api.NamedID{ID: name, Name: definition.Label})
 	}
 	view.Gate.Ready = len(view.Gate.Missing) == 0
-	steps, err := v.Desk.OfferedTransitions(state, catalog.FieldStage, v.Actor.Person)
+	steps, err := v.Desk.Transitions().OfferedTransitions(state, catalog.FieldStage, v.Actor.Person)
 	view.Next = v.TransitionViews(state.Kind, steps)
 	return api.Respond(view, err)
 }

@@ -137,7 +137,7 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		apptest.Post[api.RecordView](t, p, "/changes/"+id+"/notice", map[string]any{"text": notice.Text})
 	}
 	soon, late := incident(71), incident(2)
-	if tasks, _ := p.Desk().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
+	if tasks, _ := p.Desk().Checklists().Tasks(uuid.MustParse(id)); len(tasks) != 1 {
 		t.Errorf("its procedure brought %d tasks", len(tasks))
 	}
 	if found := apptest.Get[changeapi.ChangeOutcome](t, p, "/changes/"+id+"/aftermath").Suspects; len(found) != 1 || found[0].ID != soon {

@@ -48,7 +48,7 @@ func TestAReleaseIsNotDeployedWhileAMandatoryTaskIsOpen(t *testing.T) {
 	if err := step(state.ID, "deploy"); err == nil || !strings.Contains(err.Error(), "It works") || strings.Contains(err.Error(), "Tell everybody") {
 		t.Fatalf("with an open check: %v", err)
 	}
-	tasks, err := h.Tasks(state.ID)
+	tasks, err := h.Checklists().Tasks(state.ID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
 	p.WaitForText(t, "/tickets", "Leaver: User 7")
 	p.WaitCommitted(t)
 	checklists := p.Desk().Records().Find("request", nil)
-	if tasks, _ := p.Desk().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 || len(record.LinksOf(checklists[0])) != 1 {
+	if tasks, _ := p.Desk().Checklists().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 || len(record.LinksOf(checklists[0])) != 1 {
 		t.Errorf("%d people, %d checklists with %d tasks", everybody.Len(), len(checklists), len(tasks))
 	}
 }

@@ -31,7 +31,7 @@ func (s routes) getArticle(ctx context.Context, in *api.ByID) (*api.Body[Article
 	if err != nil {
 		return nil, err
 	}
-	steps, err := v.Desk.OfferedTransitionsAt(state, "status", v.Actor.Person, v.Now())
+	steps, err := v.Desk.Transitions().OfferedTransitionsAt(state, "status", v.Actor.Person, v.Now())
 	if err != nil {
 		return nil, err
 	}

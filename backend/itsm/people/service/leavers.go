@@ -41,7 +41,7 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		if err != nil {
 			return nil, err
 		}
-		tasks, err := d.PlannedTasks(desk.Actor{}, c.ID, c)
+		tasks, err := d.Checklists().PlannedTasks(desk.Actor{}, c.ID, c)
 		if err != nil {
 			return nil, err
 		}

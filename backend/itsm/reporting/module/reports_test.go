@@ -66,7 +66,7 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 	p.Transition(t, id, "closed")
 	answer := "In-Reply-To: <" + o.Sent(t, 3)[0].ID + ">"
 	all := o.Receive(t, integrationtest.Message("eva@k.example", answer, "1"), integrationtest.Message("eva@k.example", answer, "2 - too slow"), integrationtest.Message("eva@k.example", answer, "3 more jam"))
-	if tasks, _ := p.Desk().Tasks(all[0].ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
+	if tasks, _ := p.Desk().Checklists().Tasks(all[0].ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
 		t.Fatalf("%d tickets, %d tasks", len(all), len(tasks))
 	}
 	apptest.AssertContains(t, p.ReportText(t, "satisfaction?by=mark"), "|–|1 0|2 1|3 0|")

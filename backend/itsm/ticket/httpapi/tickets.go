@@ -144,7 +144,7 @@ func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) 
 		Priority:   v.PriorityView(state),
 		Clocks:     slaClocks(v, state),
 	}
-	steps, err := v.Desk.OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
+	steps, err := v.Desk.Transitions().OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
 	if err != nil {
 		return view, err
 	}

@@ -313,7 +313,7 @@ func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[re
 	if err != nil {
 		return nil, nil, err
 	}
-	tasks, err := v.Desk.TasksWithMerged(state.ID)
+	tasks, err := v.Desk.Checklists().TasksWithMerged(state.ID)
 	if err != nil {
 		return nil, nil, err
 	}

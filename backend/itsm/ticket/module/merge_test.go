@@ -140,7 +140,7 @@ func TestMergeTargetShowsTasksAndVisitsOfMergedTicket(t *testing.T) {
 	if tasks := apptest.Get[api.TaskList](t, p, path+"/tasks").Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
 		t.Errorf("the tasks are %+v", tasks)
 	}
-	if open, err := p.Desk().CountOpenTasks(target); err != nil || open != 1 {
+	if open, err := p.Desk().Checklists().CountOpenTasks(target); err != nil || open != 1 {
 		t.Errorf("%d tasks are open, %v; want 1", open, err)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, path+"/paper?notes=true", "merged"), "Fetch the ladder", "Called her back")

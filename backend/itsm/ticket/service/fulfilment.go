@@ -216,7 +216,7 @@ func (w *fulfilment) teamNamed(file, name string) record.Value {
 func (w *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
 	for _, one := range w.all {
-		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) && w.desk.IsTaskReady(one, w.all) {
+		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) && w.desk.Checklists().IsTaskReady(one, w.all) {
 			steps = append(steps, desk.TransitionTo(one, task.Open))
 		}
 	}
