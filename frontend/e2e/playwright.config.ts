@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
-import { surroundings } from './support/environment';
+import { readEnvironment } from './support/environment';
 
-const { chromium, out } = surroundings();
+const { chromium, out } = readEnvironment();
 
 /** One browser, one journey at a time, no second chance: a journey that fails now and then is a fault. */
 export default defineConfig({

@@ -2,12 +2,21 @@ import { Exchange } from './pages/exchange';
 import { FirstRun } from './pages/firstRun';
 import { incidentLog } from './support/data';
 import { Gallery } from './support/gallery';
-import { at, breakDraft, disagree, empty, first, firstRun, type Listed, screens } from './support/tour';
+import {
+  showPath,
+  breakDraft,
+  createConflict,
+  emptySiteScreenshots,
+  firstRecordId,
+  firstRunScreenshots,
+  type ListResponse,
+  mainScreenshots,
+} from './support/tour';
 import { expect, journey } from './support/world';
 
 journey('pictures of the first run and of empty screens', async ({ world }) => {
   const { page, device, frame } = await world.fresh('First', { HOLDFAST_PASSPHRASE: 'only for pictures of screens' });
-  await new Gallery(page, world.folder).take(firstRun);
+  await new Gallery(page, world.folder).take(firstRunScreenshots);
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto(device.address);
   await new FirstRun(page).startSite({
@@ -23,7 +32,7 @@ journey('pictures of the first run and of empty screens', async ({ world }) => {
   await new FirstRun(page).goOn();
   await frame.goTo('Import & export');
   await new Exchange(page).check(incidentLog.path);
-  await new Gallery(page, world.folder).take(empty);
+  await new Gallery(page, world.folder).take(emptySiteScreenshots);
 });
 
 journey('pictures of every screen', async ({ world }) => {
@@ -31,20 +40,20 @@ journey('pictures of every screen', async ({ world }) => {
   const b = await world.fresh('B');
   await new FirstRun(b.page).join(await a.device.invite(), 'Blaise Pascal', 'Laptop of Blaise');
   const [ticket, conflict] = (
-    await a.device.call<Listed>('GET', '/tickets?view=open&kind=incident&sort=number&limit=2')
+    await a.device.call<ListResponse>('GET', '/tickets?view=open&kind=incident&sort=number&limit=2')
   ).rows.map((row) => row.id);
   if (ticket === undefined || conflict === undefined) throw new Error('there are no sample tickets');
-  await disagree(a.device, b.device, conflict);
+  await createConflict(a.device, b.device, conflict);
   await expect(a.frame.chip).toHaveText(/needs? your decision/);
   await breakDraft(a.device);
   const ids = {
     ticket,
     conflict,
-    service: await first(a, '/services?limit=1'),
-    article: await first(a, '/articles?limit=1'),
-    person: await first(a, '/people?sort=title&limit=1'),
+    service: await firstRecordId(a, '/services?limit=1'),
+    article: await firstRecordId(a, '/articles?limit=1'),
+    person: await firstRecordId(a, '/people?sort=title&limit=1'),
   };
-  await new Gallery(a.page, world.folder).take(screens(ids));
+  await new Gallery(a.page, world.folder).take(mainScreenshots(ids));
 });
 
 journey('pictures of being cut off', async ({ world }) => {
@@ -56,8 +65,8 @@ journey('pictures of being cut off', async ({ world }) => {
   await a.device.kill();
   await expect(b.frame.chip).toHaveText(/^Cut off/);
   await new Gallery(b.page, world.folder).take([
-    { name: 'cut-off', show: at('/my-work') },
-    { name: 'cut-off-sync', show: at('/sync') },
+    { name: 'cut-off', show: showPath('/my-work') },
+    { name: 'cut-off-sync', show: showPath('/sync') },
   ]);
 });
 
@@ -84,7 +93,7 @@ for (const language of ['en', 'de'] as const) {
       configuration: '/configuration?file=priorities.yaml',
       sync: '/sync',
     };
-    const pictures = Object.entries(paths).map(([name, path]) => ({ name, show: at(path) }));
+    const pictures = Object.entries(paths).map(([name, path]) => ({ name, show: showPath(path) }));
     await new Gallery(page, world.folder).illustrate(language, pictures);
   });
 }

@@ -10,7 +10,7 @@ import {
 import { render, type RenderResult } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { vi } from 'vitest';
-import { shownKinds } from '@/app/features';
+import { kindConfigs } from '@/app/features';
 import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView, RecordView, TicketView } from '@/bridge/api.gen';
 import type { Language } from '@/lib/i18n';
@@ -18,7 +18,7 @@ import { LanguageContext } from '@/state/language';
 import { KindsContext } from '../src/records/kinds';
 import { theme } from '@/ui/theme';
 
-export interface Asked {
+export interface RecordedRequest {
   method: string;
   path: string;
   body: unknown;
@@ -28,8 +28,8 @@ export interface Asked {
  * Mocks the API with responses keyed by "METHOD /path". A value is sent as JSON, a function is called, and a Response is used as it is, for
  * errors. Returns the list in which requests are recorded.
  */
-export function program(responses: Record<string, unknown>): Asked[] {
-  const requests: Asked[] = [];
+export function mockApi(responses: Record<string, unknown>): RecordedRequest[] {
+  const requests: RecordedRequest[] = [];
   vi.stubGlobal('fetch', (address: string, options: RequestInit) => {
     const path = new URL(address, 'http://localhost').pathname.replace('/api/v1', '');
     const method = options.method ?? 'GET';
@@ -39,26 +39,27 @@ export function program(responses: Record<string, unknown>): Asked[] {
       return Promise.resolve(new Response('{}'));
     // Leaving a page is reported after a delay, when the next test may have started.
     if (path.endsWith('/presence') && !(key in responses)) return Promise.resolve(new Response('{"people": []}'));
-    const request: Asked = {
+    const request: RecordedRequest = {
       method,
       path,
       body: typeof options.body === 'string' ? JSON.parse(options.body) : undefined,
     };
     requests.push(request);
-    if (!(key in responses)) return Promise.resolve(problem(404, 'not_found', `No answer for ${key}.`));
+    if (!(key in responses)) return Promise.resolve(errorResponse(404, 'not_found', `No answer for ${key}.`));
     const found = responses[key];
-    const value: unknown = typeof found === 'function' ? (found as (asked: Asked) => unknown)(request) : found;
+    const value: unknown =
+      typeof found === 'function' ? (found as (asked: RecordedRequest) => unknown)(request) : found;
     return Promise.resolve(value instanceof Response ? value : new Response(JSON.stringify(value)));
   });
   return requests;
 }
 
-export function problem(status: number, code: string, detail: string): Response {
+export function errorResponse(status: number, code: string, detail: string): Response {
   return new Response(JSON.stringify({ title: 'Problem', status, code, detail }), { status });
 }
 
 /** Renders a component inside the app's providers and a router. Resolves once the router has loaded. */
-export async function show(
+export async function renderWithProviders(
   ui: ReactNode,
   options: { language?: Language; at?: string; client?: QueryClient } = {},
 ): Promise<RenderResult & { client: QueryClient; address: () => string }> {
@@ -78,7 +79,7 @@ export async function show(
     <QueryClientProvider client={client}>
       <MantineProvider theme={theme} env="test">
         <LanguageContext value={options.language ?? 'en'}>
-          <KindsContext value={shownKinds}>
+          <KindsContext value={kindConfigs}>
             <RouterProvider router={router} />
           </KindsContext>
         </LanguageContext>
@@ -91,7 +92,7 @@ export async function show(
 export const ana = { id: 'p-ana', title: 'Ana Petrović', kind: 'person' };
 export const mia = { id: 'p-mia', title: 'Mia Schneider', kind: 'person' };
 
-export function field(name: string, part: Partial<FieldView> = {}): FieldView {
+export function makeField(name: string, part: Partial<FieldView> = {}): FieldView {
   return {
     name,
     label: name,
@@ -108,7 +109,7 @@ export function field(name: string, part: Partial<FieldView> = {}): FieldView {
   };
 }
 
-export function record(fields: FieldView[], part: Partial<RecordView> = {}): RecordView {
+export function makeRecord(fields: FieldView[], part: Partial<RecordView> = {}): RecordView {
   return {
     id: 'r1',
     kind: 'incident',
@@ -128,14 +129,14 @@ export function record(fields: FieldView[], part: Partial<RecordView> = {}): Rec
   };
 }
 
-export function ticket(part: Partial<TicketView> = {}, fields: FieldView[] = []): TicketView {
+export function makeTicket(part: Partial<TicketView> = {}, fields: FieldView[] = []): TicketView {
   return {
-    ...record([
-      field('title', { value: 'VPN drops', display: 'VPN drops' }),
-      field('description', { type: 'markdown', rule: 'text', value: 'Every hour.' }),
-      field('status', { type: 'choice', rule: 'state', value: 'new', display: 'New' }),
-      field('assignee', { type: 'ref', value: null }),
-      field('tags', { rule: 'set', value: ['vpn'] }),
+    ...makeRecord([
+      makeField('title', { value: 'VPN drops', display: 'VPN drops' }),
+      makeField('description', { type: 'markdown', rule: 'text', value: 'Every hour.' }),
+      makeField('status', { type: 'choice', rule: 'state', value: 'new', display: 'New' }),
+      makeField('assignee', { type: 'ref', value: null }),
+      makeField('tags', { rule: 'set', value: ['vpn'] }),
       ...fields,
     ]),
     status: { key: 'new', label: 'New', phase: 'open' },

@@ -1,46 +1,56 @@
 import type { Page } from '@playwright/test';
 import { FirstRun } from '../pages/firstRun';
 import { TicketPage } from '../pages/ticket';
-import { violations } from '../support/accessibility';
-import type { Picture } from '../support/gallery';
-import { at, breakDraft, disagree, first, firstRun, follow, type Listed, load, screens } from '../support/tour';
+import { accessibilityViolations } from '../support/accessibility';
+import type { Screenshot } from '../support/gallery';
+import {
+  showPath,
+  breakDraft,
+  createConflict,
+  firstRecordId,
+  firstRunScreenshots,
+  navigateInApp,
+  type ListResponse,
+  loadPath,
+  mainScreenshots,
+} from '../support/tour';
 import { type Desktop, expect, journey } from '../support/world';
 
 /** Shows one place after the other and gives what is wrong there. */
-async function inspect(page: Page, places: readonly Picture[], go = follow): Promise<string[]> {
+async function inspect(page: Page, places: readonly Screenshot[], go = navigateInApp): Promise<string[]> {
   const found: string[] = [];
   for (const [i, { name, show }] of places.entries()) {
     await show(page, go);
-    found.push(...(await violations(page, i === 0 || go === load)).map((line) => `${name}: ${line}`));
+    found.push(...(await accessibilityViolations(page, i === 0 || go === loadPath)).map((line) => `${name}: ${line}`));
     await page.keyboard.press('Escape');
   }
   return found;
 }
 
-const opened = (path: string, button: string | RegExp): Picture['show'] =>
-  at(path, async (page) => {
+const opened = (path: string, button: string | RegExp): Screenshot['show'] =>
+  showPath(path, async (page) => {
     await page.getByRole('button', { name: button }).first().click();
     await page.getByRole('dialog').first().waitFor();
   });
 
-const menu = (path: string, button: string | RegExp): Picture['show'] =>
-  at(path, async (page) => {
+const menu = (path: string, button: string | RegExp): Screenshot['show'] =>
+  showPath(path, async (page) => {
     await page.getByRole('button', { name: button }).first().click();
     await page.getByRole('menu').waitFor();
   });
 
 /** What opens above a screen. */
-const above = (ticket: string): Picture[] => [
+const above = (ticket: string): Screenshot[] => [
   { name: 'backup', show: opened('/sync', /^Back up now/) },
   { name: 'recovery key', show: opened('/sync', 'Make a new one') },
   { name: 'write to a stick', show: opened('/sync', 'Write to a stick…') },
   { name: 'read from a stick', show: opened('/sync', 'Read from a stick…') },
   { name: 'shut out', show: opened('/sync?tab=devices', /^Shut out /) },
   { name: 'sites', show: opened('/sync?tab=devices', /^Name and sites of /) },
-  { name: 'nodes', show: at('/sync?tab=members') },
+  { name: 'nodes', show: showPath('/sync?tab=members') },
   {
     name: 'chip',
-    show: at('/my-work', async (page) => {
+    show: showPath('/my-work', async (page) => {
       await page.getByRole('button', { name: /^Sync: / }).click();
       await page.getByRole('group', { name: 'Sync', exact: true }).waitFor();
     }),
@@ -48,32 +58,35 @@ const above = (ticket: string): Picture[] => [
   { name: 'new', show: menu('/my-work', 'New') },
   {
     name: 'step',
-    show: at(`/tickets/${ticket}`, async (page) => {
+    show: showPath(`/tickets/${ticket}`, async (page) => {
       await new TicketPage(page).step('Cancel');
       await page.getByRole('dialog').waitFor();
     }),
   },
-  { name: 'history', show: at(`/tickets/${ticket}`, (page) => page.getByRole('tab', { name: 'History' }).click()) },
+  {
+    name: 'history',
+    show: showPath(`/tickets/${ticket}`, (page) => page.getByRole('tab', { name: 'History' }).click()),
+  },
 ];
 
 /** Places that show nothing but what others show too. */
 const alike: ReadonlySet<string> = new Set(['tickets', 'requests', 'configuration-problem']);
 
 /** A site with a colleague, something to decide, and a broken draft of the configuration. */
-async function troubled(a: Desktop, b: Desktop): Promise<Picture[]> {
+async function troubled(a: Desktop, b: Desktop): Promise<Screenshot[]> {
   const [ticket, conflict] = (
-    await a.device.call<Listed>('GET', '/tickets?view=open&kind=incident&sort=number&limit=2')
+    await a.device.call<ListResponse>('GET', '/tickets?view=open&kind=incident&sort=number&limit=2')
   ).rows.map((row) => row.id);
   if (ticket === undefined || conflict === undefined) throw new Error('there are no sample tickets');
-  await disagree(a.device, b.device, conflict);
+  await createConflict(a.device, b.device, conflict);
   await expect(a.frame.chip).toHaveText(/need your decision/);
   await breakDraft(a.device);
-  const places = screens({
+  const places = mainScreenshots({
     ticket,
     conflict,
-    service: await first(a, '/services?limit=1'),
-    article: await first(a, '/articles?limit=1'),
-    person: await first(a, '/people?sort=title&limit=1'),
+    service: await firstRecordId(a, '/services?limit=1'),
+    article: await firstRecordId(a, '/articles?limit=1'),
+    person: await firstRecordId(a, '/people?sort=title&limit=1'),
   });
   return [...places.filter((place) => !alike.has(place.name)), ...above(ticket)];
 }
@@ -82,7 +95,7 @@ journey('everybody can use every place: nothing violates WCAG 2 A and AA, in lig
   journey.setTimeout(300_000);
   const a = await world.site('A', { starter: true, sample: true });
   const b = await world.fresh('B');
-  const found = await inspect(b.page, firstRun, load);
+  const found = await inspect(b.page, firstRunScreenshots, loadPath);
   await b.page.reload();
   await new FirstRun(b.page).join(await a.device.invite(), 'Blaise Pascal', 'Laptop of Blaise');
   found.push(...(await inspect(a.page, await troubled(a, b))));
@@ -91,8 +104,8 @@ journey('everybody can use every place: nothing violates WCAG 2 A and AA, in lig
   await expect(b.page.getByRole('region', { name: 'What changes while you are cut off' })).toBeVisible();
   found.push(
     ...(await inspect(b.page, [
-      { name: 'cut off', show: at('/my-work') },
-      { name: 'cut off, sync', show: at('/sync') },
+      { name: 'cut off', show: showPath('/my-work') },
+      { name: 'cut off, sync', show: showPath('/sync') },
     ])),
   );
   expect(found).toEqual([]);

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { Configuration } from '../pages/configuration';
 import { Exchange } from '../pages/exchange';
 import { TicketList } from '../pages/ticketList';
-import { surroundings } from '../support/environment';
+import { readEnvironment } from '../support/environment';
 import { expect, journey } from '../support/world';
 
 // Loans exist only in backend/itsm/loan. The interface has no code for them.
-journey.use({ program: surroundings().specimen });
+journey.use({ program: readEnvironment().specimen });
 
 const table = [
   'Loan no;Title;Borrower;Back on;State',

@@ -1,7 +1,7 @@
-import { surroundings } from '../support/environment';
+import { readEnvironment } from '../support/environment';
 import { expect, journey } from '../support/world';
 
-journey.use({ program: surroundings().specimen });
+journey.use({ program: readEnvironment().specimen });
 
 journey('records of any kind are moved in the calendar and on the board, by mouse and by keys', async ({ world }) => {
   const { device, page } = await world.site('A');

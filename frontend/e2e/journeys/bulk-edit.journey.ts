@@ -1,7 +1,7 @@
-import { surroundings } from '../support/environment';
+import { readEnvironment } from '../support/environment';
 import { expect, journey } from '../support/world';
 
-journey.use({ program: surroundings().specimen });
+journey.use({ program: readEnvironment().specimen });
 
 journey('several records of any kind are tagged at once, and that is undone', async ({ world }) => {
   const { device, page } = await world.site('A');

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { violations } from '../support/accessibility';
-import { follow } from '../support/tour';
+import { accessibilityViolations } from '../support/accessibility';
+import { navigateInApp } from '../support/tour';
 import { type Desktop, expect, journey } from '../support/world';
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
@@ -45,7 +45,7 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
     await press(a.page, 'Save');
     await expect(region(a.page, 'Steps').getByRole('button', { name: title })).toContainText('Critical path');
   }
-  expect(await violations(a.page, false)).toEqual([]);
+  expect(await accessibilityViolations(a.page, false)).toEqual([]);
   await b.frame.goTo('Continuity');
   await expect(region(b.page, 'Plans')).toContainText('takes 45 min');
   await b.device.call('POST', '/sync/pause');
@@ -77,9 +77,9 @@ journey('an exercise on three desktops, two cut off and one killed, ends in one 
   await c.device.kill();
   c = await world.open(await c.device.start());
   await expect(region(c.page, 'Exercise: Power cut')).toContainText('Your step: Disks');
-  await follow(c.page, event);
+  await navigateInApp(c.page, event);
   await expect(yours(c, 'Disks')).toContainText('Under way');
-  expect(await violations(c.page, false)).toEqual([]);
+  expect(await accessibilityViolations(c.page, false)).toEqual([]);
   await yours(c, 'Disks').getByRole('button', { name: 'Done' }).click();
 
   for (const { device } of [b, c]) await device.call('POST', '/sync/resume');
@@ -124,11 +124,11 @@ journey(
     await page.getByLabel('Heading on the status page').fill('No power upstairs');
     await press(page, 'Tell people');
     await expect(page.getByText('Next update due at')).toBeVisible();
-    await follow(page, '/continuity/status');
+    await navigateInApp(page, '/continuity/status');
     await expect(region(page, 'Now')).toContainText('The electrician is on the way');
-    expect(await violations(page, false)).toEqual([]);
+    expect(await accessibilityViolations(page, false)).toEqual([]);
 
-    await follow(page, '/continuity/cut-off');
+    await navigateInApp(page, '/continuity/cut-off');
     await press(page, 'Enter a slip');
     await page.getByRole('textbox', { name: 'Number on paper' }).fill('LYO-KXQFM-07');
     await page.getByRole('textbox', { name: 'Title' }).fill('The till is dead');
@@ -138,7 +138,7 @@ journey(
       .poll(() => device.call('GET', '/search?q=LYO-KXQFM-07'))
       .toMatchObject({ hits: [{ title: 'The till is dead' }] });
 
-    await follow(page, '/continuity/pack');
+    await navigateInApp(page, '/continuity/pack');
     const saved = async (name: string) => {
       const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Copy for a stick')]);
       await download.saveAs(join(world.folder, name));

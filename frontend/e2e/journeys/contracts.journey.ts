@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { TicketPage } from '../pages/ticket';
-import { violations } from '../support/accessibility';
+import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
 const open = (page: Page, path: string) => page.goto(new URL(path, page.url()).href);
@@ -26,7 +26,7 @@ journey(
     const terms = page.getByRole('region', { name: 'Term and notice' });
     await expect(terms).toContainText('€1,068.00');
     await expect(terms).toContainText('days left');
-    expect(await violations(page, true)).toEqual([]);
+    expect(await accessibilityViolations(page, true)).toEqual([]);
 
     // Its renewal follows it, is approved, and both know of each other. Whoever renewed it need not be reminded.
     await terms.getByRole('button', { name: 'Renew' }).click();
@@ -47,7 +47,7 @@ journey(
     await expect(position.getByRole('listitem')).toHaveCount(4);
     const without = position.getByRole('listitem').filter({ hasText: 'no seat' });
     await expect(without).toHaveCount(1);
-    expect(await violations(page, true)).toEqual([]);
+    expect(await accessibilityViolations(page, true)).toEqual([]);
     await without.getByRole('link').click();
     await page.getByRole('button', { name: 'Remove Fenwick Office' }).click();
     await expect(page.getByRole('list', { name: 'Installed software' }).getByRole('listitem')).toHaveCount(1);
@@ -61,10 +61,10 @@ journey(
     // What ends soon and what all is worth, for whoever answers for the money.
     await open(page, '/contracts/endings');
     await expect(page.getByRole('row', { name: /Warranty.*lyo-prn-02.*€2,400\.00/ })).toBeVisible();
-    expect(await violations(page, true)).toEqual([]);
+    expect(await accessibilityViolations(page, true)).toEqual([]);
     await open(page, '/assets/values');
     await expect(page.getByRole('row', { name: /^Total 6 €11,778\.00/ })).toBeVisible();
-    expect(await violations(page, true)).toEqual([]);
+    expect(await accessibilityViolations(page, true)).toEqual([]);
     await page.getByRole('button', { name: 'Save as table' }).click();
     const saving = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: /CSV/ }).click();

@@ -2,8 +2,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { violations } from '../support/accessibility';
-import { command } from '../support/process';
+import { accessibilityViolations } from '../support/accessibility';
+import { runCommand } from '../support/process';
 import { type Desktop, expect, journey } from '../support/world';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -43,7 +43,7 @@ journey(
       { op: 'set', field: 'risk_impact', value: '2' },
     );
     await expect(page.getByRole('row', { name: 'Do nothing' })).toContainText('10 high');
-    expect(await violations(page, false)).toEqual([]);
+    expect(await accessibilityViolations(page, false)).toEqual([]);
     await page.getByRole('button', { name: 'Identified' }).click();
     await page.getByRole('menuitem', { name: 'Accept the risk' }).click();
     await page.getByRole('textbox', { name: 'Reason for the decision' }).fill('The line costs more');
@@ -52,7 +52,7 @@ journey(
     await frame.goTo('Governance');
     await press(page, 'Likelihood 5 × Impact 2 (high): 1');
     await expect(page.getByRole('listitem').filter({ hasText: 'Repeated outages' })).toContainText('Accepted');
-    expect(await violations(page, false)).toEqual([]);
+    expect(await accessibilityViolations(page, false)).toEqual([]);
 
     await made(a, 'audit', {
       title: 'Yearly check',
@@ -69,7 +69,7 @@ journey(
     await page.goto(pathToFileURL(pack).href);
     await a.device.kill();
     await expect(page.getByRole('row', { name: 'Reason for the decision' })).toContainText('The line costs more');
-    const verify = () => command(program, 'audit', 'verify', pack, '--data', join(world.folder, 'nothing'));
+    const verify = () => runCommand(program, 'audit', 'verify', pack, '--data', join(world.folder, 'nothing'));
     expect(await verify()).toContain('No byte of the pack was changed');
     const bytes = await readFile(pack);
     const at = bytes.indexOf('costs more');
@@ -98,7 +98,7 @@ journey(
     await b.device.call('POST', '/sync/pause');
     await b.page.keyboard.type('13');
     await expect(b.page.getByText('2 of 3 answered')).toBeVisible();
-    expect(await violations(b.page, false)).toEqual([]);
+    expect(await accessibilityViolations(b.page, false)).toEqual([]);
 
     await a.frame.goTo('Governance');
     await follow(a.page, 'Access reviews');
@@ -119,7 +119,7 @@ journey(
     const table = join(world.folder, 'old.csv');
     const old = Array.from({ length: 103 }, (_, n) => `${String(n + 1)},Jams,Closed,2020-01-01,2020-01-02`);
     await writeFile(table, ['Number,Title,Status,Opened,Closed', ...old].join('\n'));
-    await command(program, 'import', '--data', a.device.folder, table);
+    await runCommand(program, 'import', '--data', a.device.folder, table);
     await made(a, 'problem', { title: 'Ask Joerdis Mueller' });
     const rule = await made(a, 'retention_rule', {
       title: 'After a year',

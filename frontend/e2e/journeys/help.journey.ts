@@ -1,5 +1,5 @@
 import { FirstRun } from '../pages/firstRun';
-import { load } from '../support/tour';
+import { loadPath } from '../support/tour';
 import { expect, journey } from '../support/world';
 
 journey('a newcomer takes the tour, finds the manual, and saves diagnostics', async ({ world }) => {
@@ -50,10 +50,10 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
   });
 
   await journey.step('A link leads to its record, or says that it is not here', async () => {
-    await load(page, '/open/INC-LYO-00042');
+    await loadPath(page, '/open/INC-LYO-00042');
     await expect(page.getByRole('main')).toContainText('INC-LYO-00042');
     await expect(page).toHaveURL(/\/tickets\//);
-    await load(page, '/open/INC-XYZ-00001');
+    await loadPath(page, '/open/INC-XYZ-00001');
     await expect(page.getByText('INC-XYZ-00001 is not on this device')).toBeVisible();
   });
 });

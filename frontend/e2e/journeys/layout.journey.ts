@@ -1,5 +1,5 @@
-import { violations } from '../support/accessibility';
-import { outOfReach, walk } from '../support/navigation';
+import { accessibilityViolations } from '../support/accessibility';
+import { unreachableControls, crawlScreens } from '../support/navigation';
 import { expect, journey } from '../support/world';
 
 /** A window of 1280 at 200 %, the smallest laptop, and the largest screen. */
@@ -19,13 +19,13 @@ journey(
     const { page } = await world.open(site.device, { locale: 'de-DE' });
     const found: string[] = [];
     const walked: string[] = [];
-    for await (const screen of walk(page)) {
+    for await (const screen of crawlScreens(page)) {
       walked.push(screen);
       for (const size of sizes) {
         await page.setViewportSize(size);
-        found.push(...(await outOfReach(page)).map((what) => `${screen} at ${String(size.width)}: ${what}`));
+        found.push(...(await unreachableControls(page)).map((what) => `${screen} at ${String(size.width)}: ${what}`));
       }
-      found.push(...(await violations(page, walked.length === 1)).map((line) => `${screen}: ${line}`));
+      found.push(...(await accessibilityViolations(page, walked.length === 1)).map((line) => `${screen}: ${line}`));
     }
     expect(walked).toEqual(expect.arrayContaining(['/tickets/ID', '/changes/schedule', '/figures/portfolio']));
     expect(found).toEqual([]);

@@ -1,4 +1,4 @@
-import { violations } from '../support/accessibility';
+import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
 journey('a check that fails leads to its incident, and a source gets its token', async ({ world }) => {
@@ -12,7 +12,7 @@ journey('a check that fails leads to its incident, and a source gets its token',
   await page.getByLabel('Failures until an alert').fill('1');
   await page.keyboard.press('Control+Enter');
   await expect(page.getByRole('region', { name: 'What the nodes found' })).toContainText('It answers with status 401.');
-  expect(await violations(page, false)).toEqual([]);
+  expect(await accessibilityViolations(page, false)).toEqual([]);
 
   await frame.goTo('Tickets');
   await page.getByRole('link', { name: 'Own API: It answers with status 401.' }).click();

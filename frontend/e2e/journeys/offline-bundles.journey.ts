@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Sticks } from '../pages/bundles';
+import { OfflineBundles } from '../pages/bundles';
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
 import { expect, journey } from '../support/world';
@@ -11,7 +11,7 @@ journey(
     const { a, b } = await world.office();
     await a.frame.workOffline(true);
     const { id } = await a.device.incident({ title: 'The generator is out of fuel' });
-    const [here, there] = [new Sticks(a.page), new Sticks(b.page)];
+    const [here, there] = [new OfflineBundles(a.page), new OfflineBundles(b.page)];
     await here.open();
     const out = await here.write(world.folder);
     expect(out.told).toContain('1 change that waits');

@@ -1,5 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
-import { violations } from '../support/accessibility';
+import { accessibilityViolations } from '../support/accessibility';
 import { startProvider } from '../support/provider';
 import { expect, journey } from '../support/world';
 
@@ -25,7 +25,7 @@ async function fits(page: Page, heading: string | RegExp): Promise<void> {
   await page.getByRole('heading', { level: 1, name: heading }).waitFor();
   await page.waitForLoadState();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  expect(await violations(page, true)).toEqual([]);
+  expect(await accessibilityViolations(page, true)).toEqual([]);
 }
 
 journey('on a phone, somebody reports and orders, and another approves', async ({ world, browser }) => {
@@ -63,7 +63,7 @@ journey('on a phone, somebody reports and orders, and another approves', async (
     await page.getByLabel('Client secret').fill('shared with the provider');
     await page.keyboard.press('Enter');
     await expect(page.getByText('One is stored.')).toBeVisible();
-    expect(await violations(page, false)).toEqual([]);
+    expect(await accessibilityViolations(page, false)).toEqual([]);
     await expect((await signIn(browser, device.portal, '?ada@n.example')).getByRole('alert')).toContainText(
       'does not know you',
     );

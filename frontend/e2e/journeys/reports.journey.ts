@@ -1,4 +1,4 @@
-import { violations } from '../support/accessibility';
+import { accessibilityViolations } from '../support/accessibility';
 import { expect, journey } from '../support/world';
 
 journey('a dashboard is arranged, and leads by keyboard to the tickets behind a bar', async ({ world }) => {
@@ -14,14 +14,14 @@ journey('a dashboard is arranged, and leads by keyboard to the tickets behind a 
   await expect(page.getByText('Saved for everybody.')).toBeVisible();
   await page.reload();
   await expect(tiles.first()).toContainText('age in days');
-  expect(await violations(page, false)).toEqual([]);
+  expect(await accessibilityViolations(page, false)).toEqual([]);
 
   await page.getByRole('link', { name: '8-30: 0' }).press('ArrowUp');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Records behind it' })).toContainText('Scanner jams');
   await page.keyboard.press('t');
   await expect(page.getByRole('row', { name: '0-7 1 1' })).toBeVisible();
-  expect(await violations(page, false)).toEqual([]);
+  expect(await accessibilityViolations(page, false)).toEqual([]);
   await page.getByRole('button', { name: 'Keep as report' }).click();
   await expect(page).toHaveURL(/figures\/reports\//);
   await expect(page.getByRole('link', { name: 'Backlog: 1' })).toBeVisible();

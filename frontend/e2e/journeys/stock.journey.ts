@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { holdBeforeCamera } from '../support/camera';
+import { mockCameraWithQrCode } from '../support/camera';
 import { expect, journey } from '../support/world';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -43,7 +43,7 @@ journey(
     await expect(part(a.page, 'Belongs elsewhere').getByRole('listitem')).toContainText('nb-4');
     await a.page.keyboard.press('F2');
     await expect(part(a.page, 'Belongs elsewhere')).toHaveCount(0);
-    await holdBeforeCamera(b.page, 'A-2');
+    await mockCameraWithQrCode(b.page, 'A-2');
     await button(b.page, 'Scan with the camera').click();
     await expect(b.page.getByText('1 of 3 seen')).toBeVisible();
     await button(b.page, 'Stop the camera').click();

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 
 /** The offline bundle section of the Sync screen. */
-export class Sticks {
+export class OfflineBundles {
   constructor(private readonly page: Page) {}
 
   async open(): Promise<void> {

@@ -11,7 +11,7 @@ const contentSelectors = ['main', '[data-portal]'];
 const settlingMs = 500;
 
 /** Returns one line for each WCAG 2 A or AA violation, on the whole page or without its frame. Dark mode is only checked for contrast. */
-export async function violations(page: Page, whole: boolean): Promise<string[]> {
+export async function accessibilityViolations(page: Page, whole: boolean): Promise<string[]> {
   if ((await scan(page, whole)).length === 0) return [];
   // A busy browser may still have been painting the previous colours, so check again. Real violations persist.
   await page.waitForTimeout(settlingMs);

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { prepareZXingModule, writeBarcode } from 'zxing-wasm/writer';
 
 /** Replaces the page's camera with a video of a tilted QR code. */
-export async function holdBeforeCamera(page: Page, code: string): Promise<void> {
+export async function mockCameraWithQrCode(page: Page, code: string): Promise<void> {
   const encoder = await readFile(createRequire(import.meta.url).resolve('zxing-wasm/writer/zxing_writer.wasm'));
   prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(encoder).buffer } });
   const { svg } = await writeBarcode(code, { format: 'QRCode' });

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { command, Running } from './process';
+import { runCommand, HoldfastProcess } from './process';
 
 /** The site code of the clusters in journeys. */
 export const siteCode = 'LYO';
 
 /** The initial content of a new site. */
-export interface Beginning {
+export interface SiteOptions {
   starter?: boolean;
   sample?: boolean;
   /** the number of past tickets in the sample organisation */
@@ -15,7 +15,7 @@ export interface Beginning {
 
 /** A data folder and the Holdfast process that runs on it. */
 export class Device {
-  private process: Running | null = null;
+  private process: HoldfastProcess | null = null;
 
   constructor(
     readonly name: string,
@@ -47,7 +47,7 @@ export class Device {
 
   /** Starts the process. `variables` are extra environment variables, such as those that unlock an encrypted folder. */
   async start(variables: Record<string, string> = {}): Promise<this> {
-    this.process = await Running.start(this.program, [...this.args, '--data', this.folder], variables);
+    this.process = await HoldfastProcess.start(this.program, [...this.args, '--data', this.folder], variables);
     return this;
   }
 
@@ -81,13 +81,13 @@ export class Device {
 
   /** Creates an invite for a desktop and returns its text. */
   async invite(): Promise<string> {
-    const out = await command(this.program, 'invite', '--data', this.folder, '--role', 'desktop', '--json');
+    const out = await runCommand(this.program, 'invite', '--data', this.folder, '--role', 'desktop', '--json');
     return (JSON.parse(out) as { text: string }).text;
   }
 
   /** Joins a cluster with an invite. Call it before `start`. */
   async join(invite: string, person: string): Promise<this> {
-    await command(
+    await runCommand(
       this.program,
       'join',
       '--data',
@@ -102,9 +102,9 @@ export class Device {
   }
 
   /** Creates a new site on this device. Call it before `start`. */
-  async found(person: string, pack: Beginning = {}): Promise<this> {
+  async found(person: string, pack: SiteOptions = {}): Promise<this> {
     const flags = Object.entries(pack).map(([flag, value]) => `--${flag}=${String(value)}`);
-    await command(
+    await runCommand(
       this.program,
       'init',
       '--data',
@@ -123,7 +123,7 @@ export class Device {
 
   /** Imports a ServiceNow event log, whether or not the device is running. */
   async importLog(file: string): Promise<void> {
-    await command(this.program, 'import', '--data', this.folder, '--as', 'servicenow-log', file);
+    await runCommand(this.program, 'import', '--data', this.folder, '--as', 'servicenow-log', file);
   }
 
   /** Creates an incident with the device's user as the requester and all required fields. */

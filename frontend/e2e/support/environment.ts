@@ -1,5 +1,5 @@
 /** The settings that a test run reads from environment variables. */
-export interface Surroundings {
+export interface TestEnvironment {
   /** the binary under test */
   binary: string;
   /** the same binary built with an extra record kind that consists only of a definition */
@@ -25,7 +25,7 @@ function requireVariable(name: string): string {
 }
 
 /** Reads the environment. Throws an error that names the first missing variable. */
-export function surroundings(): Surroundings {
+export function readEnvironment(): TestEnvironment {
   return {
     binary: requireVariable('HOLDFAST_BINARY'),
     specimen: requireVariable('HOLDFAST_SPECIMEN'),

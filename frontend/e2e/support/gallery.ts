@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
-import { surroundings } from './environment';
+import { readEnvironment } from './environment';
 
-const folder = join(surroundings().out, 'screens');
+const folder = join(readEnvironment().out, 'screens');
 const manual = fileURLToPath(new URL('../../../build/docs/manual/pictures', import.meta.url));
 const standard = { width: 1280, height: 800 };
 /** Sections fetch their records after the page has loaded and do not mark themselves as busy. */
@@ -14,7 +14,7 @@ const sectionsMs = 700;
 const wide = { width: 1920, height: 1080 };
 
 /** A screenshot, with the steps that reach it from any screen. */
-export interface Picture {
+export interface Screenshot {
   name: string;
   show: (page: Page, go?: (page: Page, path: string) => Promise<void>) => Promise<void>;
   /** also taken at the wide viewport size */
@@ -28,7 +28,7 @@ export class Gallery {
     private readonly hide: string,
   ) {}
 
-  async take(pictures: readonly Picture[]): Promise<void> {
+  async take(pictures: readonly Screenshot[]): Promise<void> {
     await mkdir(folder, { recursive: true });
     for (const colorScheme of ['light', 'dark'] as const) {
       await this.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -42,12 +42,12 @@ export class Gallery {
   }
 
   /** Takes the screenshots for the manual in one language. */
-  async illustrate(language: string, pictures: readonly Picture[]): Promise<void> {
+  async illustrate(language: string, pictures: readonly Screenshot[]): Promise<void> {
     await this.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     for (const picture of pictures) await this.keep(picture, join(manual, `${picture.name}-${language}.png`));
   }
 
-  private async keep(picture: Picture, path: string): Promise<void> {
+  private async keep(picture: Screenshot, path: string): Promise<void> {
     await picture.show(this.page);
     await this.settled();
     await this.page.screenshot({ path, animations: 'disabled' });

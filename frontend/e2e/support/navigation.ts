@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { follow } from './tour';
+import { navigateInApp } from './tour';
 import { expect } from './world';
 
 /** Waits until a screen has its heading and nothing on it is loading. */
-export async function shown(page: Page): Promise<void> {
+export async function waitForScreen(page: Page): Promise<void> {
   await page.getByRole('heading', { level: 1 }).first().waitFor();
   await expect(page.locator('[aria-busy="true"]')).toHaveCount(0);
 }
@@ -14,17 +14,17 @@ const linksIn = (page: Page, selector: string) =>
 const recordId = /[0-9a-f]{8}-[0-9a-f-]{27}/;
 
 /** Visits every sidebar entry, every screen that they link to, and one record of each kind. New screens are found automatically. */
-export async function* walk(page: Page): AsyncGenerator<string> {
-  await shown(page);
+export async function* crawlScreens(page: Page): AsyncGenerator<string> {
+  await waitForScreen(page);
   const queue = await linksIn(page, 'nav a[href^="/"]');
   const seen = new Set<string>();
   for (const path of queue) {
     const route = path.replace(/\?.*/, '').replace(recordId, 'ID');
     if (seen.has(route)) continue;
     seen.add(route);
-    await follow(page, path);
+    await navigateInApp(page, path);
     await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => setTimeout(painted))));
-    await shown(page);
+    await waitForScreen(page);
     await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur()); // a field may have opened its list
     const links = await linksIn(page, 'main a[href^="/"]');
     queue.push(...links.filter((link) => !link.startsWith('/api/') && !link.startsWith('/manual/')));
@@ -33,7 +33,7 @@ export async function* walk(page: Page): AsyncGenerator<string> {
 }
 
 /** Returns the names of controls that extend past the window's right edge and cannot be scrolled to. */
-export function outOfReach(page: Page): Promise<string[]> {
+export function unreachableControls(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const name = (control: Element) => (control.getAttribute('aria-label') ?? control.textContent).slice(0, 40);
     const scrolls = (part: Element | null): boolean =>

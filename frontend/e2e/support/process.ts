@@ -18,7 +18,7 @@ export interface Readiness {
 }
 
 /** Runs a command to completion and returns its standard output. Throws with its error output if it fails. */
-export async function command(program: string, ...args: string[]): Promise<string> {
+export async function runCommand(program: string, ...args: string[]): Promise<string> {
   const { stdout } = await promisify(execFile)(program, args, {
     timeout: commandTimeoutMs,
     maxBuffer: 64 << 20,
@@ -33,7 +33,7 @@ process.on('exit', () => {
 });
 
 /** A running Holdfast process. */
-export class Running {
+export class HoldfastProcess {
   private constructor(
     private readonly child: ChildProcess,
     private readonly ended: Promise<unknown>,
@@ -41,7 +41,11 @@ export class Running {
   ) {}
 
   /** Starts the binary with extra environment variables and waits until it prints its addresses. */
-  static async start(program: string, args: string[], variables: Record<string, string> = {}): Promise<Running> {
+  static async start(
+    program: string,
+    args: string[],
+    variables: Record<string, string> = {},
+  ): Promise<HoldfastProcess> {
     const child = spawn(program, [...args, '--json'], {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ...variables },
@@ -49,7 +53,7 @@ export class Running {
     running.add(child);
     const ended = once(child, 'exit').finally(() => running.delete(child));
     try {
-      return new Running(child, ended, await waitUntilReady(child));
+      return new HoldfastProcess(child, ended, await waitUntilReady(child));
     } catch (error) {
       child.kill('SIGKILL');
       throw error;

@@ -4,81 +4,91 @@ import { Exchange } from '../pages/exchange';
 import { Frame } from '../pages/frame';
 import { TicketList } from '../pages/ticketList';
 import type { Device } from './device';
-import type { Picture } from './gallery';
+import type { Screenshot } from './gallery';
 import { type Desktop, expect } from './world';
 
-export interface Listed {
+export interface ListResponse {
   rows: { id: string; title: string }[];
 }
 
 /** Returns a screenshot step that opens a path and then runs optional interactions. */
-export function at(path: string, more: (page: Page) => Promise<void> = () => Promise.resolve()): Picture['show'] {
-  return async (page, go = load) => {
+export function showPath(
+  path: string,
+  more: (page: Page) => Promise<void> = () => Promise.resolve(),
+): Screenshot['show'] {
+  return async (page, go = loadPath) => {
     await go(page, path);
     await page.getByRole('heading', { level: 1 }).first().waitFor();
     await more(page);
   };
 }
 
-export async function load(page: Page, path: string): Promise<void> {
+export async function loadPath(page: Page, path: string): Promise<void> {
   await page.goto(new URL(path, page.url()).href);
 }
 
 /** Navigates without reloading, like a link. This is much faster, but open overlays must be closed first. */
-export async function follow(page: Page, path: string): Promise<void> {
+export async function navigateInApp(page: Page, path: string): Promise<void> {
   await page.evaluate((to) => {
     history.pushState(null, '', to);
   }, path);
 }
 
-export const firstRun: Picture[] = [
-  { name: 'first-run', show: at('/') },
-  { name: 'first-run-start', show: at('/', (page) => page.getByRole('button', { name: 'Start a new site' }).click()) },
+export const firstRunScreenshots: Screenshot[] = [
+  { name: 'first-run', show: showPath('/') },
+  {
+    name: 'first-run-start',
+    show: showPath('/', (page) => page.getByRole('button', { name: 'Start a new site' }).click()),
+  },
   {
     name: 'first-run-join',
-    show: at('/', (page) => page.getByRole('button', { name: 'Join with an invite' }).click()),
+    show: showPath('/', (page) => page.getByRole('button', { name: 'Join with an invite' }).click()),
   },
 ];
 
 /** Screenshots of a site without tickets: the empty states and an import preview. */
-export const empty: Picture[] = [
-  { name: 'empty-my-work', show: at('/my-work') },
-  { name: 'empty-tickets', show: at('/tickets') },
-  { name: 'empty-catalogue', show: at('/catalogue') },
-  { name: 'empty-knowledge', show: at('/knowledge') },
-  { name: 'import-plan', show: at('/import', (page) => new Exchange(page).plan.waitFor()) },
+export const emptySiteScreenshots: Screenshot[] = [
+  { name: 'empty-my-work', show: showPath('/my-work') },
+  { name: 'empty-tickets', show: showPath('/tickets') },
+  { name: 'empty-catalogue', show: showPath('/catalogue') },
+  { name: 'empty-knowledge', show: showPath('/knowledge') },
+  { name: 'import-plan', show: showPath('/import', (page) => new Exchange(page).plan.waitFor()) },
 ];
 
-export function screens(ids: {
+export function mainScreenshots(ids: {
   ticket: string;
   conflict: string;
   service: string;
   article: string;
   person: string;
-}): Picture[] {
+}): Screenshot[] {
   return [
-    { name: 'my-work', show: at('/my-work'), alsoWide: true },
-    { name: 'tickets', show: at('/tickets?view=all', (page) => new TicketList(page).grid.waitFor()), alsoWide: true },
+    { name: 'my-work', show: showPath('/my-work'), alsoWide: true },
+    {
+      name: 'tickets',
+      show: showPath('/tickets?view=all', (page) => new TicketList(page).grid.waitFor()),
+      alsoWide: true,
+    },
     {
       name: 'tickets-filter',
-      show: at('/tickets?view=all', async (page) => {
+      show: showPath('/tickets?view=all', async (page) => {
         await new TicketList(page).filter('Status');
       }),
     },
-    { name: 'ticket', show: at(`/tickets/${ids.ticket}`), alsoWide: true },
+    { name: 'ticket', show: showPath(`/tickets/${ids.ticket}`), alsoWide: true },
     {
       name: 'ticket-conflict',
-      show: at(`/tickets/${ids.conflict}`, (page) =>
+      show: showPath(`/tickets/${ids.conflict}`, (page) =>
         page
           .getByRole('group', { name: /^Two people changed/ })
           .first()
           .waitFor(),
       ),
     },
-    { name: 'new-ticket', show: at('/tickets/new') },
+    { name: 'new-ticket', show: showPath('/tickets/new') },
     {
       name: 'palette',
-      show: at('/my-work', async (page) => {
+      show: showPath('/my-work', async (page) => {
         await new Frame(page).openPalette();
         await page.keyboard.type('printer');
         await page
@@ -88,43 +98,43 @@ export function screens(ids: {
           .waitFor();
       }),
     },
-    { name: 'shortcuts', show: at('/tickets', (page) => page.keyboard.press('?')) },
-    { name: 'requests', show: at('/requests') },
-    { name: 'catalogue', show: at('/catalogue') },
-    { name: 'service', show: at(`/catalogue/${ids.service}`) },
-    { name: 'new-service', show: at('/catalogue/new') },
-    { name: 'knowledge', show: at('/knowledge') },
-    { name: 'article', show: at(`/knowledge/${ids.article}`) },
-    { name: 'new-article', show: at('/knowledge/new') },
-    { name: 'people', show: at('/people') },
-    { name: 'person', show: at(`/people/person/${ids.person}`) },
-    { name: 'sync', show: at('/sync') },
-    { name: 'sync-decisions', show: at('/sync?tab=decisions') },
-    { name: 'sync-devices', show: at('/sync?tab=devices') },
-    { name: 'sync-invites', show: at('/sync?tab=invites') },
+    { name: 'shortcuts', show: showPath('/tickets', (page) => page.keyboard.press('?')) },
+    { name: 'requests', show: showPath('/requests') },
+    { name: 'catalogue', show: showPath('/catalogue') },
+    { name: 'service', show: showPath(`/catalogue/${ids.service}`) },
+    { name: 'new-service', show: showPath('/catalogue/new') },
+    { name: 'knowledge', show: showPath('/knowledge') },
+    { name: 'article', show: showPath(`/knowledge/${ids.article}`) },
+    { name: 'new-article', show: showPath('/knowledge/new') },
+    { name: 'people', show: showPath('/people') },
+    { name: 'person', show: showPath(`/people/person/${ids.person}`) },
+    { name: 'sync', show: showPath('/sync') },
+    { name: 'sync-decisions', show: showPath('/sync?tab=decisions') },
+    { name: 'sync-devices', show: showPath('/sync?tab=devices') },
+    { name: 'sync-invites', show: showPath('/sync?tab=invites') },
     {
       name: 'configuration',
-      show: at('/configuration?file=priorities.yaml', (page) =>
+      show: showPath('/configuration?file=priorities.yaml', (page) =>
         new Configuration(page).text('priorities.yaml').waitFor(),
       ),
     },
     {
       name: 'configuration-problem',
-      show: at('/configuration?file=categories.yaml', (page) =>
+      show: showPath('/configuration?file=categories.yaml', (page) =>
         new Configuration(page).text('categories.yaml').waitFor(),
       ),
     },
-    { name: 'configuration-changes', show: at('/configuration?tab=changes') },
-    { name: 'configuration-history', show: at('/configuration?tab=history') },
-    { name: 'configuration-runbooks', show: at('/configuration?tab=runbooks') },
-    { name: 'import', show: at('/import') },
-    { name: 'settings', show: at('/settings') },
-    { name: 'error', show: at('/nowhere') },
+    { name: 'configuration-changes', show: showPath('/configuration?tab=changes') },
+    { name: 'configuration-history', show: showPath('/configuration?tab=history') },
+    { name: 'configuration-runbooks', show: showPath('/configuration?tab=runbooks') },
+    { name: 'import', show: showPath('/import') },
+    { name: 'settings', show: showPath('/settings') },
+    { name: 'error', show: showPath('/nowhere') },
   ];
 }
 
 /** Creates a conflict by editing one ticket's title and description on two devices while both are offline. */
-export async function disagree(a: Device, b: Device, id: string): Promise<void> {
+export async function createConflict(a: Device, b: Device, id: string): Promise<void> {
   await expect(async () => {
     await b.call('GET', `/tickets/${id}`);
   }).toPass();
@@ -150,8 +160,8 @@ export async function disagree(a: Device, b: Device, id: string): Promise<void> 
   for (const device of [a, b]) await device.call('POST', '/sync/resume');
 }
 
-export async function first(desktop: Desktop, path: string): Promise<string> {
-  const { rows } = await desktop.device.call<Listed>('GET', path);
+export async function firstRecordId(desktop: Desktop, path: string): Promise<string> {
+  const { rows } = await desktop.device.call<ListResponse>('GET', path);
   const id = rows[0]?.id;
   if (id === undefined) throw new Error(`${path} is empty`);
   return id;

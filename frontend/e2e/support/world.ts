@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { once } from 'node:events';
 import { type Browser, type BrowserContextOptions, test as base, expect, type Page } from '@playwright/test';
 import { Frame } from '../pages/frame';
-import { type Beginning, Device } from './device';
-import { surroundings } from './environment';
+import { type SiteOptions, Device } from './device';
+import { readEnvironment } from './environment';
 
 /** A desktop device and its browser window. */
 export interface Desktop {
@@ -48,7 +48,7 @@ export class World {
   /** Starts a standalone desktop with its own site, owned by Ada. `prepare` runs before it starts. */
   async site(
     name: string,
-    pack: Beginning = {},
+    pack: SiteOptions = {},
     prepare: (device: Device) => Promise<void> = () => Promise.resolve(),
   ): Promise<Desktop> {
     const device = await this.keep(Device.desktop(this.program, name, this.folder)).found('Ada Lovelace', pack);
@@ -120,7 +120,7 @@ async function freeAddress(): Promise<string> {
 
 /** The test function with a `world` fixture. A journey fails if any window logged an error. */
 export const journey = base.extend<{ world: World; program: string }>({
-  program: [surroundings().binary, { option: true }],
+  program: [readEnvironment().binary, { option: true }],
   world: async ({ browser, program }, provide) => {
     const world = await World.create(browser, program);
     try {

@@ -11,10 +11,10 @@ import { refetchOnChange } from '@/bridge/refetch';
 import { setWindowTitle, setWindowTheme, inWindow, reportRendered } from '@/bridge/window';
 import { FirstRun } from '@/features/setup/FirstRun';
 import { Unlock } from '@/features/setup/Unlock';
-import { WriteDown } from '@/features/setup/RecoverySecrets';
+import { RecoverySecrets } from '@/features/setup/RecoverySecrets';
 import { textsIn } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
-import { adoptZone, shownZone } from '@/lib/zone';
+import { adoptZone, displayZone } from '@/lib/zone';
 import { connected } from '@/state/connection';
 import { fetchDrafts, flushDraftsOnExit } from '@/state/draftSync';
 import { LanguageContext } from '@/state/language';
@@ -23,8 +23,8 @@ import { fetchOpened } from '@/state/recent';
 import { KindsContext } from '@/records/kinds';
 import { WindowTitleContext } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
-import { cssVariables, themeWith } from '@/ui/theme';
-import { shownKinds } from './features';
+import { cssVariables, localisedTheme } from '@/ui/theme';
+import { kindConfigs } from './features';
 import { newRouter } from './routes';
 import { Toasts } from './Toasts';
 
@@ -43,7 +43,7 @@ function ThemedApp() {
   const prefs = usePrefs();
   const language = languageOf(prefs);
   const { close, clear } = textsIn(language).common;
-  const theme = useMemo(() => themeWith({ close, clear }), [close, clear]);
+  const theme = useMemo(() => localisedTheme({ close, clear }), [close, clear]);
   useEffect(() => {
     cachePrefs(prefs);
     document.documentElement.lang = language;
@@ -96,10 +96,10 @@ function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
   if (data !== undefined && open !== opens) setOpen(opens);
   const shown = data?.ready;
   // When the site's time zone changes, the screens are drawn and fetched again: other records now fall on "today".
-  const zone = useStore(shownZone);
+  const zone = useStore(displayZone);
   useEffect(
     () =>
-      shownZone.subscribe(() => {
+      displayZone.subscribe(() => {
         void client.invalidateQueries({
           predicate: ({ queryKey }) => queryKey[0] !== keys.setup[0] && queryKey[0] !== keys.kept[0],
         });
@@ -157,14 +157,14 @@ function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
   if (!data.ready) return <FirstRun setup={data} onReady={ready} />;
   if (!opens)
     return (
-      <WriteDown
+      <RecoverySecrets
         onReady={() => {
           ready({ ...data, unwritten: false });
         }}
       />
     );
   return (
-    <KindsContext value={shownKinds}>
+    <KindsContext value={kindConfigs}>
       <WindowTitleContext value={setWindowTitle}>
         <RouterProvider key={zone} router={router} />
       </WindowTitleContext>

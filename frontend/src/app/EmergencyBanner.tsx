@@ -4,10 +4,10 @@ import { useLocation } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import { continuityQueries } from '@/bridge/continuity';
 import { notify } from '@/bridge/window';
-import { minutesText } from '@/lib/time';
+import { formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
-import { MajorDue, minutesPast } from '@/entities/continuity/MajorIncidentLines';
+import { MajorIncidentDue, minutesPast } from '@/entities/continuity/MajorIncidentLines';
 import { RecordLink } from '@/records/links';
 import classes from './frame.module.css';
 
@@ -32,12 +32,12 @@ export function EmergencyBanner() {
       notified.current.add(key + body);
     };
     for (const { major, updateDue = '', over } of overdueUpdates)
-      notifyOnce(updateDue, major.title, t.majors.overdue(minutesText(over)));
+      notifyOnce(updateDue, major.title, t.majors.overdue(formatDurationMinutes(over)));
     for (const { event, yours } of events)
       for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep(step));
   });
   const lines = [
-    ...overdueUpdates.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorDue of={one} /> })),
+    ...overdueUpdates.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorIncidentDue of={one} /> })),
     ...events
       .filter(({ real, yours }) => real || yours.length > 0)
       .sort((a, b) => Number(b.real) - Number(a.real))

@@ -4,7 +4,7 @@ import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
 
 /** Shown when a screen throws while rendering. Data and drafts are unaffected. */
-export function Crashed({ error, reset }: ErrorComponentProps) {
+export function ErrorScreen({ error, reset }: ErrorComponentProps) {
   const t = useText();
   const router = useRouter();
   const retry = () => {

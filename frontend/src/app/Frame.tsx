@@ -23,22 +23,22 @@ import { mayCreate, useAllKinds } from '@/records/kinds';
 import { Initials } from '@/ui/badges';
 import { useUndo } from '@/records/useUndo';
 import classes from './frame.module.css';
-import { useClockNotices } from './slaNotifications';
+import { useSlaNotifications } from './slaNotifications';
 import { EmergencyBanner } from './EmergencyBanner';
 import { Notices } from './Notices';
 import { OutageBanner } from './OutageBanner';
-import { OtherPlaces } from './OtherKindsNav';
+import { OtherKindsNav } from './OtherKindsNav';
 import { Palette } from './Palette';
-import { PlaceLink } from './NavItem';
-import { places } from './features';
+import { NavItem } from './NavItem';
+import { navEntries } from './features';
 import { ShortcutSheet } from './ShortcutSheet';
 import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
 import { Tour } from './Tour';
-import { useLinks } from './useDeepLinks';
-import { ZoneName } from './TimeZoneLabel';
+import { useDeepLinks } from './useDeepLinks';
+import { TimeZoneLabel } from './TimeZoneLabel';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
@@ -57,8 +57,8 @@ export function Frame() {
   };
   useGlobalKeys(setOverlay);
   useNativeMenu(setOverlay);
-  useLinks();
-  useClockNotices();
+  useDeepLinks();
+  useSlaNotifications();
   useNotifications();
   return (
     <div className={classes.frame} data-folded={folded}>
@@ -111,7 +111,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   });
   useShortcuts(
     [
-      ...places.flatMap((place): Shortcut[] =>
+      ...navEntries.flatMap((place): Shortcut[] =>
         place.key === undefined
           ? []
           : [
@@ -171,7 +171,7 @@ function useNativeMenu(open: (overlay: Overlay) => void): void {
           about: '/settings',
         };
         if (typeof action !== 'string') return;
-        const to = targets[action] ?? places.find((place) => action === `go-${place.to.slice(1)}`)?.to;
+        const to = targets[action] ?? navEntries.find((place) => action === `go-${place.to.slice(1)}`)?.to;
         if (to !== undefined) void navigate({ to });
         else if (action === 'palette') open('palette');
         else if (action === 'keyboard-map') open('shortcuts');
@@ -194,23 +194,23 @@ function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | u
         {!folded && <span>{t.frame.product}</span>}
       </Link>
       <ul>
-        {places
+        {navEntries
           .filter((place) => place.lower !== true)
           .map((place) => (
             <li key={place.to}>
-              <PlaceLink place={place} folded={folded} />
+              <NavItem place={place} folded={folded} />
             </li>
           ))}
         <li>
-          <OtherPlaces folded={folded} />
+          <OtherKindsNav folded={folded} />
         </li>
       </ul>
       <ul className={classes.lower}>
-        {places
+        {navEntries
           .filter((place) => place.lower === true)
           .map((place) => (
             <li key={place.to}>
-              <PlaceLink place={place} folded={folded} />
+              <NavItem place={place} folded={folded} />
             </li>
           ))}
       </ul>
@@ -241,7 +241,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         </Kbd>
       </UnstyledButton>
       <div className={classes.right}>
-        <ZoneName />
+        <TimeZoneLabel />
         <NewMenu />
         <SyncChip />
         <ProfileMenu open={open} />

@@ -1,11 +1,11 @@
 import { Tooltip } from '@mantine/core';
 import { Link, useRouterState } from '@tanstack/react-router';
 import { useLanguage } from '@/state/language';
-import type { Place } from '@/records/feature';
+import type { NavEntry } from '@/records/feature';
 import classes from './frame.module.css';
 
 /** A sidebar link. In a collapsed sidebar it shows only the icon. */
-export function PlaceLink({ place, folded }: { place: Place; folded: boolean }) {
+export function NavItem({ place, folded }: { place: NavEntry; folded: boolean }) {
   const language = useLanguage();
   const path = useRouterState({ select: (state) => state.location.pathname });
   const active = path === place.to || path.startsWith(`${place.to}/`);

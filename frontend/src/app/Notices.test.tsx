@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { program, show } from '@test/world';
+import { mockApi, renderWithProviders } from '@test/world';
 import { Notices } from './Notices';
 
 afterEach(() => {
@@ -9,13 +9,13 @@ afterEach(() => {
 });
 
 it("shows a notice about this device's data until it is dismissed", async () => {
-  program({
+  mockApi({
     'GET /sync': {
       state: 'up_to_date',
       notices: [{ name: 'configuration', ok: false, sentence: 'Files of the configuration were damaged.' }],
     },
   });
-  await show(<Notices />, { language: 'de' });
+  await renderWithProviders(<Notices />, { language: 'de' });
   const notice = await screen.findByRole('region', { name: 'Was mit den Daten dieses Geräts geschah' });
   expect(notice).toHaveTextContent('Dateien der Konfiguration waren beschädigt');
   await userEvent.click(screen.getByRole('button', { name: 'Diesen Hinweis ausblenden' }));

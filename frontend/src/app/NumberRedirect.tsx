@@ -4,13 +4,13 @@ import { Navigate } from '@tanstack/react-router';
 import { liveQuery } from '@/bridge/liveQuery';
 import { useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
-import { usePathOf } from '@/records/kinds';
+import { useRecordPath } from '@/records/kinds';
 import { Empty, Loaded } from '@/ui/states';
 
 /** The target of holdfast://NUMBER links. It redirects to the record with that number. */
-export function ByNumber({ params }: ScreenProps) {
+export function NumberRedirect({ params }: ScreenProps) {
   const t = useText();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const number = params['number'] ?? '';
   const query = useQuery(liveQuery('/numbers/{name}', { path: { name: number } }));
   return (

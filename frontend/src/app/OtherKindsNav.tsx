@@ -6,12 +6,12 @@ import { readStored, writeStored } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './frame.module.css';
-import { PlaceLink } from './NavItem';
+import { NavItem } from './NavItem';
 
 const storageKey = 'sidebar-others';
 
 /** Groups the kinds without their own sidebar entry under one collapsible heading, to keep the sidebar short. */
-export function OtherPlaces({ folded }: { folded: boolean }) {
+export function OtherKindsNav({ folded }: { folded: boolean }) {
   const t = useText();
   const kinds = useAllKinds().filter((kind) => kind.plain || kind.amongOthers === true);
   const path = useRouterState({ select: (state) => state.location.pathname });
@@ -39,7 +39,7 @@ export function OtherPlaces({ folded }: { folded: boolean }) {
         <ul className={folded ? undefined : classes.within}>
           {kinds.map((kind) => (
             <li key={kind.kind}>
-              <PlaceLink place={{ ...kind.list, label: kind.many, icon: kind.icon }} folded={folded} />
+              <NavItem place={{ ...kind.list, label: kind.many, icon: kind.icon }} folded={folded} />
             </li>
           ))}
         </ul>

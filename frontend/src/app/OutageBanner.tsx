@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from '@tanstack/react-router';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
-import { clockTime, parseInstant } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import classes from './frame.module.css';
@@ -23,7 +23,7 @@ export function OutageBanner() {
   const since = parseInstant(data.since);
   const names = (data.peers ?? []).filter((peer) => peer.connected).map((peer) => peer.name);
   const words = [
-    since === null ? t.frame.outage.sinceUnknown : t.frame.outage.since(clockTime(since, now, language)),
+    since === null ? t.frame.outage.sinceUnknown : t.frame.outage.since(formatClockTime(since, now, language)),
     names.length === 0 ? t.frame.outage.nobody : t.frame.outage.reachable(names.join(', ')),
     ...(data.waiting > 0 ? [t.frame.outage.waiting(data.waiting)] : []),
     t.frame.outage.undecided,

@@ -31,11 +31,11 @@ import { fetchOpened, recentlyOpened } from '@/state/recent';
 import { activeShortcuts } from '@/state/shortcuts';
 import { useSavedViews } from '@/state/savedViews';
 import { typeAhead, useTypeAhead } from '@/state/typeAhead';
-import type { Address } from '@/records/feature';
+import type { RouteTarget } from '@/records/feature';
 import { Html } from '@/records/Html';
-import { type KnownKind, mayCreate, plainKind, useAllKinds, usePathOf } from '@/records/kinds';
+import { type ResolvedKind, mayCreate, genericKindConfig, useAllKinds, useRecordPath } from '@/records/kinds';
 import { numberOf } from '@/records/links';
-import { innerPlaces, places } from './features';
+import { secondaryNavEntries, navEntries } from './features';
 import classes from './sheet.module.css';
 import { useToggleOffline } from './useOffline';
 
@@ -77,7 +77,7 @@ export function Palette({ opened, close, showShortcuts }: PaletteProps) {
 
 const typingMs = 40;
 
-const sameAddress = (a: Address, b: Address): boolean =>
+const sameAddress = (a: RouteTarget, b: RouteTarget): boolean =>
   a.to === b.to && formatSearch(a.search ?? {}) === formatSearch(b.search ?? {});
 
 /** Shortcuts that only navigate away, which the palette does not list. */
@@ -131,7 +131,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const language = useLanguage();
   const now = useNow();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const kinds = useAllKinds();
   const save = useSavePrefs();
   const toggleOffline = useToggleOffline();
@@ -167,7 +167,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const found = hits.map((hit): Item => ({
     id: hit.id,
     group: t.palette.records,
-    icon: (kinds.find((one) => one.kind === hit.kind) ?? plainKind(hit.kind, hit.kind)).icon,
+    icon: (kinds.find((one) => one.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
     side: [t.common.word(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
@@ -193,8 +193,8 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     .filter((kind) => !idle || (kind.inNewMenu !== undefined && kind !== kinds[0]));
   const lists = idle
     ? []
-    : kinds.filter(({ list }) => ![...places, ...innerPlaces].some((place) => sameAddress(place, list)));
-  const createItem = (kind: KnownKind): Item => ({
+    : kinds.filter(({ list }) => ![...navEntries, ...secondaryNavEntries].some((place) => sameAddress(place, list)));
+  const createItem = (kind: ResolvedKind): Item => ({
     id: `new-${kind.kind}`,
     group: t.palette.commands,
     icon: IconPlus,
@@ -260,7 +260,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             },
           },
         ]),
-    ...(idle ? places : [...places, ...innerPlaces]).map((place): Item => ({
+    ...(idle ? navEntries : [...navEntries, ...secondaryNavEntries]).map((place): Item => ({
       id: place.to + formatSearch(place.search ?? {}),
       group: t.palette.places,
       icon: place.icon,
@@ -280,7 +280,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       return {
         id: view.id,
         group: t.palette.places,
-        icon: (kind ?? plainKind('view', view.title)).icon,
+        icon: (kind ?? genericKindConfig('view', view.title)).icon,
         title: view.title,
         side: t.tickets.viewLabel,
         run: go(kind?.list.to ?? '/tickets', { saved: view.id }),

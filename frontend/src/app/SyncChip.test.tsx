@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
-import { chipLook } from './SyncChip';
+import { chipAppearance } from './SyncChip';
 
 const status = (part: Partial<SyncStatus>): SyncStatus => ({
   state: 'up_to_date',
@@ -51,14 +51,16 @@ describe('the sync chip', () => {
     [{ inactive: true, state: 'cut_off', waiting: 2 }, 'bad', 'Account inactive'],
     [{ shutOut: true, state: 'cut_off', decisions: 1 }, 'bad', 'Shut out'],
   ])('with %j is %s and says "%s"', (part, tone, words) => {
-    expect(chipLook(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });
+    expect(chipAppearance(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });
   });
 
   it('reports that the server is not responding', () => {
-    expect(chipLook(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', words: 'Not answering' });
+    expect(chipAppearance(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', words: 'Not answering' });
   });
 
   it('is translated into German', () => {
-    expect(chipLook(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').words).toBe('1 Änderung wartet');
+    expect(chipAppearance(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').words).toBe(
+      '1 Änderung wartet',
+    );
   });
 });

@@ -16,7 +16,7 @@ import type { Arriving, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
-import { clockTime, parseInstant } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { connected } from '@/state/connection';
 import { useLanguage, useText } from '@/state/language';
@@ -25,14 +25,19 @@ import { useToggleOffline } from './useOffline';
 
 type ChipTone = 'quiet' | 'risk' | 'bad';
 
-export interface ChipLook {
+export interface ChipAppearance {
   tone: ChipTone;
   icon: Icon;
   words: string;
 }
 
 /** Chooses the chip's tone, icon and text. Conditions that need action take precedence over the sync state. */
-export function chipLook(t: Catalogue, status: SyncStatus | undefined, isConnected: boolean, since: string): ChipLook {
+export function chipAppearance(
+  t: Catalogue,
+  status: SyncStatus | undefined,
+  isConnected: boolean,
+  since: string,
+): ChipAppearance {
   if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, words: t.frame.chip.unreachable };
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, words: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.shutOut };
@@ -98,7 +103,7 @@ export function SyncChip() {
   const isConnected = useStore(connected);
   const [open, setOpen] = useState(false);
   const since = parseInstant(data?.since);
-  const appearance = chipLook(t, data, isConnected, since === null ? '' : clockTime(since, now, language));
+  const appearance = chipAppearance(t, data, isConnected, since === null ? '' : formatClockTime(since, now, language));
   const ChipIcon = appearance.icon;
   return (
     <Popover opened={open} onChange={setOpen} position="bottom-end" width={320} trapFocus returnFocus>

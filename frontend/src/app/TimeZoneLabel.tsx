@@ -6,7 +6,7 @@ import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
 /** Names the time zone of all days and times on the screen. If the site has none, it links to where one is set. */
-export function ZoneName() {
+export function TimeZoneLabel() {
   const t = useText();
   const { data } = useQuery(queries.setup());
   const name = t.frame.zone(siteZone());

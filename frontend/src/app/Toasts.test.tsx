@@ -2,7 +2,7 @@ import { act, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
 import { toast, toasts } from '@/state/toasts';
-import { program, show, ticket } from '@test/world';
+import { mockApi, renderWithProviders, makeTicket } from '@test/world';
 import { Toasts } from './Toasts';
 
 afterEach(() => {
@@ -12,8 +12,8 @@ afterEach(() => {
 
 it("replaces a new ticket's provisional number with the committed one", async () => {
   let number = '';
-  program({ 'GET /tickets/r1': () => ticket({ number, provisional: 'INC-LYO-~7F3A' }) });
-  const { client } = await show(<Toasts go={() => {}} />);
+  mockApi({ 'GET /tickets/r1': () => makeTicket({ number, provisional: 'INC-LYO-~7F3A' }) });
+  const { client } = await renderWithProviders(<Toasts go={() => {}} />);
   const say = (shownNumber: string) => `${shownNumber} was created.`;
   act(() => {
     toast({ tone: 'good', sentence: say('INC-LYO-~7F3A'), ticket: { id: 'r1', say } });

@@ -1,13 +1,13 @@
 import { Button } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import type { Words } from '@/lib/i18n';
+import type { LocalisedText } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
 import { tourStep } from '@/state/tour';
 import classes from './frame.module.css';
 
-const stops: readonly { to: string; says: Words }[] = [
+const stops: readonly { to: string; says: LocalisedText }[] = [
   {
     to: '/my-work',
     says: {

@@ -9,8 +9,8 @@ import type { KindDetail, LinkList, RecordDetail } from '@/bridge/api.gen';
 import { LanguageContext } from '@/state/language';
 import { KindsContext } from '@/records/kinds';
 import { theme } from '@/ui/theme';
-import { ana, type Asked, field, program, record } from '@test/world';
-import { shownKinds } from './features';
+import { ana, type RecordedRequest, makeField, mockApi, makeRecord } from '@test/world';
+import { kindConfigs } from './features';
 import { newRouter } from './routes';
 
 /** A kind that no feature registers. */
@@ -51,12 +51,12 @@ const hazard: KindDetail = {
 };
 
 const flood: RecordDetail = {
-  ...record(
+  ...makeRecord(
     [
-      field('title', { value: 'Flooded cellar' }),
-      field('description', { type: 'markdown', rule: 'text', value: 'The racks stand there.' }),
-      field('status', { type: 'choice', rule: 'state', value: 'seen', display: 'Seen' }),
-      field('exposure', { label: 'Exposure', type: 'choice', value: 'high', display: 'High' }),
+      makeField('title', { value: 'Flooded cellar' }),
+      makeField('description', { type: 'markdown', rule: 'text', value: 'The racks stand there.' }),
+      makeField('status', { type: 'choice', rule: 'state', value: 'seen', display: 'Seen' }),
+      makeField('exposure', { label: 'Exposure', type: 'choice', value: 'high', display: 'High' }),
     ],
     { id: 'k1', kind: 'hazard', number: 'HAZ-LYO-00007', title: 'Flooded cellar' },
   ),
@@ -97,13 +97,13 @@ const none: LinkList = { links: [], meanings };
 const pump = { id: 'k2', kind: 'hazard', number: 'HAZ-LYO-00008', provisional: '', title: 'Old pump' };
 const linked: LinkList = { links: [{ as: 'relates_to', label: 'relates to', record: pump }], meanings };
 
-let requests: Asked[];
+let requests: RecordedRequest[];
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
   HTMLElement.prototype.scrollTo = () => undefined;
   let links = none;
-  requests = program({
+  requests = mockApi({
     'GET /kinds': { kinds: [hazard] },
     'GET /meta': { sites: [], kinds: [hazard] },
     'GET /me': { person: ana, site: 'LYO', may: {} },
@@ -129,7 +129,7 @@ function open(address: string) {
     <QueryClientProvider client={newQueryClient()}>
       <MantineProvider theme={theme} env="test">
         <LanguageContext value="en">
-          <KindsContext value={shownKinds}>
+          <KindsContext value={kindConfigs}>
             <RouterProvider router={newRouter()} />
           </KindsContext>
         </LanguageContext>

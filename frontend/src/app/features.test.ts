@@ -1,22 +1,22 @@
 import { expect, it } from 'vitest';
 import type { KindDetail, RecordRow } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
-import { chosenColumns, columnsOf, gridOf, smallList } from '@/records/list/columns';
-import { places, screens, shownKinds } from './features';
+import { configuredColumns, columnsOf, computeGridLayout, smallListWidth } from '@/records/list/columns';
+import { navEntries, screens, kindConfigs } from './features';
 
 const duplicates = (all: readonly string[]) => all.filter((one, i) => all.indexOf(one) !== i);
 
 it('no two features register the same route, key or kind', () => {
   expect(duplicates(screens.map((screen) => screen.path))).toEqual([]);
-  expect(duplicates(places.flatMap((place) => place.key ?? []))).toEqual([]);
-  expect(duplicates(shownKinds.map((one) => one.kind))).toEqual([]);
+  expect(duplicates(navEntries.flatMap((place) => place.key ?? []))).toEqual([]);
+  expect(duplicates(kindConfigs.map((one) => one.kind))).toEqual([]);
 });
 
 it('every navigation entry, list, page and form has a screen', () => {
   const paths = screens.map((screen) => screen.path);
   const targets = [
-    ...places.map((place) => place.to),
-    ...shownKinds.flatMap((one) => [one.list.to, one.page, one.form?.to ?? one.list.to]),
+    ...navEntries.map((place) => place.to),
+    ...kindConfigs.flatMap((one) => [one.list.to, one.page, one.form?.to ?? one.list.to]),
   ];
   const fits = (address: string) => (path: string) =>
     new RegExp(`^${path.replaceAll(/\$\w+/g, '[^/]+')}$`).test(address);
@@ -26,7 +26,7 @@ it('every navigation entry, list, page and form has a screen', () => {
 const longWords = 'What somebody wrote down at length, with more words than any column has room for';
 
 it.each(
-  shownKinds
+  kindConfigs
     .filter((one) => one.columns !== undefined)
     .flatMap((one) => (['en', 'de'] as const).map((language) => [one.kind, language, one] as const)),
 )(
@@ -41,7 +41,7 @@ it.each(
       sorts: ['changedAt', 'createdAt'],
     } as unknown as KindDetail;
     const t = textsIn(language);
-    const columns = columnsOf(t, language, detail, chosenColumns(t, language, detail, names));
+    const columns = columnsOf(t, language, detail, configuredColumns(t, language, detail, names));
     const shown = columns.filter((column) => column.shown === true);
     expect(shown.map((column) => column.id)).toEqual(names);
     expect(shown.find((column) => column.id === 'title')?.label).toBe('Name');
@@ -57,6 +57,6 @@ it.each(
       values: Object.fromEntries(names.map((name) => [name, longWords])),
       words: {},
     } as unknown as RecordRow;
-    expect(gridOf(shown, [row]).minWidth).toBeLessThanOrEqual(smallList);
+    expect(computeGridLayout(shown, [row]).minWidth).toBeLessThanOrEqual(smallListWidth);
   },
 );

@@ -11,7 +11,7 @@ import { knowledge } from '@/features/knowledge/feature';
 import { major } from '@/features/major/feature';
 import { meeting } from '@/features/meeting/feature';
 import { connection } from '@/features/connection/feature';
-import { figure } from '@/features/reports/feature';
+import { reporting } from '@/features/reports/feature';
 import { governance } from '@/features/governance/feature';
 import { manual } from '@/features/manual/feature';
 import { monitoring } from '@/features/monitoring/feature';
@@ -29,7 +29,7 @@ import { ticket } from '@/features/ticket/feature';
 import { tickets } from '@/features/tickets/feature';
 import { work } from '@/features/work/feature';
 import type { Feature } from '@/records/feature';
-import { otherScreens } from '@/records/page/screens';
+import { genericScreens } from '@/records/page/screens';
 
 /**
  * All features, in sidebar order. Routes, the sidebar, the New menu, the palette, shortcuts, record links and the importable kinds are
@@ -59,7 +59,7 @@ export const features: readonly Feature[] = [
   catalogue,
   knowledge,
   governance,
-  figure,
+  reporting,
   people,
   sync,
   connection,
@@ -69,7 +69,7 @@ export const features: readonly Feature[] = [
   settings,
 ];
 
-export const places = features.flatMap((feature) => feature.places ?? []);
-export const innerPlaces = features.flatMap((feature) => feature.innerPlaces ?? []);
-export const shownKinds = features.flatMap((feature) => feature.kinds ?? []);
-export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...otherScreens];
+export const navEntries = features.flatMap((feature) => feature.places ?? []);
+export const secondaryNavEntries = features.flatMap((feature) => feature.innerPlaces ?? []);
+export const kindConfigs = features.flatMap((feature) => feature.kinds ?? []);
+export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...genericScreens];

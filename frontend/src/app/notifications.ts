@@ -5,8 +5,8 @@ import { connectionQueries } from '@/bridge/connections';
 import { notify } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
-import { usePathOf } from '@/records/kinds';
-import { untold } from './slaNotifications';
+import { useRecordPath } from '@/records/kinds';
+import { takeUndelivered } from './slaNotifications';
 
 const dayMs = 86_400_000;
 
@@ -17,11 +17,11 @@ const dayMs = 86_400_000;
 export function useNotifications(): void {
   const words = useText().notifications;
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const { data } = useQuery(connectionQueries.notifications());
   useEffect(() => {
     if (data === undefined) return;
-    const fresh = untold(
+    const fresh = takeUndelivered(
       data.news.filter(({ occasion }) => !data.quiet || occasion === 'call_out'),
       Date.now(),
       dayMs,

@@ -2,18 +2,18 @@ import { createRootRoute, createRoute, createRouter, Navigate, redirect, useNavi
 import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { trackNavigation } from '@/state/listMemory';
 import { dismissErrorsOnNavigation } from '@/state/toasts';
-import type { Screen } from '@/records/feature';
-import { ByNumber } from './NumberRedirect';
+import type { ScreenRoute } from '@/records/feature';
+import { NumberRedirect } from './NumberRedirect';
 import { screens } from './features';
 import { Frame } from './Frame';
-import { Crashed, NotFound } from './ErrorScreen';
+import { ErrorScreen, NotFound } from './ErrorScreen';
 
-const root = createRootRoute({ component: Frame, notFoundComponent: NotFound, errorComponent: Crashed });
+const root = createRootRoute({ component: Frame, notFoundComponent: NotFound, errorComponent: ErrorScreen });
 
 const acceptAnySearch = (search: Record<string, unknown>): Record<string, unknown> => search;
 
 /** Creates the route of a screen. The screen is keyed by its path parameters, so that no state carries over from one record to the next. */
-function createScreenRoute({ path, show: Show }: Screen) {
+function createScreenRoute({ path, show: Show }: ScreenRoute) {
   const route = createRoute({
     getParentRoute: () => root,
     path,
@@ -48,7 +48,7 @@ const indexHtml = createRoute({
   component: () => <Navigate to="/my-work" />,
 });
 
-const byNumber = createScreenRoute({ path: '/open/$number', show: ByNumber });
+const byNumber = createScreenRoute({ path: '/open/$number', show: NumberRedirect });
 
 const tree = root.addChildren([home, indexHtml, byNumber, ...screens.map(createScreenRoute)]);
 
@@ -59,7 +59,7 @@ export function newRouter() {
     parseSearch: (text) => parseSearch(text),
     stringifySearch: (search) => formatSearch(search),
     defaultPreload: false,
-    defaultErrorComponent: Crashed,
+    defaultErrorComponent: ErrorScreen,
     defaultNotFoundComponent: NotFound,
   });
   router.subscribe('onBeforeNavigate', ({ fromLocation, toLocation }) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClockNotice } from '@/bridge/api.gen';
-import { untold } from './slaNotifications';
+import { takeUndelivered } from './slaNotifications';
 
 const at = (id: string, when: string): ClockNotice => ({
   id,
@@ -14,7 +14,7 @@ const at = (id: string, when: string): ClockNotice => ({
 it('delivers each SLA notification once and skips old ones', () => {
   const now = Date.parse('2027-01-04T10:00:00Z');
   const notices = [at('a', '2027-01-04T09:50:00Z'), at('b', '2027-01-03T09:50:00Z')];
-  expect(untold(notices, now).map(({ id }) => id)).toEqual(['a']);
-  expect(untold(notices, now)).toEqual([]);
-  expect(untold([...notices, at('c', '2027-01-04T10:00:00Z')], now).map(({ id }) => id)).toEqual(['c']);
+  expect(takeUndelivered(notices, now).map(({ id }) => id)).toEqual(['a']);
+  expect(takeUndelivered(notices, now)).toEqual([]);
+  expect(takeUndelivered([...notices, at('c', '2027-01-04T10:00:00Z')], now).map(({ id }) => id)).toEqual(['c']);
 });

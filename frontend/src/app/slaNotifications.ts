@@ -17,7 +17,7 @@ const isList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((one) => typeof one === 'string');
 
 /** Returns the recent notifications that no tab on this computer has delivered yet, and marks them as delivered. */
-export function untold<T extends Pick<ClockNotice, 'id' | 'at'>>(
+export function takeUndelivered<T extends Pick<ClockNotice, 'id' | 'at'>>(
   notices: readonly T[],
   now: number,
   withinMs = maxAgeMs,
@@ -30,14 +30,14 @@ export function untold<T extends Pick<ClockNotice, 'id' | 'at'>>(
 }
 
 /** Notifies the user once, on any screen, when the SLA of one of their tickets reaches a threshold. My work keeps showing it. */
-export function useClockNotices(): void {
+export function useSlaNotifications(): void {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data;
   const { data: wanted, isPending } = useQuery(connectionQueries.notifications());
   useEffect(() => {
     if (isPending || wanted?.quiet === true) return;
     const off = wanted?.wishes.off ?? [];
-    const [first, ...others] = untold(notices ?? [], Date.now());
+    const [first, ...others] = takeUndelivered(notices ?? [], Date.now());
     if (first === undefined) return;
     const { record } = first;
     const [title, body] =

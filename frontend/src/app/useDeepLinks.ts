@@ -4,7 +4,7 @@ import { onWindowEvent, takeDeepLink } from '@/bridge/window';
 import { toastError } from '@/state/toasts';
 
 /** Navigates to the deep link with which the app was launched, both at startup and on later launches. */
-export function useLinks(): void {
+export function useDeepLinks(): void {
   const navigate = useNavigate();
   useEffect(() => {
     const follow = () => {

@@ -1,5 +1,5 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { burst } from '@/lib/batch';
+import { createBatcher } from '@/lib/batch';
 import type { ChangeEvent } from './api.gen';
 import { type QueryKey, keys } from './keys';
 import { isTicketKind } from './ticketKinds';
@@ -58,7 +58,7 @@ export function refetchOnChange(
   client: QueryClient,
   feed: { subscribe(listener: (c: ChangeEvent) => void): () => void },
 ): () => void {
-  const batch = burst<ChangeEvent>(debounceMs, (changes) => {
+  const batch = createBatcher<ChangeEvent>(debounceMs, (changes) => {
     for (const queryKey of keysToInvalidate(changes)) refetch(client, queryKey);
   });
   const stop = feed.subscribe((change) => {

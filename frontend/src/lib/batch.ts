@@ -1,5 +1,5 @@
 /** Collects the items added within `delayMs` and flushes them together. `close` discards pending items. */
-export function burst<T>(delayMs: number, flush: (items: T[]) => void): { add(item: T): void; close(): void } {
+export function createBatcher<T>(delayMs: number, flush: (items: T[]) => void): { add(item: T): void; close(): void } {
   let items: T[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;
   return {

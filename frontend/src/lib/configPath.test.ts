@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { configPath } from './configPath';
+import { normaliseConfigPath } from './configPath';
 
 it.each([
   ['replies/Ask back', 'replies/ask-back.yaml'],
@@ -12,5 +12,5 @@ it.each([
   ['replies/', 'replies/'],
   ['', ''],
 ])('%s becomes %s', (typed, path) => {
-  expect(configPath(typed)).toBe(path);
+  expect(normaliseConfigPath(typed)).toBe(path);
 });

@@ -4,7 +4,7 @@ const folders = /^(?:[a-z0-9_-]+\/)*/;
  * Normalises a typed configuration path: "replies/Ask back" becomes replies/ask-back.yaml. Workflows of kinds other than tickets go in
  * workflows/kinds/.
  */
-export function configPath(typed: string): string {
+export function normaliseConfigPath(typed: string): string {
   const path = typed
     .trim()
     .toLowerCase()

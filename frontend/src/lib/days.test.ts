@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dayOf, isDay, mondayOf, onDay, plusDays, plusMonths, shownDays } from './days';
+import { dayOf, isDay, mondayOf, withDay, plusDays, plusMonths, calendarRange } from './days';
 
 it('adds days across months, leap years and daylight saving changes', () => {
   expect(plusDays('2028-02-28', 2)).toBe('2028-03-01');
@@ -10,14 +10,14 @@ it('adds days across months, leap years and daylight saving changes', () => {
 
 it('shows whole weeks from Monday', () => {
   expect(mondayOf('2026-12-20')).toBe('2026-12-14');
-  expect(shownDays('2026-12-20', 'week')).toEqual({ first: '2026-12-14', count: 7 });
-  expect(shownDays('2026-12-20', 'month')).toEqual({ first: '2026-11-30', count: 35 });
-  expect(shownDays('2027-02-10', 'month')).toEqual({ first: '2027-02-01', count: 28 });
-  expect(shownDays('2026-08-01', 'month')).toEqual({ first: '2026-07-27', count: 42 });
+  expect(calendarRange('2026-12-20', 'week')).toEqual({ first: '2026-12-14', count: 7 });
+  expect(calendarRange('2026-12-20', 'month')).toEqual({ first: '2026-11-30', count: 35 });
+  expect(calendarRange('2027-02-10', 'month')).toEqual({ first: '2027-02-01', count: 28 });
+  expect(calendarRange('2026-08-01', 'month')).toEqual({ first: '2026-07-27', count: 42 });
 });
 
 it('keeps the time of day when something moves to another day', () => {
-  const moved = onDay(new Date(2026, 2, 28, 14, 30), '2026-03-29');
+  const moved = withDay(new Date(2026, 2, 28, 14, 30), '2026-03-29');
   expect([dayOf(moved), moved.getHours(), moved.getMinutes()]).toEqual(['2026-03-29', 14, 30]);
 });
 

@@ -31,7 +31,7 @@ export function plusMonths(day: string, months: number): string {
 export const mondayOf = (day: string): string => plusDays(day, -((asUtc(day).getUTCDay() + 6) % 7));
 
 /** Returns the range of days that a calendar shows: one week, or the whole weeks that cover a month. */
-export function shownDays(day: string, span: 'month' | 'week'): { first: string; count: number } {
+export function calendarRange(day: string, span: 'month' | 'week'): { first: string; count: number } {
   if (span === 'week') return { first: mondayOf(day), count: 7 };
   const first = mondayOf(plusMonths(day, 0));
   const weeks = Math.ceil((asUtc(plusMonths(day, 1)).getTime() - asUtc(first).getTime()) / (7 * dayMs));
@@ -39,10 +39,10 @@ export function shownDays(day: string, span: 'month' | 'week'): { first: string;
 }
 
 /** Moves an instant to another day, keeping its time of day in the site's zone. */
-export function onDay(at: Date, day: string): Date {
+export function withDay(at: Date, day: string): Date {
   return instantOnClock(new Date(day + wallClock(at).toISOString().slice(10)));
 }
 
 /** Formats a calendar day with the given Intl options. */
-export const dayWords = (day: string, language: string, options: Intl.DateTimeFormatOptions): string =>
+export const formatCalendarDay = (day: string, language: string, options: Intl.DateTimeFormatOptions): string =>
   asUtc(day).toLocaleDateString(language, { ...options, timeZone: 'UTC' });

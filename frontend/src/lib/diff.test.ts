@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { beside, type DiffedLine, stretches, tally, toldApart } from './diff';
+import { pairLines, type DiffedLine, splitIntoHunks, countDiffLines, distinguishingLabels } from './diff';
 
 const lines = (text: string): DiffedLine[] =>
   text.split('\n').map((line) => ({ op: line.slice(0, 1) as DiffedLine['op'], text: line.slice(1) }));
@@ -7,7 +7,7 @@ const kept = (n: number) => Array.from({ length: n }, (_, i) => ` line ${String(
 
 describe('pairLines', () => {
   it('pairs removed lines with the lines that replace them', () => {
-    const pairs = beside(lines(' a\n-b\n-c\n+B\n d\n+e'));
+    const pairs = pairLines(lines(' a\n-b\n-c\n+B\n d\n+e'));
     expect(pairs.map(({ left, right }) => [left?.text, right?.text])).toEqual([
       ['a', 'a'],
       ['b', 'B'],
@@ -17,14 +17,14 @@ describe('pairLines', () => {
     ]);
   });
   it('returns no pairs for an empty diff', () => {
-    expect(beside([])).toEqual([]);
+    expect(pairLines([])).toEqual([]);
   });
 });
 
 describe('splitIntoHunks', () => {
   it('folds lines far from a difference and loses none', () => {
     const all = lines(`${kept(10)}\n-x\n+y\n${kept(12)}`);
-    const cut = stretches(all);
+    const cut = splitIntoHunks(all);
     expect(cut.map((one) => [one.folded, one.lines.length])).toEqual([
       [true, 7],
       [false, 8],
@@ -33,13 +33,13 @@ describe('splitIntoHunks', () => {
     expect(cut.flatMap((one) => one.lines)).toEqual(all);
   });
   it('does not fold short runs', () => {
-    expect(stretches(lines(`${kept(5)}\n+x`)).every((one) => !one.folded)).toBe(true);
+    expect(splitIntoHunks(lines(`${kept(5)}\n+x`)).every((one) => !one.folded)).toBe(true);
   });
 });
 
 describe('countDiffLines', () => {
   it('counts both sides', () => {
-    expect(tally(lines('-a\n+b\n+c\n d'))).toEqual({ added: 2, removed: 1 });
+    expect(countDiffLines(lines('-a\n+b\n+c\n d'))).toEqual({ added: 2, removed: 1 });
   });
 });
 
@@ -61,6 +61,6 @@ describe('distinguishingLabels', () => {
     ],
     ['a short text beside a long one', ['Empty', `${start}blank${end}`], ['Empty', 'The printer on the second fl…']],
   ])('%s', (_what, texts, want) => {
-    expect(toldApart(texts, 28)).toEqual(want);
+    expect(distinguishingLabels(texts, 28)).toEqual(want);
   });
 });

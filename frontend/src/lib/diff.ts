@@ -1,4 +1,4 @@
-import { shortened } from './truncate';
+import { truncate } from './truncate';
 
 /** One line of a diff: unchanged, added or removed, with its line number on each side that has it. */
 export interface DiffedLine {
@@ -8,14 +8,14 @@ export interface DiffedLine {
   text: string;
 }
 
-export interface Pair<L> {
+export interface LinePair<L> {
   left: L | null;
   right: L | null;
 }
 
 /** Arranges a diff side by side, pairing removed lines with the lines that replace them. */
-export function beside<L extends DiffedLine>(lines: readonly L[]): Pair<L>[] {
-  const pairs: Pair<L>[] = [];
+export function pairLines<L extends DiffedLine>(lines: readonly L[]): LinePair<L>[] {
+  const pairs: LinePair<L>[] = [];
   let removed: L[] = [];
   let added: L[] = [];
   const flush = () => {
@@ -36,7 +36,7 @@ export function beside<L extends DiffedLine>(lines: readonly L[]): Pair<L>[] {
   return pairs;
 }
 
-export interface Stretch<L> {
+export interface DiffHunk<L> {
   /** the lines are unchanged, far from any difference and numerous enough to fold */
   folded: boolean;
   lines: L[];
@@ -45,13 +45,13 @@ export interface Stretch<L> {
 const foldMin = 4;
 
 /** Splits a diff into hunks within `context` lines of a difference and the unchanged runs between them, which may be folded. */
-export function stretches<L extends DiffedLine>(lines: readonly L[], context = 3): Stretch<L>[] {
+export function splitIntoHunks<L extends DiffedLine>(lines: readonly L[], context = 3): DiffHunk<L>[] {
   const near = new Set<number>();
   lines.forEach((line, i) => {
     if (line.op === ' ') return;
     for (let at = i - context; at <= i + context; at++) near.add(at);
   });
-  const found: Stretch<L>[] = [];
+  const found: DiffHunk<L>[] = [];
   lines.forEach((line, i) => {
     const folded = !near.has(i);
     const last = found.at(-1);
@@ -62,7 +62,7 @@ export function stretches<L extends DiffedLine>(lines: readonly L[], context = 3
 }
 
 /** How many lines were added and removed. */
-export function tally(lines: readonly DiffedLine[]): { added: number; removed: number } {
+export function countDiffLines(lines: readonly DiffedLine[]): { added: number; removed: number } {
   return { added: lines.filter((one) => one.op === '+').length, removed: lines.filter((one) => one.op === '-').length };
 }
 
@@ -82,13 +82,13 @@ function trimCommonAffixes(parts: readonly (readonly string[])[], max: number): 
       .slice(start, one.length - end)
       .join('')
       .trim();
-    return `${start > 0 ? '…' : ''}${shortened(middle, max)}${end > 0 && middle.length <= max ? '…' : ''}`;
+    return `${start > 0 ? '…' : ''}${truncate(middle, max)}${end > 0 && middle.length <= max ? '…' : ''}`;
   });
 }
 
 /** Returns short labels that tell texts apart: the texts themselves if all are short, otherwise the parts that differ. */
-export function toldApart(texts: readonly string[], max: number): string[] {
-  const whole = texts.map((text) => shortened(text, max));
+export function distinguishingLabels(texts: readonly string[], max: number): string[] {
+  const whole = texts.map((text) => truncate(text, max));
   if (whole.every((text, i) => text === texts[i])) return whole;
   const byWords = trimCommonAffixes(
     texts.map((text) => text.split(/(?<=\s)(?=\S)/)),

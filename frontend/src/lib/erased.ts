@@ -1,2 +1,2 @@
 /** Reports whether a value is the server's placeholder for erased content. */
-export const wasRemoved = (value: unknown): boolean => value === '[removed]';
+export const isErased = (value: unknown): boolean => value === '[removed]';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { gistOf } from './excerpt';
+import { messageExcerpt } from './excerpt';
 
 it.each([
   ['Hello Ana,\n\nplease restart\nthe computer.\n\nBen', 'please restart the computer. Ben'],
@@ -8,5 +8,5 @@ it.each([
   ['Hello Ana,', 'Hello Ana,'],
   ['', ''],
 ])('excerpts %j as %j', (letter, gist) => {
-  expect(gistOf(letter)).toBe(gist);
+  expect(messageExcerpt(letter)).toBe(gist);
 });

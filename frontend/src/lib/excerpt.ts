@@ -1,7 +1,7 @@
 const salutationMax = 60;
 
 /** Returns a message as one line without its salutation, which is the same in every message. */
-export function gistOf(message: string): string {
+export function messageExcerpt(message: string): string {
   const paragraphs = message
     .split(/\n\s*\n/)
     .map((one) => one.replace(/\s+/g, ' ').trim())

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileShare, fileSize, screenshotName } from './fileSize';
+import { formatFileProgress, formatFileSize, screenshotName } from './fileSize';
 
 describe('formatFileSize', () => {
   it.each([
@@ -10,10 +10,10 @@ describe('formatFileSize', () => {
     [199_600_000, '200 MB'],
     [1_073_741_824, '1.1 GB'],
   ])('%i bytes', (bytes, text) => {
-    expect(fileSize(bytes, 'en')).toBe(text);
+    expect(formatFileSize(bytes, 'en')).toBe(text);
   });
   it("uses the language's number format", () => {
-    expect(fileSize(2_140_000, 'de')).toBe('2,1 MB');
+    expect(formatFileSize(2_140_000, 'de')).toBe('2,1 MB');
   });
 });
 
@@ -23,7 +23,7 @@ describe('formatFileProgress', () => {
     [0, 812, ['0', '812 B']],
     [40_000, 8_000_000, ['0', '8 MB']],
   ])('%i of %i', (part, whole, texts) => {
-    expect(fileShare(part, whole, 'en')).toEqual(texts);
+    expect(formatFileProgress(part, whole, 'en')).toEqual(texts);
   });
 });
 

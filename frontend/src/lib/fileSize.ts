@@ -1,7 +1,7 @@
 const units = ['B', 'kB', 'MB', 'GB'] as const;
 
 /** Formats a size in decimal units: 812 B, 2.1 MB, 200 MB. */
-export function fileSize(bytes: number, language: string): string {
+export function formatFileSize(bytes: number, language: string): string {
   const step = Math.min(units.length - 1, bytes < 1 ? 0 : Math.floor(Math.log10(bytes) / 3));
   const amount = bytes / 1000 ** step;
   const digits = step > 0 && amount < 10 ? 1 : 0;
@@ -9,8 +9,8 @@ export function fileSize(bytes: number, language: string): string {
 }
 
 /** Formats the two halves of "2.1 of 8 MB", both in the unit of the total. */
-export function fileShare(part: number, whole: number, language: string): [part: string, whole: string] {
-  const text = fileSize(whole, language);
+export function formatFileProgress(part: number, whole: number, language: string): [part: string, whole: string] {
+  const text = formatFileSize(whole, language);
   const unit = text.slice(text.lastIndexOf(' ') + 1);
   const step = Math.max(
     0,

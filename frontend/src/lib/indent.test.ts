@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { indent, outdent, startOfLine, type TextEdit } from './indent';
+import { indent, outdent, lineRange, type TextEdit } from './indent';
 
 const applied = (text: string, edit: TextEdit) => text.slice(0, edit.from) + edit.text + text.slice(edit.to);
 
@@ -36,6 +36,6 @@ describe('lineRange', () => {
     [9, [4, 7]],
     [0, [0, 3]],
   ])('finds line %i', (line, range) => {
-    expect(startOfLine('one\ntwo', line)).toEqual(range);
+    expect(lineRange('one\ntwo', line)).toEqual(range);
   });
 });

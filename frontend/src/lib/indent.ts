@@ -10,7 +10,7 @@ export interface TextEdit {
 const step = '  ';
 
 /** Returns the start and end offsets of a line, counted from 1. Numbers past the end select the last line. */
-export function startOfLine(text: string, line: number): [number, number] {
+export function lineRange(text: string, line: number): [number, number] {
   const lines = text.split('\n');
   const at = Math.max(0, Math.min(line - 1, lines.length - 1));
   const from = lines.slice(0, at).reduce((sum, one) => sum + one.length + 1, 0);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { toBase64 } from './base64';
-import { burst } from './batch';
-import { byFolder } from './folders';
+import { createBatcher } from './batch';
+import { groupByFolder } from './folders';
 import { groupRuns } from './groups';
 import { newId } from './ids';
 import { readStored, readStoredJson, storedKeys, writeStored, writeStoredJson } from './storage';
@@ -32,7 +32,7 @@ describe('createBatcher', () => {
 
   it('flushes the items added within the delay together', () => {
     const seen: number[][] = [];
-    const batcher = burst<number>(30, (items) => {
+    const batcher = createBatcher<number>(30, (items) => {
       seen.push(items);
     });
     batcher.add(1);
@@ -47,7 +47,7 @@ describe('createBatcher', () => {
 
   it('discards pending items when closed', () => {
     const flush = vi.fn();
-    const batcher = burst<number>(30, flush);
+    const batcher = createBatcher<number>(30, flush);
     batcher.add(1);
     batcher.close();
     vi.advanceTimersByTime(100);
@@ -103,7 +103,7 @@ describe('small helpers', () => {
   });
 
   it('sorts files by folder', () => {
-    const found = byFolder([
+    const found = groupByFolder([
       { path: 'a.yaml' },
       { path: 'sla/x.yaml' },
       { path: 'b.yaml' },

@@ -4,7 +4,7 @@ const durationPattern = new RegExp(
 );
 
 /** Parses a duration such as "90", "1h30", "1:30", "1,5 Std" or "2 days" into minutes. Returns null for anything else. */
-export function typedMinutes(typed: string): number | null {
+export function parseMinutes(typed: string): number | null {
   const [all = '', days = '0', hours = '0', minutes = '0'] =
     durationPattern.exec(typed.toLowerCase().replace(/\s/g, '')) ?? [];
   const read = (text: string) => Number(text.replace(',', '.'));

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { dayMeant } from './dateOnly';
-import { amountText, parseAmount } from './money';
-import { dayText, namedDay } from './time';
+import { storedDateToInstant } from './dateOnly';
+import { formatAmount, parseAmount } from './money';
+import { formatDate, formatIsoDay } from './time';
 
 it('formats amounts for the language', () => {
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
-  expect(plain(amountText(124900, 'en'))).toBe('1,249.00');
-  expect(plain(amountText(124900, 'de'))).toBe('1.249,00');
-  expect(plain(amountText(124900, 'de', 'EUR'))).toBe('1.249,00 €');
-  expect(plain(amountText(-5, 'en', 'EUR'))).toBe('-€0.05');
-  expect(plain(amountText(100, 'en', 'points'))).toBe('1.00');
+  expect(plain(formatAmount(124900, 'en'))).toBe('1,249.00');
+  expect(plain(formatAmount(124900, 'de'))).toBe('1.249,00');
+  expect(plain(formatAmount(124900, 'de', 'EUR'))).toBe('1.249,00 €');
+  expect(plain(formatAmount(-5, 'en', 'EUR'))).toBe('-€0.05');
+  expect(plain(formatAmount(100, 'en', 'points'))).toBe('1.00');
 });
 
 it.each([
@@ -45,16 +45,16 @@ it.each([
 it('reads back every amount that it writes', () => {
   for (const language of ['en', 'de'])
     for (let cents = -7; Math.abs(cents) < 1e14; cents = cents * -3 + 1)
-      expect(parseAmount(amountText(cents, language), language)).toBe(cents);
+      expect(parseAmount(formatAmount(cents, language), language)).toBe(cents);
 });
 
 it('reads midnight in another zone as the intended day', () => {
   const midnight = new Date(2026, 11, 31);
   for (const hours of [-13, -1, 0, 1, 10]) {
     const elsewhere = new Date(Date.UTC(2026, 11, 31) + hours * 3_600_000);
-    expect(dayMeant(elsewhere)).toEqual(midnight);
+    expect(storedDateToInstant(elsewhere)).toEqual(midnight);
   }
-  expect(dayText(midnight, 'de')).toBe('31.12.2026');
-  expect(namedDay('2026-12-31', 'de')).toBe('31.12.2026');
-  expect(namedDay('', 'de')).toBe('');
+  expect(formatDate(midnight, 'de')).toBe('31.12.2026');
+  expect(formatIsoDay('2026-12-31', 'de')).toBe('31.12.2026');
+  expect(formatIsoDay('', 'de')).toBe('');
 });

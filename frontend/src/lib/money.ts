@@ -4,7 +4,7 @@ import { parseNumber } from './numbers';
 export const moneyScale = 100;
 
 /** Formats an amount in hundredths for a language, such as 1,249.00 or 1.249,00, with the currency if one is given. */
-export function amountText(cents: number, language: string, currency = ''): string {
+export function formatAmount(cents: number, language: string, currency = ''): string {
   const options = { minimumFractionDigits: 2, maximumFractionDigits: 2 };
   const amount = cents / moneyScale;
   if (!/^[A-Z]{3}$/.test(currency)) return amount.toLocaleString(language, options);

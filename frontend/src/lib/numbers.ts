@@ -37,5 +37,5 @@ export const formatNumber = (count: number, language: string, decimals: number):
 export const rateField = 'unit_worth';
 
 /** Writes a stored exchange rate with the language's decimal separator. */
-export const rateText = (stored: string, language: string): string =>
+export const formatExchangeRate = (stored: string, language: string): string =>
   stored.replace(/[.,]/, decimalSeparatorOf(language));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { unmarked } from './plainText';
+import { markdownToPlainText } from './plainText';
 
 it.each([
   ['Raised to **60 s** on the _gateway_.', 'Raised to 60 s on the gateway.'],
@@ -10,5 +10,5 @@ it.each([
   ['snake_case_name, 3 * 4 * 5, **open, - no list', 'snake_case_name, 3 * 4 * 5, **open, - no list'],
   ['\\_\\_init\\_\\_.py prints 2\\*3\\*4\n5\\. five `a\\.b`', '__init__.py prints 2*3*4 5. five a\\.b'],
 ])('%j is read as %j', (markdown, words) => {
-  expect(unmarked(markdown)).toBe(words);
+  expect(markdownToPlainText(markdown)).toBe(words);
 });

@@ -15,7 +15,7 @@ const escapeOrCode = /^```[^]*?^```|`[^`\n]+`|\\([!-/:-@[-`{-~])/gm;
 const placeholders = 0xe000;
 
 /** Strips Markdown syntax and returns the text on one line. */
-export function unmarked(markdown: string): string {
+export function markdownToPlainText(markdown: string): string {
   const hidden = markdown.replace(escapeOrCode, (match, character?: string) =>
     character === undefined ? match : String.fromCharCode(placeholders + character.charCodeAt(0)),
   );

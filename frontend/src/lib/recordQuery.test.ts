@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import {
-  isPlain,
-  isSame,
+  isUnmodifiedQuery,
+  isSameQuery,
   nextSort,
   readRecordQuery,
   recordParams,
   recordRequest,
-  type Start,
+  type ListDefaults,
   withFilter,
 } from './recordQuery';
 import { formatSearch, parseSearch } from './search';
@@ -28,17 +28,19 @@ it('survives a round trip through the URL, including optional parameters', () =>
 
 it('equals a saved view until it is modified, regardless of the calendar position', () => {
   const saved = readRecordQuery({ filter: ['status:new', 'team:t1'], saved: 'v1' });
-  expect(isSame({ ...readRecordQuery({ filter: ['team:t1', 'status:new'] }), at: '2026-12-01' }, saved)).toBe(true);
-  expect(isSame(withFilter(saved, 'team', []), saved)).toBe(false);
-  expect(isPlain(readRecordQuery({ saved: 'v1', at: '2026-12-01' }))).toBe(true);
-  expect(isPlain(saved)).toBe(false);
+  expect(isSameQuery({ ...readRecordQuery({ filter: ['team:t1', 'status:new'] }), at: '2026-12-01' }, saved)).toBe(
+    true,
+  );
+  expect(isSameQuery(withFilter(saved, 'team', []), saved)).toBe(false);
+  expect(isUnmodifiedQuery(readRecordQuery({ saved: 'v1', at: '2026-12-01' }))).toBe(true);
+  expect(isUnmodifiedQuery(saved)).toBe(false);
 });
 
 it("puts only the differences from the list's defaults in the URL", () => {
-  const start: Start = { view: 'all', sort: 'title', as: 'cards' };
+  const start: ListDefaults = { view: 'all', sort: 'title', as: 'cards' };
   const opened = readRecordQuery({}, {}, start);
   expect(opened).toEqual({ ...start, q: '', filters: {} });
-  expect(isPlain(opened, start)).toBe(true);
+  expect(isUnmodifiedQuery(opened, start)).toBe(true);
   expect(recordParams(opened, {}, start)).toEqual({});
   const { as: _as, ...listed } = opened;
   const params = recordParams({ ...listed, sort: '-changedAt', view: 'open' }, {}, start);

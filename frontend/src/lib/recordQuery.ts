@@ -1,22 +1,22 @@
-import { formatSearch, wordOf, wordsOf } from './search';
+import { formatSearch, firstParam, allParams } from './search';
 
 /** The built-in views, which narrow a list before any filter applies. */
-export const standingViews = ['open', 'all', 'mine', 'team', 'overdue', 'unassigned', 'pending', 'conflicts'] as const;
-export type StandingView = (typeof standingViews)[number];
+export const builtInViews = ['open', 'all', 'mine', 'team', 'overdue', 'unassigned', 'pending', 'conflicts'] as const;
+export type BuiltInView = (typeof builtInViews)[number];
 
 const layouts = ['board', 'calendar', 'cards'] as const;
-export type Shape = (typeof layouts)[number];
+export type ListLayout = (typeof layouts)[number];
 
 /** The state of a record list, as it is stored in the URL. */
 export interface RecordQuery {
-  view: StandingView;
+  view: BuiltInView;
   q: string;
   /** the column to sort by, prefixed with "-" for descending order */
   sort: string;
   /** the accepted values of each field; a record must have one of them */
   filters: Readonly<Partial<Record<string, string[]>>>;
   /** the layout, if it is not a table */
-  as?: Shape;
+  as?: ListLayout;
   /** the field that defines a board's columns or a calendar's dates */
   by?: string;
   /** the field by which a table is grouped */
@@ -35,66 +35,66 @@ export const noView = '-';
 export const defaultSort = '-changedAt';
 
 /** A list's initial view, sort order and layout. The URL holds only the differences from these. */
-export type Start = Pick<RecordQuery, 'view' | 'sort' | 'as'>;
-export const usualStart: Start = { view: 'open', sort: defaultSort };
+export type ListDefaults = Pick<RecordQuery, 'view' | 'sort' | 'as'>;
+export const standardListDefaults: ListDefaults = { view: 'open', sort: defaultSort };
 
 /** Maps dedicated URL parameters to the fields that they filter. All other filters use `filter=field:value`. */
-export type OwnParams = Readonly<Record<string, string>>;
+export type FilterParams = Readonly<Record<string, string>>;
 
 const stringParams = ['by', 'group', 'saved', 'at'] as const;
 
 /** Parses a list query from URL parameters. Invalid values fall back to the defaults. */
 export function readRecordQuery(
   params: Record<string, unknown>,
-  own: OwnParams = {},
-  start: Start = usualStart,
+  own: FilterParams = {},
+  start: ListDefaults = standardListDefaults,
 ): RecordQuery {
-  const view = wordOf(params['view']);
+  const view = firstParam(params['view']);
   const filters: Record<string, string[]> = {};
   for (const [param, field] of Object.entries(own)) {
-    const keys = wordsOf(params[param]);
+    const keys = allParams(params[param]);
     if (keys.length > 0) filters[field] = keys;
   }
-  for (const written of wordsOf(params['filter'])) {
+  for (const written of allParams(params['filter'])) {
     const colon = written.indexOf(':');
     if (colon < 1 || colon === written.length - 1) continue;
     const field = written.slice(0, colon);
     filters[field] = [...(filters[field] ?? []), written.slice(colon + 1)];
   }
-  const as = wordOf(params['as']) === '' ? start.as : layouts.find((one) => one === params['as']);
-  const columns = wordOf(params['columns']).split(' ').filter(Boolean);
+  const as = firstParam(params['as']) === '' ? start.as : layouts.find((one) => one === params['as']);
+  const columns = firstParam(params['columns']).split(' ').filter(Boolean);
   const words: Partial<Record<(typeof stringParams)[number], string>> = {};
   for (const name of stringParams) {
-    const word = wordOf(params[name]);
+    const word = firstParam(params[name]);
     if (word !== '') words[name] = word;
   }
   return {
-    view: standingViews.find((one) => one === view) ?? start.view,
-    q: wordOf(params['q']),
-    sort: wordOf(params['sort']) || start.sort,
+    view: builtInViews.find((one) => one === view) ?? start.view,
+    q: firstParam(params['q']),
+    sort: firstParam(params['sort']) || start.sort,
     filters,
     ...(as === undefined ? {} : { as }),
     ...(columns.length === 0 ? {} : { columns }),
-    ...(wordOf(params['span']) === 'week' ? { span: 'week' } : {}),
+    ...(firstParam(params['span']) === 'week' ? { span: 'week' } : {}),
     ...words,
   };
 }
 
 /** Resets a query to the list's defaults, keeping the calendar position. */
-export function untouched({ at, span }: RecordQuery, start: Start = usualStart): RecordQuery {
+export function resetQuery({ at, span }: RecordQuery, start: ListDefaults = standardListDefaults): RecordQuery {
   const place = { ...(at === undefined ? {} : { at }), ...(span === undefined ? {} : { span }) };
   return { ...start, q: '', filters: {}, ...place };
 }
 
 /** Reports whether a query adds nothing to the list's defaults or to the saved view that it names. */
-export function isPlain(query: RecordQuery, start: Start = usualStart): boolean {
+export function isUnmodifiedQuery(query: RecordQuery, start: ListDefaults = standardListDefaults): boolean {
   const { view, q, sort, filters, as, by, group, columns } = query;
   const bare = view === start.view && q === '' && sort === start.sort && Object.keys(filters).length === 0;
   return bare && as === start.as && [by, group, columns].every((one) => one === undefined);
 }
 
 /** Reports whether two queries are equivalent, ignoring the saved view ID and the calendar position. */
-export function isSame(a: RecordQuery, b: RecordQuery): boolean {
+export function isSameQuery(a: RecordQuery, b: RecordQuery): boolean {
   const serialise = ({ saved: _saved, at: _at, span: _span, ...query }: RecordQuery) =>
     formatSearch(
       Object.fromEntries(Object.entries(recordParams(query)).map(([name, value]) => [name, [value].flat().sort()])),
@@ -106,8 +106,8 @@ export function isSame(a: RecordQuery, b: RecordQuery): boolean {
 /** Returns the URL parameters of a query, omitting defaults. */
 export function recordParams(
   query: RecordQuery,
-  own: OwnParams = {},
-  start: Start = usualStart,
+  own: FilterParams = {},
+  start: ListDefaults = standardListDefaults,
 ): Record<string, string | string[]> {
   const params: Record<string, string | string[]> = {
     ...(query.view === start.view ? {} : { view: query.view }),
@@ -126,18 +126,18 @@ export function recordParams(
     if (param !== undefined) params[param] = keys ?? [];
     else others[field] = keys ?? [];
   }
-  const written = filtersWritten(others);
+  const written = serialiseFilters(others);
   return written.length === 0 ? params : { ...params, filter: written };
 }
 
 /** Serialises filters as "field:value" strings, the form used by the API and in URLs. */
-export function filtersWritten(filters: RecordQuery['filters']): string[] {
+export function serialiseFilters(filters: RecordQuery['filters']): string[] {
   return Object.entries(filters).flatMap(([field, keys]) => (keys ?? []).map((key) => `${field}:${key}`));
 }
 
 /** Returns the API request parameters of a query. */
 export function recordRequest({ view, q, sort, filters, group }: RecordQuery): Record<string, string | string[]> {
-  const filter = filtersWritten(filters);
+  const filter = serialiseFilters(filters);
   return {
     view,
     sort,

@@ -25,13 +25,13 @@ export function formatSearch(params: Record<string, unknown>): string {
 }
 
 /** Returns a parameter's first value, or "" if it is not a string. */
-export function wordOf(value: unknown): string {
-  if (Array.isArray(value)) return wordOf(value[0]);
+export function firstParam(value: unknown): string {
+  if (Array.isArray(value)) return firstParam(value[0]);
   return typeof value === 'string' ? value : '';
 }
 
 /** Returns all non-empty string values of a parameter. */
-export function wordsOf(value: unknown): string[] {
+export function allParams(value: unknown): string[] {
   if (Array.isArray(value)) return value.filter((one): one is string => typeof one === 'string' && one !== '');
   return typeof value === 'string' && value !== '' ? [value] : [];
 }

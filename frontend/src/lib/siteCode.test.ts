@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { followingCode, siteCode, siteCodeFor } from './siteCode';
+import { updateSuggestedCode, siteCodePattern, suggestSiteCode } from './siteCode';
 
 it.each([
   ['LYO', true],
@@ -9,7 +9,7 @@ it.each([
   ['LYONPARIS', false],
   ['lyo', false],
 ])('validates the code %s: %s', (code, good) => {
-  expect(siteCode.test(code)).toBe(good);
+  expect(siteCodePattern.test(code)).toBe(good);
 });
 
 it.each([
@@ -24,11 +24,11 @@ it.each([
   ['L', ''],
   ['', ''],
 ])('suggests for %s the code %s', (name, code) => {
-  expect(siteCodeFor(name)).toBe(code);
+  expect(suggestSiteCode(name)).toBe(code);
 });
 
 it('follows the name until the user types a code', () => {
-  expect(followingCode('', '', 'Lyon')).toBe('LYO');
-  expect(followingCode('LYO', 'Lyon', 'Paris')).toBe('PAR');
-  expect(followingCode('CDG', 'Lyon', 'Paris')).toBe('CDG');
+  expect(updateSuggestedCode('', '', 'Lyon')).toBe('LYO');
+  expect(updateSuggestedCode('LYO', 'Lyon', 'Paris')).toBe('PAR');
+  expect(updateSuggestedCode('CDG', 'Lyon', 'Paris')).toBe('CDG');
 });

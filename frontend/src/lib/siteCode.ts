@@ -1,5 +1,5 @@
 /** The format of a site code, which is part of ticket numbers. */
-export const siteCode = /^[A-Z][A-Z0-9]{1,5}$/;
+export const siteCodePattern = /^[A-Z][A-Z0-9]{1,5}$/;
 
 /** Words that are common in site names and do not distinguish sites. */
 const stopWords = new Set(
@@ -19,16 +19,16 @@ function toUpperAscii(word: string): string {
 }
 
 /** Suggests a code for a site name, such as LYO for "Lyon branch office". Returns "" if the name has no usable letters. */
-export function siteCodeFor(name: string): string {
+export function suggestSiteCode(name: string): string {
   const words = name.split(/[\s,.()/-]+/).map(toUpperAscii);
   const distinctive = words.filter((word) => word !== '' && !stopWords.has(word));
   const letters = (distinctive.length > 0 ? distinctive : words).join('').replace(/^[0-9]+/, '');
   const [first = ''] = distinctive.filter((word) => /^[A-Z]..?/.test(word) && word.length > 2);
   const code = (first === '' ? letters : first).slice(0, 3);
-  return siteCode.test(code) ? code : '';
+  return siteCodePattern.test(code) ? code : '';
 }
 
 /** Returns the code after the site name has changed. A suggested code follows the name; a code that the user typed is kept. */
-export function followingCode(code: string, former: string, name: string): string {
-  return code === '' || code === siteCodeFor(former) ? siteCodeFor(name) : code;
+export function updateSuggestedCode(code: string, former: string, name: string): string {
+  return code === '' || code === suggestSiteCode(former) ? suggestSiteCode(name) : code;
 }

@@ -1,5 +1,5 @@
 /** Decodes a text file as UTF-8, UTF-16 with a byte order mark, or Windows-1252. Returns null for binary files. */
-export function savedText(bytes: Uint8Array): string | null {
+export function decodeTextFile(bytes: Uint8Array): string | null {
   const bomEncoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
   let text: string;
   try {

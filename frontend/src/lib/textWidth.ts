@@ -1,4 +1,4 @@
-import { shortened } from './truncate';
+import { truncate } from './truncate';
 
 /** Approximate character widths in pixels for the UI font at 13 px. */
 const letters: readonly (readonly [width: number, letters: string])[] = [
@@ -24,9 +24,9 @@ export function textWidth(text: string, size = 13): number {
 }
 
 /** Truncates a text to fit a width in pixels, for drawings in which CSS cannot do it. */
-export function fitted(text: string, width: number, size = 13): string {
+export function truncateToWidth(text: string, width: number, size = 13): string {
   let shown = text;
   for (let max = Math.min(text.length, width); max > 0 && textWidth(shown, size) > width; max--)
-    shown = shortened(text, max);
+    shown = truncate(text, max);
   return shown;
 }

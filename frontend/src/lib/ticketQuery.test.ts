@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nextSort, recordRequest, withFilter } from './recordQuery';
-import { formatSearch, parseSearch, wordOf, wordsOf } from './search';
+import { formatSearch, parseSearch, firstParam, allParams } from './search';
 import { readTicketQuery, ticketParams } from './ticketQuery';
 
 describe('query strings', () => {
@@ -17,11 +17,11 @@ describe('query strings', () => {
   });
 
   it("yield one value or many, whatever the parameter's type", () => {
-    expect(wordOf(['a', 'b'])).toBe('a');
-    expect(wordOf(7)).toBe('');
-    expect(wordsOf('a')).toEqual(['a']);
-    expect(wordsOf(['a', 3, ''])).toEqual(['a']);
-    expect(wordsOf(undefined)).toEqual([]);
+    expect(firstParam(['a', 'b'])).toBe('a');
+    expect(firstParam(7)).toBe('');
+    expect(allParams('a')).toEqual(['a']);
+    expect(allParams(['a', 3, ''])).toEqual(['a']);
+    expect(allParams(undefined)).toEqual([]);
   });
 });
 

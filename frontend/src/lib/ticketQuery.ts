@@ -1,4 +1,4 @@
-import { type OwnParams, readRecordQuery, type RecordQuery, recordParams } from './recordQuery';
+import { type FilterParams, readRecordQuery, type RecordQuery, recordParams } from './recordQuery';
 
 /** The filters that have a dedicated parameter in ticket URLs. Each takes several values. */
 const filterParams = {
@@ -13,7 +13,7 @@ const filterParams = {
   service: 'service',
   tag: 'tags',
   import: 'import',
-} as const satisfies OwnParams;
+} as const satisfies FilterParams;
 
 export type TicketFilters = Partial<Record<keyof typeof filterParams, string[]>>;
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  clockTime,
-  exactTime,
-  monthsFrom,
+  formatClockTime,
+  formatDateTime,
+  addMonths,
   parseInstant,
   relativeDay,
   relativeTime,
-  spanText,
+  formatDuration,
   toLocalInput,
 } from './time';
 
@@ -51,8 +51,8 @@ describe('formatClockTime', () => {
   it('includes the date only if it is not today', () => {
     const morning = new Date(2026, 2, 10, 9, 5);
     const noon = new Date(2026, 2, 10, 12, 0);
-    expect(clockTime(morning, noon, 'de')).toBe('09:05');
-    expect(clockTime(new Date(2026, 2, 9, 9, 5), noon, 'de')).toContain('09.03.2026');
+    expect(formatClockTime(morning, noon, 'de')).toBe('09:05');
+    expect(formatClockTime(new Date(2026, 2, 9, 9, 5), noon, 'de')).toContain('09.03.2026');
   });
 });
 
@@ -71,7 +71,7 @@ describe('instants', () => {
   });
 
   it('shows date and time', () => {
-    expect(exactTime(new Date(2026, 2, 10, 9, 5), 'en')).toContain('9:05');
+    expect(formatDateTime(new Date(2026, 2, 10, 9, 5), 'en')).toContain('9:05');
   });
 });
 
@@ -82,7 +82,7 @@ describe('formatDuration', () => {
     [90, '2 min'],
     [4800, '1 h 20 min'],
   ])('%d seconds', (seconds, words) => {
-    expect(spanText(seconds)).toBe(words);
+    expect(formatDuration(seconds)).toBe(words);
   });
 });
 
@@ -92,7 +92,7 @@ describe('addMonths', () => {
     ['2026-08-31T09:00', 6, '2027-02-28T09:00'],
     ['2026-12-20T09:00', 12, '2027-12-20T09:00'],
   ])('%s and %i months is %s', (at, months, later) => {
-    expect(toLocalInput(monthsFrom(new Date(at), months))).toBe(later);
+    expect(toLocalInput(addMonths(new Date(at), months))).toBe(later);
   });
 });
 

@@ -20,7 +20,7 @@ export function daysBetween(from: Date, to: Date): number {
 /** Formats a date without a time as "today" or "in 2 days", or as a date if it is a week or more away. */
 export function relativeDay(at: Date, now: Date, language: string): string {
   const days = daysBetween(now, at);
-  if (Math.abs(days) * daySeconds >= absoluteAfterSeconds) return dayText(at, language);
+  if (Math.abs(days) * daySeconds >= absoluteAfterSeconds) return formatDate(at, language);
   return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(days, 'day');
 }
 
@@ -54,29 +54,29 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
 const hours = { timeStyle: 'short', hourCycle: 'h23' } as const;
 
 /** Formats a date and time in the site's zone. Midnight means that no time was entered, so only the date is shown. */
-export function dateOrTime(at: Date, language: string): string {
+export function formatDateOrTime(at: Date, language: string): string {
   const isDay = Math.floor(wallClock(at).getTime() / 1000) % daySeconds === 0;
-  return isDay ? siteFormat(language, { dateStyle: 'medium' }).format(at) : exactTime(at, language);
+  return isDay ? siteFormat(language, { dateStyle: 'medium' }).format(at) : formatDateTime(at, language);
 }
 
 /** Formats the date of an instant in the site's zone. */
-export function dayText(at: Date, language: string): string {
+export function formatDate(at: Date, language: string): string {
   return siteFormat(language, { dateStyle: 'medium' }).format(at);
 }
 
 /** Formats an ISO day such as 2026-12-31. Returns "" if there is none. */
-export function namedDay(day: string | undefined, language: string): string {
+export function formatIsoDay(day: string | undefined, language: string): string {
   const at = day === undefined || day === '' ? null : fromLocalInput(`${day}T00:00`);
-  return at === null ? '' : dayText(at, language);
+  return at === null ? '' : formatDate(at, language);
 }
 
 /** Formats a date and time to the minute in the site's zone. */
-export function exactTime(at: Date, language: string): string {
+export function formatDateTime(at: Date, language: string): string {
   return siteFormat(language, { dateStyle: 'medium', ...hours }).format(at);
 }
 
 /** Formats the time of day, preceded by the date unless it is today. */
-export function clockTime(at: Date, now: Date, language: string): string {
+export function formatClockTime(at: Date, now: Date, language: string): string {
   const sameDay = daysBetween(now, at) === 0;
   return siteFormat(language, sameDay ? hours : { dateStyle: 'medium', ...hours }).format(at);
 }
@@ -89,7 +89,7 @@ export function parseInstant(text: string | null | undefined): Date | null {
 }
 
 /** Adds months to an instant, clamping to the last day of a shorter month. */
-export function monthsFrom(at: Date, months: number): Date {
+export function addMonths(at: Date, months: number): Date {
   const later = wallClock(at);
   const date = later.getUTCDate();
   later.setUTCMonth(later.getUTCMonth() + months);
@@ -109,7 +109,7 @@ export function fromLocalInput(text: string): Date | null {
 }
 
 /** Formats a duration in seconds, such as "45 s" or "1 h 20 min". */
-export function spanText(seconds: number): string {
+export function formatDuration(seconds: number): string {
   if (seconds < 60) return `${String(Math.max(1, Math.round(seconds)))} s`;
   const minutes = Math.round(seconds / 60);
   if (minutes < 60) return `${String(minutes)} min`;
@@ -117,6 +117,6 @@ export function spanText(seconds: number): string {
 }
 
 /** Formats a duration in minutes, such as "0 min", "4 h" or "3 h 35 min". */
-export function minutesText(minutes: number): string {
-  return minutes < 1 ? '0 min' : spanText(Math.floor(minutes) * 60).replace(' 0 min', '');
+export function formatDurationMinutes(minutes: number): string {
+  return minutes < 1 ? '0 min' : formatDuration(Math.floor(minutes) * 60).replace(' 0 min', '');
 }

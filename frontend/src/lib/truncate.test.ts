@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fromDifference, shortened } from './truncate';
+import { trimToFirstDifference, truncate } from './truncate';
 
 it.each([
   ['short', 10, 'short'],
@@ -9,10 +9,10 @@ it.each([
   ['🖨️🔥', 2, '🖨️🔥'],
   ['e\u0301e\u0301e\u0301', 2, 'e\u0301e\u0301…'],
 ])('%j within %d is %j', (text, max, want) => {
-  expect(shortened(text, max)).toBe(want);
+  expect(truncate(text, max)).toBe(want);
 });
 
 it('shows long versions from where they differ', () => {
-  expect(fromDifference('a b c d e old', 'a b c d e new', 10)).toEqual(['…c d e old', '…c d e new']);
-  expect(fromDifference('', 'a b c d e new', 10)).toEqual(['', 'a b c d e new']);
+  expect(trimToFirstDifference('a b c d e old', 'a b c d e new', 10)).toEqual(['…c d e old', '…c d e new']);
+  expect(trimToFirstDifference('', 'a b c d e new', 10)).toEqual(['', 'a b c d e new']);
 });

@@ -1,5 +1,5 @@
 /** Truncates a text to `max` graphemes and adds an ellipsis. Emoji and accented letters are never split. */
-export function shortened(text: string, max: number): string {
+export function truncate(text: string, max: number): string {
   if (text.length <= max) return text;
   const letters = new Intl.Segmenter(undefined, { granularity: 'grapheme' }).segment(text)[Symbol.iterator]();
   let short = '';
@@ -16,7 +16,7 @@ const contextWords = 3;
 /**
  * Drops the common start of two texts, except for a few words, if truncating them to `max` characters could hide their first difference.
  */
-export function fromDifference(before: string, after: string, max: number): [string, string] {
+export function trimToFirstDifference(before: string, after: string, max: number): [string, string] {
   if (before === after || Math.max(before.length, after.length) <= max) return [before, after];
   const wordsOf = (text: string) => text.split(/(?<=\s)/);
   const [old, fresh] = [wordsOf(before), wordsOf(after)];

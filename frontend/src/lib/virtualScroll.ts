@@ -1,8 +1,8 @@
 /** Browsers cannot lay out more than about 33 million pixels. A taller list is given this height and scrolled proportionally. */
-export const heightMax = 30_000_000;
+export const maxScrollHeight = 30_000_000;
 
 /** The dimensions of a list with rows of equal height. */
-export interface Extent {
+export interface ListGeometry {
   count: number;
   /** the height of a row in pixels */
   size: number;
@@ -11,23 +11,23 @@ export interface Extent {
 }
 
 /** The visible rows, and the pixels by which they are shifted up from their position in the full list. */
-export interface Shown {
+export interface VisibleRange {
   first: number;
   last: number;
   shift: number;
 }
 
 /** Returns the height of the rows' container. */
-export const heightOf = ({ count, size }: Extent): number => Math.min(count * size, heightMax);
+export const containerHeight = ({ count, size }: ListGeometry): number => Math.min(count * size, maxScrollHeight);
 
 /** Returns how many pixels of the list pass for each pixel that the element scrolls. */
-function scrollRatio(extent: Extent): number {
-  const [whole, height] = [extent.count * extent.size, heightOf(extent)];
+function scrollRatio(extent: ListGeometry): number {
+  const [whole, height] = [extent.count * extent.size, containerHeight(extent)];
   return whole === height ? 1 : (whole - extent.view) / (height - extent.view);
 }
 
 /** Returns the visible rows at a scroll position. */
-export function shownAt(extent: Extent, scrolled: number): Shown {
+export function visibleRangeAt(extent: ListGeometry, scrolled: number): VisibleRange {
   const top = scrolled * scrollRatio(extent);
   const end = Math.max(0, extent.count - 1);
   const row = (point: number) => Math.max(0, Math.min(end, Math.floor(point / extent.size)));
@@ -35,7 +35,7 @@ export function shownAt(extent: Extent, scrolled: number): Shown {
 }
 
 /** Returns the nearest scroll position at which a row is fully visible. */
-export function reveal(extent: Extent, scrolled: number, index: number): number {
+export function scrollTopToReveal(extent: ListGeometry, scrolled: number, index: number): number {
   const top = scrolled * scrollRatio(extent);
   const [above, below] = [index * extent.size, (index + 1) * extent.size - extent.view];
   if (above < top) return above / scrollRatio(extent);

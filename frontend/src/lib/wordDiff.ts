@@ -1,5 +1,5 @@
 /** A run of text in a diff: unchanged, added or removed. */
-export interface Piece {
+export interface DiffSegment {
   op: ' ' | '+' | '-';
   text: string;
 }
@@ -56,11 +56,11 @@ const same = (a: readonly Word[], b: readonly Word[]): boolean =>
   a.length === b.length && a.every((word, i) => word.key === b[i]?.key);
 
 /** Computes a word-level diff of two texts. */
-export function diffWords(older: string, newer: string): Piece[] {
+export function diffWords(older: string, newer: string): DiffSegment[] {
   const [a, b] = [tokenise(older), tokenise(newer)];
   const found = alignWords(a, b);
-  const pieces: Piece[] = [];
-  const add = (op: Piece['op'], text: string) => {
+  const pieces: DiffSegment[] = [];
+  const add = (op: DiffSegment['op'], text: string) => {
     const last = pieces.at(-1);
     if (text === '') return;
     if (last?.op === op) last.text += text;
@@ -78,14 +78,14 @@ export function diffWords(older: string, newer: string): Piece[] {
   return pieces;
 }
 
-export interface Merged {
+export interface MergeResult {
   text: string;
   /** the number of conflicts; at each, the text contains both versions in sequence */
   clashes: number;
 }
 
 /** Performs a word-level three-way merge. */
-export function mergeWords(base: string, ours: string, theirs: string): Merged {
+export function mergeWords(base: string, ours: string, theirs: string): MergeResult {
   const [b, o, t] = [tokenise(base), tokenise(ours), tokenise(theirs)];
   const [inOurs, inTheirs] = [alignWords(b, o), alignWords(b, t)];
   let [i, j, k, text, clashes] = [0, 0, 0, '', 0];

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { dayMeant, dayStoredAs } from './dateOnly';
-import { dayOf, onDay, startOfDay } from './days';
-import { clockTime, dayText, exactTime, fromLocalInput, toLocalInput } from './time';
+import { storedDateToInstant, storedDateToDay } from './dateOnly';
+import { dayOf, withDay, startOfDay } from './days';
+import { formatClockTime, formatDate, formatDateTime, fromLocalInput, toLocalInput } from './time';
 import { adoptZone, browserZone, siteZone } from './zone';
 
 afterEach(() => {
@@ -17,7 +17,7 @@ describe('times', () => {
   ])('are shown and read in the zone of a site in %s', (zone, typed, shown) => {
     adoptZone(zone);
     const at = new Date('2026-09-30T22:30:00Z');
-    expect([toLocalInput(at), exactTime(at, 'en'), dayOf(at)]).toEqual([typed, shown, typed.slice(0, 10)]);
+    expect([toLocalInput(at), formatDateTime(at, 'en'), dayOf(at)]).toEqual([typed, shown, typed.slice(0, 10)]);
     expect(fromLocalInput(typed)).toEqual(at);
   });
 
@@ -25,14 +25,14 @@ describe('times', () => {
     adoptZone('Europe/Berlin');
     expect(fromLocalInput('2026-03-29T02:30')).toEqual(new Date('2026-03-29T01:30:00Z'));
     expect(fromLocalInput('2026-10-25T02:30')).toEqual(new Date('2026-10-25T00:30:00Z'));
-    expect(onDay(new Date('2026-03-28T13:30:00Z'), '2026-03-29')).toEqual(new Date('2026-03-29T12:30:00Z'));
+    expect(withDay(new Date('2026-03-28T13:30:00Z'), '2026-03-29')).toEqual(new Date('2026-03-29T12:30:00Z'));
     adoptZone('America/Santiago'); // has no midnight on this day
     expect(dayOf(startOfDay('2026-09-06'))).toBe('2026-09-06');
   });
 
   it('count as today by the calendar of the site', () => {
     adoptZone('Pacific/Auckland');
-    expect(clockTime(new Date('2026-03-09T20:00:00Z'), new Date('2026-03-10T03:00:00Z'), 'en')).toBe('09:00');
+    expect(formatClockTime(new Date('2026-03-09T20:00:00Z'), new Date('2026-03-10T03:00:00Z'), 'en')).toBe('09:00');
   });
 
   it("use the browser's zone when it does not know the site's", () => {
@@ -47,8 +47,8 @@ describe('a date without a time', () => {
   it.each(['America/Los_Angeles', 'Europe/Berlin', 'Pacific/Auckland'])('is the same day in %s', (zone) => {
     adoptZone(zone);
     for (const stored of midnights) {
-      expect(dayStoredAs(new Date(stored))).toBe('2026-03-10');
-      expect(dayText(dayMeant(new Date(stored)), 'en')).toBe('Mar 10, 2026');
+      expect(storedDateToDay(new Date(stored))).toBe('2026-03-10');
+      expect(formatDate(storedDateToInstant(new Date(stored)), 'en')).toBe('Mar 10, 2026');
     }
   });
 });

@@ -4,17 +4,17 @@ import { createStore } from './store';
 export const browserZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** The time zone in which the UI displays and parses all times. It is the browser's until the server has reported the site's. */
-export const shownZone = createStore(browserZone());
+export const displayZone = createStore(browserZone());
 
-export const siteZone = (): string => shownZone.get();
+export const siteZone = (): string => displayZone.get();
 
 /** Switches to the site's zone, unless the browser's time zone database is too old to know it. */
 export function adoptZone(zone: string | undefined): void {
   try {
     if (zone !== undefined) new Intl.DateTimeFormat('en', { timeZone: zone }).format();
-    shownZone.set(zone ?? browserZone());
+    displayZone.set(zone ?? browserZone());
   } catch {
-    shownZone.set(browserZone());
+    displayZone.set(browserZone());
   }
 }
 

@@ -19,7 +19,7 @@ interface EraseButtonProps {
 }
 
 /** Permanently erases a text, or a list entry and its file, after asking for a reason. Hidden from users without the permission. */
-export function RemoveForGood(props: EraseButtonProps) {
+export function EraseButton(props: EraseButtonProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const canErase = useQuery(queries.me()).data?.may['record.redact'] === true;

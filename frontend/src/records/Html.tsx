@@ -3,7 +3,7 @@ import type { MouseEvent } from 'react';
 import { openLink } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { usePathOf } from './kinds';
+import { useRecordPath } from './kinds';
 
 /**
  * Shows HTML that the server rendered from Markdown and sanitised. Links to records and manual pages open in the app; external links open
@@ -12,7 +12,7 @@ import { usePathOf } from './kinds';
 export function Html({ html, className = 'prose' }: { html: string; className?: string }) {
   const t = useText();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   // Task list checkboxes have no accessible name, so add one. The same string in ordinary text is escaped and does not match.
   const labelledHtml = html.replaceAll('type="checkbox"', `type="checkbox" aria-label="${t.common.task}"`);
   const handleLinkClick = (event: MouseEvent<HTMLDivElement>) => {

@@ -52,10 +52,10 @@ const assetIcons: Readonly<Record<string, Icon>> = {
   'virtual-machine': IconBox,
 };
 
-export const hasPicture = (name: string | undefined): boolean => name !== undefined && name in assetIcons;
+export const hasAssetIcon = (name: string | undefined): boolean => name !== undefined && name in assetIcons;
 
 /** Shows the icon of an asset's class, or else the icon of the record's kind. */
-export function Picture({ name, kind, ...rest }: IconProps & { name?: string | undefined; kind: string }) {
+export function RecordIcon({ name, kind, ...rest }: IconProps & { name?: string | undefined; kind: string }) {
   const { icon } = useKind(kind);
   return createElement(assetIcons[name ?? ''] ?? icon, { stroke: 1.5, 'aria-hidden': true, ...rest });
 }

@@ -4,7 +4,7 @@ import type { RecordView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 
 /** Warns that a record contains data that only a newer version can show. Renders nothing otherwise. */
-export function NeedsNewer({ record }: { record: RecordView }) {
+export function UpdateRequired({ record }: { record: RecordView }) {
   const t = useText();
   if (record.newer !== true) return null;
   return (

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { ChangeView, FieldView } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
-import { ana, program, show } from '@test/world';
+import { ana, mockApi, renderWithProviders } from '@test/world';
 import { LongText } from './fields/LongText';
 import { EditLine } from './page/History';
 
@@ -27,7 +27,7 @@ afterEach(() => {
 });
 
 it('shows an erasure and its reason in the history without presenting the reason as the content', async () => {
-  await show(
+  await renderWithProviders(
     <ul>
       <EditLine rows={[row({ action: 'redact', to: 'It held a password.' })]} />
       <EditLine rows={[row({ to: '[removed]', toDisplay: '[removed]' })]} />
@@ -42,7 +42,7 @@ it('shows an erasure and its reason in the history without presenting the reason
 });
 
 it('opens an empty editor for an erased text', async () => {
-  program({ 'GET /me': { person: ana, site: 'LYO', may: {} } });
+  mockApi({ 'GET /me': { person: ana, site: 'LYO', may: {} } });
   const field: FieldView = {
     name: 'description',
     label: 'Description',
@@ -56,7 +56,7 @@ it('opens an empty editor for an erased text', async () => {
   function Text() {
     return <LongText recordId="r1" field={field} edits={useRecordEdits('r1')} placeholder="Add a description" />;
   }
-  await show(<Text />);
+  await renderWithProviders(<Text />);
   expect(screen.getByText('Removed for good')).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
   expect(screen.getByRole('textbox', { name: 'Description' })).toHaveValue('');

@@ -2,8 +2,8 @@ import type { Icon } from '@tabler/icons-react';
 import type { ComponentType } from 'react';
 import type { RecordDetail, Row } from '@/bridge/api.gen';
 import type { BulkTarget, Values } from '@/bridge/types';
-import type { Words } from '@/lib/i18n';
-import type { Start } from '@/lib/recordQuery';
+import type { LocalisedText } from '@/lib/i18n';
+import type { ListDefaults } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
 import type { OpenedField } from '@/state/typeAhead';
@@ -11,21 +11,21 @@ import type { OpenedField } from '@/state/typeAhead';
 /** What a feature registers with the app. src/app/features.ts derives routes and navigation from it. */
 export interface Feature {
   /** the record kinds that the feature displays */
-  kinds?: readonly ShownKind[];
-  places?: readonly Place[];
+  kinds?: readonly KindConfig[];
+  places?: readonly NavEntry[];
   /** secondary destinations, which the command palette offers when the user searches for them */
-  innerPlaces?: readonly Place[];
-  screens?: readonly Screen[];
+  innerPlaces?: readonly NavEntry[];
+  screens?: readonly ScreenRoute[];
 }
 
-export interface Address {
+export interface RouteTarget {
   to: string;
   search?: Record<string, string>;
 }
 
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
-export interface Place extends Address {
-  label: Words;
+export interface NavEntry extends RouteTarget {
+  label: LocalisedText;
   icon: Icon;
   /** the letter after "g" */
   key?: string;
@@ -43,27 +43,27 @@ export interface ScreenProps {
   setSearch: (search: Record<string, unknown>) => void;
 }
 
-export interface Screen {
+export interface ScreenRoute {
   /** such as "/catalogue/$id" */
   path: string;
   show: ComponentType<ScreenProps>;
 }
 
 /** Configures how a record kind is displayed. The generic list, page and form are used unless the feature provides its own. */
-export interface ShownKind {
+export interface KindConfig {
   /** the kind's name in the API */
   kind: string;
   icon: Icon;
   /** the singular and plural labels, such as "Service" and "Services" */
-  one: Words;
-  many: Words;
+  one: LocalisedText;
+  many: LocalisedText;
   /** the label "New service", for languages that inflect "new" */
-  newOne?: Words;
-  list: Address;
+  newOne?: LocalisedText;
+  list: RouteTarget;
   /** the path of a record, containing $id; without $id, records have no page and link to the list */
   page: string;
   /** the route of the creation form; omitted if users do not create these records */
-  form?: Address;
+  form?: RouteTarget;
   /** the form field that receives keystrokes typed before the form has rendered */
   opens?: OpenedField;
   /** the fields that the form shows initially, if they differ from the default key fields */
@@ -77,15 +77,15 @@ export interface ShownKind {
   /** the filters that are always shown above the list, if they differ from the defaults */
   filters?: readonly string[];
   /** adds the kind to the New menu, optionally with a hint */
-  inNewMenu?: true | Words;
+  inNewMenu?: true | LocalisedText;
   /** the list's columns, in order */
   columns?: readonly string[];
   /** the list's initial view; the default is open records, most recently edited first */
-  start?: Start;
+  start?: ListDefaults;
   /** shows a state switcher above the list */
   byState?: true;
   /** the empty list's explanation of what these records are for or where they come from */
-  empty?: Words;
+  empty?: LocalisedText;
   /** rendered above the list's filters, for example links to related lists */
   head?: ComponentType;
   /** rendered before the title in each row */
@@ -95,7 +95,7 @@ export interface ShownKind {
   /** rendered next to the list's actions */
   beside?: ComponentType;
   /** additional bulk actions for the selected records */
-  marked?: ComponentType<MarkedProps>;
+  marked?: ComponentType<BulkActionProps>;
   /** the state in which the tasks become a checklist: they move to the top and each can be marked as failed */
   checklistIn?: string;
   /** sections at the top of the page, for things that need action */
@@ -114,7 +114,7 @@ export interface RowProps {
   row: Row;
 }
 
-export interface MarkedProps {
+export interface BulkActionProps {
   meant: BulkTarget;
   count: number;
 }
@@ -125,6 +125,6 @@ export interface SectionProps {
 }
 
 /** Returns the conventional list, record and form routes under a base path. */
-export function below(path: string): Required<Pick<ShownKind, 'list' | 'page' | 'form'>> {
+export function standardRoutes(path: string): Required<Pick<KindConfig, 'list' | 'page' | 'form'>> {
   return { list: { to: path }, page: `${path}/$id`, form: { to: `${path}/new` } };
 }

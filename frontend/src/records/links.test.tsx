@@ -1,10 +1,10 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { openedBy, RowLink } from './links';
+import { rowClickTarget, RowLink } from './links';
 
 const seen: (string | null)[] = [];
 const press = (event: React.MouseEvent) => {
-  seen.push(openedBy(event));
+  seen.push(rowClickTarget(event));
 };
 const row = () => (
   // In the app, the grid around the row handles the keyboard.

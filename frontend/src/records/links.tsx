@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import type { Ref } from '@/bridge/api.gen';
 import { inWindow } from '@/bridge/window';
-import { usePathOf } from './kinds';
+import { useRecordPath } from './kinds';
 
 interface RecordLinkProps {
   record: Pick<Ref, 'id' | 'kind' | 'title'>;
@@ -13,7 +13,7 @@ interface RecordLinkProps {
 
 /** A link to a record. Extra props are passed to the element, so that it can be styled as a button. */
 export function RecordLink({ record, children, ...rest }: RecordLinkProps) {
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   return (
     <Link to={pathOf(record)} {...rest}>
       {children ?? record.title}
@@ -34,7 +34,7 @@ export function RowLink({
   children: ReactNode;
   className: string;
 }) {
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   return (
     <a href={pathOf(record)} dir="auto" tabIndex={-1} className={className} data-row-link>
       {children}
@@ -46,7 +46,7 @@ export function RowLink({
  * Returns whether a click on a row should open its record here or in a new tab. Returns null if the click targeted a control in the row or
  * ended a text selection.
  */
-export function openedBy(event: MouseEvent): 'here' | 'tab' | null {
+export function rowClickTarget(event: MouseEvent): 'here' | 'tab' | null {
   const inner = (event.target as Element).closest('a, button, input, label');
   const link = inner?.matches('[data-row-link]') === true;
   if ((inner !== null && !link) || event.shiftKey || event.altKey || event.button > 1) return null;

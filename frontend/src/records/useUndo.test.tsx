@@ -1,11 +1,11 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { program, record, show } from '@test/world';
+import { mockApi, makeRecord, renderWithProviders } from '@test/world';
 import { textsIn } from '@/lib/i18n';
 import { toasts } from '@/state/toasts';
 import { pushIrreversible, pushUndo, undoStack } from '@/state/undo';
-import { toastDone, useUndo } from './useUndo';
+import { toastWithUndo, useUndo } from './useUndo';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -16,9 +16,9 @@ function Undo() {
 }
 
 it('reports that creating a ticket cannot be undone, using its current number', async () => {
-  program({ 'GET /records/r1': record([]) });
-  pushIrreversible('create', record([], { number: null }));
-  await show(<Undo />);
+  mockApi({ 'GET /records/r1': makeRecord([]) });
+  pushIrreversible('create', makeRecord([], { number: null }));
+  await renderWithProviders(<Undo />);
   await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => {
     expect(toasts.get().map((one) => one.sentence)).toEqual([
@@ -28,11 +28,11 @@ it('reports that creating a ticket cannot be undone, using its current number', 
 });
 
 it('reports two irreversible edits of one record only once', async () => {
-  program({ 'GET /records/r1': record([]) });
+  mockApi({ 'GET /records/r1': makeRecord([]) });
   undoStack.set([]);
-  pushIrreversible('settle', record([]));
-  pushIrreversible('settle', record([]));
-  await show(<Undo />);
+  pushIrreversible('settle', makeRecord([]));
+  pushIrreversible('settle', makeRecord([]));
+  await renderWithProviders(<Undo />);
   const undo = screen.getByRole('button', { name: 'Undo' });
   const lastToast = () => toasts.get().at(-1)?.sentence ?? '';
   await userEvent.click(undo);
@@ -46,12 +46,12 @@ it('reports two irreversible edits of one record only once', async () => {
 });
 
 it('dismisses the toast of the undone edit and keeps older toasts', async () => {
-  program({ 'POST /records/changes/undo': { changed: 3, refused: 0, reasons: [], edits: [] } });
+  mockApi({ 'POST /records/changes/undo': { changed: 3, refused: 0, reasons: [], edits: [] } });
   for (const sentence of ['2 tickets changed', '3 tickets changed']) {
     pushUndo({ action: 'edit', done: [], together: [] });
-    toastDone(textsIn('en'), sentence, () => undefined);
+    toastWithUndo(textsIn('en'), sentence, () => undefined);
   }
-  await show(<Undo />);
+  await renderWithProviders(<Undo />);
   await userEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => {
     expect(toasts.get()).toHaveLength(2);

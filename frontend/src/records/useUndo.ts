@@ -9,12 +9,12 @@ import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError, dismissUndoToast } from '@/state/toasts';
 import { afterEdits, popUndo, pushUndo, refOf, applyUndo, type Undoable, undoStack } from '@/state/undo';
-import { usePathOf } from './kinds';
+import { useRecordPath } from './kinds';
 
 const shownMax = 60;
 
 /** Shows a success toast with an Undo button. */
-export function toastDone(t: Catalogue, sentence: string, undo: () => void): void {
+export function toastWithUndo(t: Catalogue, sentence: string, undo: () => void): void {
   const undoes = undoStack.get().at(-1);
   toast({ tone: 'good', sentence, action: { label: t.common.undo, run: undo }, undoes });
 }
@@ -24,7 +24,7 @@ export function useUndo(): () => void {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const recordLabel = (record: Ref) => `${record.number ?? ''} ${record.title}`.trim();
   const open = (record: Ref) => ({
     label: t.common.open,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { problem, program } from '@test/world';
+import { errorResponse, mockApi } from '@test/world';
 import { fetchDrafts, flushDraftsOnExit, flushDrafts } from './draftSync';
 import { dropDraft, readDraft, writeDraft } from './drafts';
 import { fetchOpened, recentlyOpened, rememberOpened } from './recent';
@@ -9,7 +9,7 @@ const typedAt = Date.parse('2026-03-10T12:00:00Z');
 
 /** The program's side: what it keeps, in the order in which it came. */
 function keeper(drafts: { key: string; at: string; value: unknown }[] = []) {
-  return program({
+  return mockApi({
     'GET /drafts': { drafts },
     'PUT /drafts': {},
     'GET /opened': { records: [{ id: 'r1', kind: 'incident', title: 'VPN drops', number: 'INC-1' }] },
@@ -143,7 +143,7 @@ describe('drafts in the data folder', () => {
   });
 
   it('are sent again until the program has them', async () => {
-    program({ 'PUT /drafts': () => problem(503, 'unavailable', 'Later.') });
+    mockApi({ 'PUT /drafts': () => errorResponse(503, 'unavailable', 'Later.') });
     writeDraft('t1/note', 'x');
     await vi.advanceTimersByTimeAsync(1000);
     const asked = keeper();

@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { program, show } from '@test/world';
+import { mockApi, renderWithProviders } from '@test/world';
 import { fixedNeighbours, rememberNeighbours, trackNavigation, useNeighbours, ticketReturnAddress } from './listMemory';
 
 const at = (href: string) => ({ href, pathname: href.split('?')[0] ?? href });
@@ -43,37 +43,37 @@ describe('a ticket leads back', () => {
 
 describe('the tickets beside one', () => {
   it('are those of the list that it was opened from', async () => {
-    const asked = program({});
+    const asked = mockApi({});
     rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
     trackNavigation(at('/my-work'), '/tickets/b');
-    await show(<Beside id="b" />);
+    await renderWithProviders(<Beside id="b" />);
     expect(await screen.findByText('a < b < c, 2/3')).toBeVisible();
     expect(asked).toEqual([]);
   });
 
   it('are asked for where a link has opened it', async () => {
-    program({ 'GET /tickets': rows(['x', 'y', 'z'], 40, 90) });
+    mockApi({ 'GET /tickets': rows(['x', 'y', 'z'], 40, 90) });
     trackNavigation(at('/people/person/p'), '/tickets/y');
-    await show(<Beside id="y" />);
+    await renderWithProviders(<Beside id="y" />);
     expect(await screen.findByText('x < y < z, 42/90')).toBeVisible();
   });
 
   it('stay as they were while a record of another kind is looked at', async () => {
-    program({ 'GET /records': { records: [{ id: 'p' }, { id: 'q' }], offset: 0, total: 2, next: null, counts: {} } });
+    mockApi({ 'GET /records': { records: [{ id: 'p' }, { id: 'q' }], offset: 0, total: 2, next: null, counts: {} } });
     rememberNeighbours(fixedNeighbours(['a', 'b', 'c']));
     trackNavigation(at('/tickets?view=mine'), '/tickets/b');
     trackNavigation(at('/tickets/b'), '/problems/p');
-    await show(<Beside id="p" usual={{ kinds: ['problem'], request: { sort: 'title' } }} />);
+    await renderWithProviders(<Beside id="p" usual={{ kinds: ['problem'], request: { sort: 'title' } }} />);
     expect(await screen.findByText('– < p < q, 1/2')).toBeVisible();
-    await show(<Beside id="b" />);
+    await renderWithProviders(<Beside id="b" />);
     expect(await screen.findByText('a < b < c, 2/3')).toBeVisible();
   });
 
   it('go on beyond those that the list had read', async () => {
-    program({ 'GET /tickets': rows(['b', 'c', 'd'], 1, 4) });
+    mockApi({ 'GET /tickets': rows(['b', 'c', 'd'], 1, 4) });
     rememberNeighbours({ ids: ['a', 'b', 'c'], first: 0, total: 4, request: { view: 'open' } });
     trackNavigation(at('/tickets'), '/tickets/c');
-    await show(<Beside id="c" />);
+    await renderWithProviders(<Beside id="c" />);
     expect(await screen.findByText('b < c < d, 3/4')).toBeVisible();
   });
 });

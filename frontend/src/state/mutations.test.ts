@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { field, mia, record } from '@test/world';
+import { makeField, mia, makeRecord } from '@test/world';
 import { mutationsFor, inverseOf, sameValue, seenOfAll, resolveConflict, withMutations } from './mutations';
 
 const before = (value: string | string[] | number | null) => ({ value, seen: ['e1'] });
@@ -66,14 +66,14 @@ describe('settling', () => {
 });
 
 describe('inverseOf', () => {
-  const now = field('tags', { value: ['a'], seen: ['e5'] });
+  const now = makeField('tags', { value: ['a'], seen: ['e5'] });
 
   it('takes a value back against the field as it is now', () => {
     expect(
       inverseOf(
         { op: 'set', field: 'impact', value: 'high', seen: [] },
         before('low'),
-        field('impact', { value: 'high', seen: ['e5'] }),
+        makeField('impact', { value: 'high', seen: ['e5'] }),
       ),
     ).toEqual({ op: 'set', field: 'impact', value: 'low', seen: ['e5'] });
     expect(inverseOf({ op: 'add', field: 'tags', value: 'a' }, before([]), now)).toEqual({
@@ -102,7 +102,7 @@ describe('inverseOf', () => {
 describe('withMutations', () => {
   it('paints the new value as waiting, and keeps the rest', () => {
     const shown = withMutations(
-      record([field('title', { value: 'a' }), field('impact', { value: 'low', display: 'Low' })]),
+      makeRecord([makeField('title', { value: 'a' }), makeField('impact', { value: 'low', display: 'Low' })]),
       [{ op: 'set', field: 'title', value: 'b', seen: [] }],
       undefined,
     );
@@ -116,7 +116,7 @@ describe('withMutations', () => {
 
   it('takes the conflict off only when all its values were seen', () => {
     const held = { edit: 'e9', value: 'x', display: 'x', by: mia, at: '', device: '' };
-    const start = record([field('title', { value: 'a', conflicts: [held] })]);
+    const start = makeRecord([makeField('title', { value: 'a', conflicts: [held] })]);
     expect(
       withMutations(start, [{ op: 'set', field: 'title', value: 'b', seen: ['e1'] }], undefined).fields[0]?.conflicts,
     ).toHaveLength(1);
@@ -128,7 +128,10 @@ describe('withMutations', () => {
 
   it('moves the state and changes sets in order', () => {
     const shown = withMutations(
-      record([field('status', { rule: 'state', value: 'new' }), field('tags', { rule: 'set', value: ['a'] })]),
+      makeRecord([
+        makeField('status', { rule: 'state', value: 'new' }),
+        makeField('tags', { rule: 'set', value: ['a'] }),
+      ]),
       [
         { op: 'transition', to: 'resolved', from: 'new', with: {} },
         { op: 'add', field: 'tags', value: 'b' },

@@ -5,7 +5,7 @@ import type { Values } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { filtersWritten, readRecordQuery, type RecordQuery } from '@/lib/recordQuery';
+import { serialiseFilters, readRecordQuery, type RecordQuery } from '@/lib/recordQuery';
 import { mutationsFor } from './mutations';
 import { saveEdit } from './edits';
 import { useMyself } from './metadata';
@@ -67,7 +67,7 @@ export function viewFields(view: Omit<SavedView, 'id' | 'teamName'>): Values {
     stand: query.view,
     search: query.q,
     sort: query.sort,
-    filters: filtersWritten(query.filters),
+    filters: serialiseFilters(query.filters),
     shown: query.as ?? 'list',
     by: query.by ?? '',
     group: query.group ?? '',

@@ -3,7 +3,7 @@ import { QueryClient } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
 import { ApiError } from '@/bridge/http';
-import { field, problem, program, record } from '@test/world';
+import { makeField, errorResponse, mockApi, makeRecord } from '@test/world';
 import { draftsOf, readDraft, useDraft } from './drafts';
 import { saveEdit, updateCachedRecord } from './edits';
 import { pagesFor } from './pages';
@@ -90,8 +90,8 @@ describe('useDraft', () => {
 });
 
 describe('saveEdit', () => {
-  const stored = record([field('title', { value: 'old', seen: ['e1'] })], { title: 'old' });
-  const changed = record([field('title', { value: 'new', seen: ['e2'], pending: true })], { title: 'new' });
+  const stored = makeRecord([makeField('title', { value: 'old', seen: ['e1'] })], { title: 'old' });
+  const changed = makeRecord([makeField('title', { value: 'new', seen: ['e2'], pending: true })], { title: 'new' });
   const set = { op: 'set' as const, field: 'title', value: 'new', seen: ['e1'] };
   const clientWith = () => {
     const client = new QueryClient();
@@ -102,7 +102,7 @@ describe('saveEdit', () => {
   it('paints before the program answers, then shows the answer', async () => {
     const client = clientWith();
     const shownThen: unknown[] = [];
-    program({
+    mockApi({
       'POST /records/r1/changes': () => {
         shownThen.push(client.getQueryData(keys.ticket('r1')));
         return changed;
@@ -115,7 +115,7 @@ describe('saveEdit', () => {
 
   it('takes back what could not be stored, and says why', async () => {
     const client = clientWith();
-    program({ 'POST /records/r1/changes': () => problem(507, 'disk_full', 'The disk is full.') });
+    mockApi({ 'POST /records/r1/changes': () => errorResponse(507, 'disk_full', 'The disk is full.') });
     await expect(saveEdit(client, 'r1', 'edit', [set])).resolves.toBe(false);
     expect(client.getQueryData(keys.ticket('r1'))).toEqual(stored);
     expect(toasts.get()).toMatchObject([{ tone: 'bad', sentence: 'The disk is full.', code: 'disk_full' }]);
@@ -123,7 +123,7 @@ describe('saveEdit', () => {
 
   it('can be taken back as a new edit that has seen the field as it is now', async () => {
     const client = clientWith();
-    const asked = program({ 'POST /records/r1/changes': changed, 'GET /records/r1': changed });
+    const asked = mockApi({ 'POST /records/r1/changes': changed, 'GET /records/r1': changed });
     await saveEdit(client, 'r1', 'edit', [set]);
     const entry = popUndo();
     if (entry !== null) await applyUndo(client, entry, updateCachedRecord);
@@ -135,7 +135,7 @@ describe('saveEdit', () => {
   });
 
   it('asks nothing when nothing changed', async () => {
-    const asked = program({});
+    const asked = mockApi({});
     await expect(saveEdit(new QueryClient(), 'r1', 'edit', [])).resolves.toBe(true);
     expect(asked).toEqual([]);
   });

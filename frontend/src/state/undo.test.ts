@@ -1,13 +1,14 @@
 import { describe, expect, it, vi } from 'vitest';
-import { field, mia, record } from '@test/world';
+import { makeField, mia, makeRecord } from '@test/world';
 import { afterEdits, describeEdit, trackEdit, planUndo } from './undo';
 
-const status = (value: string, seen: string) => field('status', { type: 'choice', rule: 'state', value, seen: [seen] });
-const reason = (value: string | null, seen: string) => field('hold_reason', { value, seen: [seen] });
+const status = (value: string, seen: string) =>
+  makeField('status', { type: 'choice', rule: 'state', value, seen: [seen] });
+const reason = (value: string | null, seen: string) => makeField('hold_reason', { value, seen: [seen] });
 
 describe('the way back from an edit', () => {
   const held = describeEdit(
-    record([status('on_hold', 'e2'), reason('Parts', 'e2')]),
+    makeRecord([status('on_hold', 'e2'), reason('Parts', 'e2')]),
     [{ op: 'transition', to: 'on_hold', from: 'new', with: { hold_reason: 'Parts' } }],
     [status('new', 'e1'), reason(null, 'e1')],
   );
@@ -22,7 +23,7 @@ describe('the way back from an edit', () => {
       ],
     });
     const undone = describeEdit(
-      record([status('new', 'e3'), reason(null, 'e3')]),
+      makeRecord([status('new', 'e3'), reason(null, 'e3')]),
       'changes' in way ? way.changes : [],
       now,
     );
@@ -32,9 +33,10 @@ describe('the way back from an edit', () => {
   });
 
   it('brings back the reason of a hold that a resolution ended, and nothing that others emptied', () => {
-    const assignee = (value: string | null, seen: string) => field('assignee', { type: 'ref', value, seen: [seen] });
+    const assignee = (value: string | null, seen: string) =>
+      makeField('assignee', { type: 'ref', value, seen: [seen] });
     const resolved = describeEdit(
-      record([status('resolved', 'e3'), reason('Parts', 'e2')]),
+      makeRecord([status('resolved', 'e3'), reason('Parts', 'e2')]),
       [{ op: 'transition', to: 'resolved', from: 'on_hold', with: {} }],
       [status('on_hold', 'e2'), reason('Parts', 'e2'), assignee('p-ana', 'e1')],
     );
@@ -45,9 +47,9 @@ describe('the way back from an edit', () => {
   });
 
   it('gives a ticket that was taken back to whoever had it', () => {
-    const assignee = (value: string, seen: string) => field('assignee', { type: 'ref', value, seen: [seen] });
+    const assignee = (value: string, seen: string) => makeField('assignee', { type: 'ref', value, seen: [seen] });
     const taken = describeEdit(
-      record([assignee('p-ana', 'e2')]),
+      makeRecord([assignee('p-ana', 'e2')]),
       [{ op: 'claim', field: 'assignee', value: 'p-ana', expected: 'p-mia' }],
       [assignee('p-mia', 'e1')],
     );
@@ -57,11 +59,11 @@ describe('the way back from an edit', () => {
   });
 
   it('stops at a field that somebody else changed since', () => {
-    const theirs = field('title', { value: 'VPN down in Lyon', by: mia });
+    const theirs = makeField('title', { value: 'VPN down in Lyon', by: mia });
     const renamed = describeEdit(
-      record([field('title', { value: 'VPN down' })]),
+      makeRecord([makeField('title', { value: 'VPN down' })]),
       [{ op: 'set', field: 'title', value: 'VPN down', seen: [] }],
-      [field('title', { value: 'VPN' })],
+      [makeField('title', { value: 'VPN' })],
     );
     expect(planUndo(renamed, [theirs])).toEqual({ since: theirs });
   });

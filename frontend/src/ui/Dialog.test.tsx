@@ -1,11 +1,11 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
-import { show } from '@test/world';
+import { renderWithProviders } from '@test/world';
 import { Dialog } from './Dialog';
 
 it('focuses its first field instead of its close button', async () => {
-  await show(
+  await renderWithProviders(
     <Dialog opened onClose={() => {}} title="Back up">
       <p>Where to?</p>
       <input type="file" style={{ display: 'none' }} />
@@ -32,7 +32,7 @@ it('receives no more keys once it is closed', async () => {
       </Dialog>
     );
   };
-  await show(<Tag />);
+  await renderWithProviders(<Tag />);
   const box = await screen.findByRole('textbox', { name: 'Tag' });
   await waitFor(() => {
     expect(box).toHaveFocus();

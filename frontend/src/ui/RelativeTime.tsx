@@ -1,4 +1,4 @@
-import { exactTime, parseInstant, relativeTime } from '@/lib/time';
+import { formatDateTime, parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage } from '@/state/language';
 
@@ -10,13 +10,17 @@ interface RelativeTimeProps {
 }
 
 /** Shows a time relative to now, or its date if it is a week or more away. The tooltip has the exact time. */
-export function Ago({ at, className, timed = false }: RelativeTimeProps) {
+export function RelativeTime({ at, className, timed = false }: RelativeTimeProps) {
   const language = useLanguage();
   const now = useNow();
   const instant = parseInstant(at);
   if (instant === null) return null;
   return (
-    <time className={`num ${className ?? ''}`} dateTime={instant.toISOString()} title={exactTime(instant, language)}>
+    <time
+      className={`num ${className ?? ''}`}
+      dateTime={instant.toISOString()}
+      title={formatDateTime(instant, language)}
+    >
       {relativeTime(instant, now, language, timed)}
     </time>
   );

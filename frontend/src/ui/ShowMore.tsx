@@ -10,7 +10,7 @@ interface ShowMoreState<T> {
 }
 
 /** Reveals a long list `step` items at a time, so that hundreds of items render as fast as ten. */
-export function usePart<T>(list: readonly T[], step: number): ShowMoreState<T> {
+export function useShowMore<T>(list: readonly T[], step: number): ShowMoreState<T> {
   const [limit, setLimit] = useState(step);
   return {
     shown: list.slice(0, limit),
@@ -23,7 +23,7 @@ export function usePart<T>(list: readonly T[], step: number): ShowMoreState<T> {
 }
 
 /** Shows how many items are visible and a button to reveal more. Renders nothing once all are visible. */
-export function MorePart<T>({
+export function ShowMore<T>({
   part: { shown, all, step, more },
   last = false,
 }: {

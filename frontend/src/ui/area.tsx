@@ -4,7 +4,7 @@ import classes from './area.module.css';
 import { Page } from './page';
 
 /** The navigation between the screens of an area. */
-export function AreaWays({ label, ways }: { label: string; ways: readonly { to: string; label: string }[] }) {
+export function AreaNav({ label, ways }: { label: string; ways: readonly { to: string; label: string }[] }) {
   return (
     <nav className={classes.ways} aria-label={label}>
       {ways.map((link) => (

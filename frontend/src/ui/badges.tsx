@@ -40,7 +40,7 @@ interface ToneBadgeProps {
 }
 
 /** A badge that conveys its meaning by colour, icon and label together. */
-export function Mark({ tone, icon: BadgeIcon, label, filled = false, wrap = false }: ToneBadgeProps) {
+export function ToneBadge({ tone, icon: BadgeIcon, label, filled = false, wrap = false }: ToneBadgeProps) {
   return (
     <span
       className={`${classes.badge ?? ''} ${(filled ? classes.filled : classes.plain) ?? ''} ${wrap ? (classes.wrap ?? '') : ''}`}
@@ -72,7 +72,7 @@ const usageStyles: Record<string, [Tone, Icon]> = {
 };
 
 /** Shows a record's status. New work has an empty circle and work in progress a spinner icon. */
-export function StatusMark({
+export function StatusBadge({
   status,
   label,
   phase,
@@ -88,7 +88,7 @@ export function StatusMark({
   const t = useText();
   const isNew = phase === 'open' && status === 'new';
   return (
-    <Mark
+    <ToneBadge
       tone={isNew ? 'idle' : tone}
       icon={phase === 'open' && !isNew && usageStyle === undefined ? IconLoader2 : icon}
       label={phase === 'moved' ? t.moving.phase : phase === 'merged' ? t.merging.phase : t.common.word(label)}
@@ -106,7 +106,7 @@ const priorityStyles: [RegExp, Tone, Icon][] = [
   [/^(p?5|very_low|planning|lowest)/i, 'idle', IconChevronsDown],
 ];
 
-export function PriorityMark({
+export function PriorityBadge({
   priority,
   label,
   filled,
@@ -123,11 +123,13 @@ export function PriorityMark({
   if (bare)
     return (
       <span title={`${t.fields.priority}: ${t.common.word(label)}`}>
-        <Mark tone={tone} icon={icon} label="" />
+        <ToneBadge tone={tone} icon={icon} label="" />
         <span className="srOnly">{`${t.fields.priority}: ${t.common.word(label)}`}</span>
       </span>
     );
-  return <Mark tone={tone} icon={icon} label={t.common.word(label)} {...(filled === undefined ? {} : { filled })} />;
+  return (
+    <ToneBadge tone={tone} icon={icon} label={t.common.word(label)} {...(filled === undefined ? {} : { filled })} />
+  );
 }
 
 /** The first letters of a name's first and last word. */

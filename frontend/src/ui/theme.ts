@@ -87,7 +87,7 @@ export const theme = createTheme({
 });
 
 /** Returns the theme with translated labels for Mantine's built-in close and clear buttons. */
-export function themeWith(words: { close: string; clear: string }): MantineThemeOverride {
+export function localisedTheme(words: { close: string; clear: string }): MantineThemeOverride {
   const clearButtonProps = { 'aria-label': words.clear };
   return mergeThemeOverrides(theme, {
     components: {

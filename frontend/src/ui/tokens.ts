@@ -2,12 +2,12 @@
  * The design tokens: every colour, size and duration of the UI. Colours come in light and dark pairs, and text on its background meets WCAG
  * AA (4.5:1). Lengths follow a 4 px grid.
  */
-export interface Pair {
+export interface SchemePair {
   readonly light: string;
   readonly dark: string;
 }
 
-const pair = (light: string, dark: string): Pair => ({ light, dark });
+const pair = (light: string, dark: string): SchemePair => ({ light, dark });
 
 export const colors = {
   /** page, sunken (sidebar, table head), raised (menus, cards), hover and selected rows */
@@ -36,7 +36,7 @@ export const colors = {
   idle: pair('#56616a', '#a6b0b8'),
   idleSoft: pair('#eef1f3', '#252b30'),
   replySoft: pair('#f1f8f7', '#16272a'),
-} as const satisfies Record<string, Pair>;
+} as const satisfies Record<string, SchemePair>;
 
 /** The accent as a ten-shade Mantine palette. Buttons use shade 7 in light mode and 8 in dark mode; white text exceeds 4.5:1 on both. */
 export const accentSteps = [

@@ -1,6 +1,6 @@
 import { type Dispatch, type RefObject, type SetStateAction, useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
-import { heightOf, reveal, type Shown, shownAt } from '@/lib/virtualScroll';
+import { containerHeight, scrollTopToReveal, type VisibleRange, visibleRangeAt } from '@/lib/virtualScroll';
 
 /** The number of extra rows rendered above and below the viewport. */
 const overscan = 12;
@@ -13,19 +13,19 @@ interface VirtualRowsOptions {
   size: number;
   head: number;
   /** the visible range; the caller owns this state because it needs it to fetch the rows */
-  shown: Shown;
-  setShown: Dispatch<SetStateAction<Shown>>;
+  shown: VisibleRange;
+  setShown: Dispatch<SetStateAction<VisibleRange>>;
 }
 
 /** The position of a rendered row. */
-export interface PlacedRow {
+export interface VirtualRow {
   index: number;
   size: number;
   start: number;
 }
 
-export interface DrawnRows {
-  items: PlacedRow[];
+export interface VirtualRows {
+  items: VirtualRow[];
   /** the height of the rows' container */
   height: number;
   /** must be called when the element scrolls */
@@ -35,21 +35,22 @@ export interface DrawnRows {
 }
 
 /** Estimates the visible range before the viewport's height is known. */
-export const shownFrom = (scrolled: number, size: number): Shown => ({
+export const initialVisibleRange = (scrolled: number, size: number): VisibleRange => ({
   first: Math.floor(scrolled / size),
   last: Math.floor(scrolled / size) + 30,
   shift: 0,
 });
 
-const same = (a: Shown, b: Shown): boolean => a.first === b.first && a.last === b.last && a.shift === b.shift;
+const same = (a: VisibleRange, b: VisibleRange): boolean =>
+  a.first === b.first && a.last === b.last && a.shift === b.shift;
 
 /** Virtualises a long list by returning only the visible rows and a few around them. */
-export function useRows({ scroller, count, size, head, shown, setShown }: VirtualRowsOptions): DrawnRows {
+export function useVirtualRows({ scroller, count, size, head, shown, setShown }: VirtualRowsOptions): VirtualRows {
   const extentOf = (element: HTMLDivElement) => ({ count, size, view: element.clientHeight - head });
   const measure = () => {
     const element = scroller.current;
     if (element === null) return;
-    const next = shownAt(extentOf(element), element.scrollTop);
+    const next = visibleRangeAt(extentOf(element), element.scrollTop);
     setShown((before) => (same(before, next) ? before : next));
   };
   const onLayoutChange = useEffectEvent(measure);
@@ -69,12 +70,12 @@ export function useRows({ scroller, count, size, head, shown, setShown }: Virtua
     };
   }, [scroller, hasRows]);
 
-  const items: PlacedRow[] = [];
+  const items: VirtualRow[] = [];
   for (let index = Math.max(0, shown.first - overscan); index <= Math.min(count - 1, shown.last + overscan); index++)
     items.push({ index, size, start: index * size - shown.shift });
   return {
     items,
-    height: heightOf({ count, size, view: 0 }),
+    height: containerHeight({ count, size, view: 0 }),
     // Update synchronously, so that new rows are rendered in the frame that scrolls them into view.
     onScroll: () => {
       flushSync(measure);
@@ -82,7 +83,7 @@ export function useRows({ scroller, count, size, head, shown, setShown }: Virtua
     reveal: (index) => {
       const element = scroller.current;
       if (element === null) return;
-      const to = reveal(extentOf(element), element.scrollTop, index);
+      const to = scrollTopToReveal(extentOf(element), element.scrollTop, index);
       if (to !== element.scrollTop) element.scrollTo({ top: to });
       measure();
     },

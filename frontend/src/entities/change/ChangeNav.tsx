@@ -1,9 +1,9 @@
 import { useLanguage, useText } from '@/state/language';
-import { AreaWays } from '@/ui/area';
+import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
 /** The navigation between the change, schedule, CAB meeting and release screens. */
-export function Ways() {
+export function ChangeNav() {
   const t = useText();
   const language = useLanguage();
   const changes = useKind('change');
@@ -13,5 +13,5 @@ export function Ways() {
     { to: '/changes/schedule', label: t.changes.toSchedule },
     ...others.map(({ list, many }) => ({ to: list.to, label: many[language] })),
   ];
-  return <AreaWays label={changes.many[language]} ways={ways} />;
+  return <AreaNav label={changes.many[language]} ways={ways} />;
 }

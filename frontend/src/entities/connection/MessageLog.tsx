@@ -5,23 +5,23 @@ import { useNavigate } from '@tanstack/react-router';
 import { connectionQueries } from '@/bridge/connections';
 import type { TrafficLine } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { readDraft, writeDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import shared from '@/ui/area.module.css';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
 /** Lists the emails and webhook calls of a connection or a record. */
-export function Traffic({ record }: { record: { id: string } }) {
+export function MessageLog({ record }: { record: { id: string } }) {
   const t = useText();
   const language = useLanguage();
   const words = t.connections;
-  const paging = usePart(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
+  const paging = useShowMore(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
   if (paging.all === 0) return null;
   return (
     <Section title={words.mails}>
@@ -45,24 +45,24 @@ export function Traffic({ record }: { record: { id: string } }) {
               <div className="muted">
                 {[
                   t.errors.said('', line.answer ?? ''),
-                  line.nextTry !== undefined && words.nextTry(exactTime(new Date(line.nextTry), language)),
+                  line.nextTry !== undefined && words.nextTry(formatDateTime(new Date(line.nextTry), language)),
                 ]
                   .filter(Boolean)
                   .join(' · ')}
               </div>
             </div>
             {line.bad ? (
-              <Mark tone="bad" icon={IconCircleX} label={t.common.word(line.outcome)} />
+              <ToneBadge tone="bad" icon={IconCircleX} label={t.common.word(line.outcome)} />
             ) : (
               <span>{t.common.word(line.outcome)}</span>
             )}
             <span className="muted">
-              <Ago at={line.at} />
+              <RelativeTime at={line.at} />
             </span>
           </li>
         ))}
       </ul>
-      <MorePart part={paging} />
+      <ShowMore part={paging} />
     </Section>
   );
 }
@@ -82,7 +82,7 @@ export function Invitation({ line: { record, start, end } }: { line: TrafficLine
   };
   return (
     <Group gap="sm">
-      {t.connections.invitation(exactTime(new Date(start), language))}
+      {t.connections.invitation(formatDateTime(new Date(start), language))}
       {mayCreate(change) && (
         <Button size="compact-sm" variant="default" onClick={plan}>
           {t.connections.asChange}

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
 import type { Reach } from '@/bridge/api.gen';
-import { dayText } from '@/lib/time';
+import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
@@ -16,7 +16,7 @@ export function ConfirmContact({ own }: { own: Reach }) {
   const hint =
     own.stale || own.confirmed === undefined
       ? t.continuity.ownPhoneHint
-      : t.continuity.confirmed(dayText(new Date(own.confirmed), language));
+      : t.continuity.confirmed(formatDate(new Date(own.confirmed), language));
   return (
     <form
       onSubmit={(event) => {

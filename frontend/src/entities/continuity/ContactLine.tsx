@@ -2,7 +2,7 @@ import type { Reach } from '@/bridge/api.gen';
 import classes from '@/ui/area.module.css';
 
 /** Shows a person's name and phone number. */
-export function Reached({ reach }: { reach: Reach | undefined }) {
+export function ContactLine({ reach }: { reach: Reach | undefined }) {
   if (reach === undefined) return null;
   return (
     <>

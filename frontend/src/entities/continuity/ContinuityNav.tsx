@@ -1,5 +1,5 @@
 import { useText } from '@/state/language';
-import { AreaPage, type AreaPageProps, AreaWays } from '@/ui/area';
+import { AreaPage, type AreaPageProps, AreaNav } from '@/ui/area';
 
 const links = [
   ['overview', '/continuity'],
@@ -13,11 +13,11 @@ const links = [
   ['cutOff', '/continuity/cut-off'],
 ] as const;
 
-export function Ways() {
+export function ContinuityNav() {
   const t = useText();
   return (
-    <AreaWays label={t.continuity.title} ways={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
+    <AreaNav label={t.continuity.title} ways={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
   );
 }
 
-export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} ways={<Ways />} />;
+export const ContinuityPage = (props: AreaPageProps) => <AreaPage {...props} ways={<ContinuityNav />} />;

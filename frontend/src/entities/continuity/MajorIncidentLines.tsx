@@ -2,17 +2,17 @@ import { Button } from '@mantine/core';
 import { IconClock } from '@tabler/icons-react';
 import { continuityApi } from '@/bridge/continuity';
 import type { OpenMajor } from '@/bridge/api.gen';
-import { clockTime, dayText, minutesText } from '@/lib/time';
+import { formatClockTime, formatDate, formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { mayCreate, useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import classes from '@/ui/area.module.css';
-import { useOpening } from './useCreateAndOpen';
+import { useCreateAndOpen } from './useCreateAndOpen';
 
 /** Shows when a major incident's next status update or review is due, if either is. */
-export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
+export function MajorIncidentDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -20,16 +20,16 @@ export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
   const minutesOverdue = minutesPast(due, now);
   const tone = minutesOverdue >= 0 ? 'bad' : 'idle';
   if (reviewDue !== undefined)
-    return <Mark tone={tone} icon={IconClock} label={t.majors.reviewDue(dayText(due, language))} />;
+    return <ToneBadge tone={tone} icon={IconClock} label={t.majors.reviewDue(formatDate(due, language))} />;
   if (updateDue === undefined) return null;
   return (
-    <Mark
+    <ToneBadge
       tone={tone}
       icon={IconClock}
       label={
         minutesOverdue >= 0
-          ? t.majors.overdue(minutesText(minutesOverdue))
-          : t.majors.updateDue(clockTime(due, now, language))
+          ? t.majors.overdue(formatDurationMinutes(minutesOverdue))
+          : t.majors.updateDue(formatClockTime(due, now, language))
       }
     />
   );
@@ -38,21 +38,21 @@ export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
 /** Returns the minutes since a due time. It rounds because the UI's clock lags by up to 20 seconds. */
 export const minutesPast = (due: Date, now: Date): number => Math.round((now.getTime() - due.getTime()) / 60_000);
 
-export function MajorLines({ majors }: { majors: readonly OpenMajor[] }) {
+export function MajorIncidentLines({ majors }: { majors: readonly OpenMajor[] }) {
   const t = useText();
   return majors.map((one) => (
     <li key={one.major.id}>
       <span className="num muted">{numberOf(one.major)}</span>
       <RecordLink record={one.major} className={classes.wide ?? ''} />
       {one.reviewDue === undefined && <span className="muted">{t.common.word(one.major.statusLabel ?? '')}</span>}
-      <MajorDue of={one} />
+      <MajorIncidentDue of={one} />
     </li>
   ));
 }
 
-export function ProposeButton({ incident }: { incident: string }) {
+export function ProposeMajorIncidentButton({ incident }: { incident: string }) {
   const t = useText();
-  const propose = useOpening(() => continuityApi.proposeMajor(incident));
+  const propose = useCreateAndOpen(() => continuityApi.proposeMajor(incident));
   if (!mayCreate(useKind('major_incident'))) return null;
   return (
     <Button

@@ -3,14 +3,14 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { continuityQueries } from '@/bridge/continuity';
 import type { PlanReadiness } from '@/bridge/api.gen';
-import { dayText, minutesText } from '@/lib/time';
+import { formatDate, formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Empty, Loaded } from '@/ui/states';
 import classes from '@/ui/area.module.css';
-import { StartButtons } from './StartButtons';
+import { ActivatePlanButtons } from './StartButtons';
 
 /** Lists the continuity plans that can be activated, with the readiness of each. */
 export function PlanList({
@@ -36,7 +36,7 @@ export function PlanList({
                   <RecordLink record={one.plan} />
                   <ReadinessSummary one={one} />
                 </div>
-                {one.steps > 0 && <StartButtons plan={one.plan.id} major={major} />}
+                {one.steps > 0 && <ActivatePlanButtons plan={one.plan.id} major={major} />}
               </li>
             ))}
           </ul>
@@ -51,25 +51,25 @@ function ReadinessSummary({ one }: { one: PlanReadiness }) {
   const language = useLanguage();
   const now = useNow();
   const due =
-    one.due !== undefined && one.exercised !== undefined && t.continuity.due(dayText(new Date(one.due), language));
+    one.due !== undefined && one.exercised !== undefined && t.continuity.due(formatDate(new Date(one.due), language));
   const overdue = one.due !== undefined && new Date(one.due) < now;
   const facts = [
     t.common.word(one.plan.statusLabel ?? ''),
     one.site?.title,
-    t.continuity.takes(minutesText(one.recovery)),
-    one.exercised !== undefined && t.continuity.exercised(dayText(new Date(one.exercised), language)),
+    t.continuity.takes(formatDurationMinutes(one.recovery)),
+    one.exercised !== undefined && t.continuity.exercised(formatDate(new Date(one.exercised), language)),
     !overdue && due,
   ];
   const warnings = [
     one.exercised === undefined && t.continuity.never,
     overdue && due,
-    one.rto > 0 && one.recovery > one.rto && t.continuity.over(minutesText(one.recovery - one.rto)),
+    one.rto > 0 && one.recovery > one.rto && t.continuity.over(formatDurationMinutes(one.recovery - one.rto)),
     one.findings > 0 && t.continuity.findings(one.findings),
   ].filter(Boolean);
   return (
     <Group gap="0 12px">
       <span className="muted">{facts.filter(Boolean).join(' · ')}</span>
-      {warnings.length > 0 && <Mark tone="risk" icon={IconAlertTriangle} label={warnings.join(' · ')} wrap />}
+      {warnings.length > 0 && <ToneBadge tone="risk" icon={IconAlertTriangle} label={warnings.join(' · ')} wrap />}
     </Group>
   );
 }

@@ -4,7 +4,7 @@ import { continuityApi } from '@/bridge/continuity';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useKind } from '@/records/kinds';
-import { useOpening } from './useCreateAndOpen';
+import { useCreateAndOpen } from './useCreateAndOpen';
 
 const occasions = [
   { occasion: 'exercise', key: 'x' },
@@ -19,9 +19,9 @@ interface ActivatePlanButtonsProps {
 }
 
 /** Buttons to activate or exercise a plan. There is no confirmation, because a mistaken event can be cancelled. */
-export function StartButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {
+export function ActivatePlanButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {
   const t = useText();
-  const start = useOpening((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));
+  const start = useCreateAndOpen((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));
   const may = useKind('continuity_event').detail?.may.create === true;
   const offered = occasions
     .filter(({ occasion }) => may && (major === undefined || occasion === 'real'))

@@ -7,11 +7,11 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { Empty } from '@/ui/states';
 import classes from './handover.module.css';
-import { HandOverButton } from './HandoverButton';
+import { HandoverButton } from './HandoverButton';
 import { Receipts } from './Receipts';
 
 /** Lists the assets assigned to a person, which can be selected and returned together, for example when the person leaves. */
-export function Holdings({ person }: { person: { id: string; title: string } }) {
+export function AssignedAssets({ person }: { person: { id: string; title: string } }) {
   const t = useText();
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const request = {
@@ -30,7 +30,7 @@ export function Holdings({ person }: { person: { id: string; title: string } }) 
         hint={data.total === 0 ? undefined : t.stock.holdsHint}
         action={
           data.total === 0 ? undefined : (
-            <HandOverButton
+            <HandoverButton
               direction="back"
               devices={devices}
               person={person}

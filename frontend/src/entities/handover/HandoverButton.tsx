@@ -2,15 +2,15 @@ import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
-import { type Handed, HandOverForm } from './HandoverForm';
+import { type HandoverDetails, HandoverForm } from './HandoverForm';
 
-interface HandoverButtonProps extends Handed {
+interface HandoverButtonProps extends HandoverDetails {
   label?: string;
   disabled?: boolean;
 }
 
 /** Opens the dialog for handing out or taking back devices against a signature. */
-export function HandOverButton({ label, disabled = false, ...handover }: HandoverButtonProps) {
+export function HandoverButton({ label, disabled = false, ...handover }: HandoverButtonProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const out = handover.direction === 'out';
@@ -38,7 +38,7 @@ export function HandOverButton({ label, disabled = false, ...handover }: Handove
         title={out ? t.stock.handOutTitle(what) : t.stock.takeBackTitle(what)}
         closeOnClickOutside={false}
       >
-        {open && <HandOverForm {...handover} close={close} />}
+        {open && <HandoverForm {...handover} close={close} />}
       </Dialog>
     </>
   );

@@ -3,17 +3,17 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { api } from '@/bridge/api';
 import { newId } from '@/lib/ids';
-import { storedDay } from '@/lib/dateOnly';
+import { dayToStoredDate } from '@/lib/dateOnly';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { attachFile } from '@/state/uploads';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { RefInput } from '@/records/fields/RefInput';
-import { type Pad, SignaturePad } from '@/ui/inputs/SignaturePad';
+import { type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
 import classes from './handover.module.css';
-import { useReceiptPaper } from './useReceiptPdf';
+import { useReceiptPdf } from './useReceiptPdf';
 
-export interface Handed {
+export interface HandoverDetails {
   direction: 'out' | 'back';
   devices: readonly { id: string; title: string }[];
   /** the person who receives or returns the devices, or null if not chosen yet */
@@ -21,11 +21,11 @@ export interface Handed {
 }
 
 /** Records the handover or return of devices and captures the person's signature. */
-export function HandOverForm({ direction, devices, person, close }: Handed & { close: () => void }) {
+export function HandoverForm({ direction, devices, person, close }: HandoverDetails & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const saveReceipt = useReceiptPaper();
-  const pad = useRef<Pad>(null);
+  const saveReceipt = useReceiptPdf();
+  const pad = useRef<SignaturePadHandle>(null);
   const [id] = useState(newId);
   const [who, setWho] = useState(person);
   const [until, setUntil] = useState('');
@@ -42,7 +42,7 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
         direction,
         person: who.id,
         devices: devices.map((device) => device.id),
-        ...(until === '' ? {} : { until: storedDay(until) }),
+        ...(until === '' ? {} : { until: dayToStoredDate(until) }),
         ...(location.trim() === '' ? {} : { location: location.trim() }),
       });
       const signature = await pad.current?.picture();

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { daysBetween, dayText, parseInstant, relativeDay } from '@/lib/time';
-import { dayMeant } from '@/lib/dateOnly';
+import { daysBetween, formatDate, parseInstant, relativeDay } from '@/lib/time';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { Empty } from '@/ui/states';
 import classes from './handover.module.css';
-import { HandOverButton } from './HandoverButton';
+import { HandoverButton } from './HandoverButton';
 
 const shownMax = 30;
 
@@ -36,7 +36,7 @@ export function Loans({ due = false }: { due?: boolean }) {
           {data.rows.map((row) => {
             const [until, user] = [row.values['lent_until'], row.values['user']];
             const stored = typeof until === 'string' ? parseInstant(until) : null;
-            const dueDate = stored === null ? null : dayMeant(stored);
+            const dueDate = stored === null ? null : storedDateToInstant(stored);
             const late = dueDate !== null && daysBetween(now, dueDate) < 0;
             const person = typeof user === 'string' ? { id: user, title: row.words['user'] ?? '' } : null;
             return (
@@ -46,13 +46,13 @@ export function Loans({ due = false }: { due?: boolean }) {
                 {dueDate !== null && (
                   <time
                     dateTime={dueDate.toISOString()}
-                    title={dayText(dueDate, language)}
+                    title={formatDate(dueDate, language)}
                     className={late ? classes.late : 'muted'}
                   >
                     {relativeDay(dueDate, now, language)}
                   </time>
                 )}
-                <HandOverButton direction="back" devices={[row]} person={person} />
+                <HandoverButton direction="back" devices={[row]} person={person} />
               </li>
             );
           })}

@@ -2,18 +2,18 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './handover.module.css';
-import { useReceiptPaper } from './useReceiptPdf';
+import { useReceiptPdf } from './useReceiptPdf';
 
 const shownMax = 8;
 
 /** Lists handover receipts, newest first, each with a PDF button. Renders nothing if there are none. */
 export function Receipts({ filter }: { filter: string }) {
   const t = useText();
-  const saveReceipt = useReceiptPaper();
+  const saveReceipt = useReceiptPdf();
   const request = { filter: [filter], sort: '-createdAt', fields: ['direction', 'person'] };
   const { data } = useQuery(queries.recordPage(['receipt'], request, 0, shownMax));
   if (data === undefined || data.rows.length === 0) return null;
@@ -26,7 +26,7 @@ export function Receipts({ filter }: { filter: string }) {
               {t.common.word(row.words['direction'] ?? '')}: {row.words['person']}
             </span>
             <RecordLink record={row} className="muted ellipsis" />
-            <Ago at={row.createdAt} className="muted" />
+            <RelativeTime at={row.createdAt} className="muted" />
             <Button variant="subtle" size="compact-xs" onClick={() => void saveReceipt(row)}>
               {t.stock.sheet}
             </Button>

@@ -2,11 +2,11 @@ import { Button, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { reportQueries } from '@/bridge/reports';
 import { fieldLabel } from '@/lib/i18n';
-import { namedDay } from '@/lib/time';
+import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { FigureTable } from './MetricTable';
+import { MetricTable } from './MetricTable';
 
 /** Shows a record's prices or cost shares over time, with a button that turns the latest edit into a correction. */
 export function BillingHistory({ record, edits }: SectionProps) {
@@ -26,12 +26,12 @@ export function BillingHistory({ record, edits }: SectionProps) {
           edits.save('edit', [{ op: 'set', field, value: previous?.value ?? null, seen: date?.seen ?? [] }]);
         return (
           <Stack key={field} gap="xs">
-            <FigureTable
+            <MetricTable
               label={label}
               columns={[{ label }, { label: t.figures.value }]}
               rows={versions.map(({ from, text }) => ({
                 key: from,
-                cells: [from === '' ? words.beginning : namedDay(from, language), text],
+                cells: [from === '' ? words.beginning : formatIsoDay(from, language), text],
               }))}
             />
             <p className="muted">{words.hint(label)}</p>

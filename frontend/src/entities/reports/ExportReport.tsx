@@ -8,7 +8,7 @@ const formats = ['xlsx', 'csv'] as const;
 type Format = (typeof formats)[number];
 
 /** Exports a report table as XLSX or CSV. */
-export function SaveFigures({ title, address }: { title: string; address: (format: Format) => string }) {
+export function ExportReport({ title, address }: { title: string; address: (format: Format) => string }) {
   const t = useText();
   const save = (format: Format) => {
     const name = `${title.replaceAll('/', '-')}.${format}`;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import classes from './reports.module.css';
 
-export interface Figure {
+export interface MetricSummaryItem {
   label: string;
   value: ReactNode;
   /** shown in smaller type below the value */
@@ -10,7 +10,7 @@ export interface Figure {
 }
 
 /** Shows a row of labelled metrics. */
-export function Figures({ figures }: { figures: readonly Figure[] }) {
+export function MetricSummary({ figures }: { figures: readonly MetricSummaryItem[] }) {
   return (
     <dl className={classes.figures}>
       {figures.map(({ label, value, hint, bad = false }) => (

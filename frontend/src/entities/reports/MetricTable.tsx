@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import classes from './reports.module.css';
 
-export interface FigureColumn {
+export interface MetricTableColumn {
   label: string;
   /** the column is numeric and right-aligned */
   figure?: true;
 }
 
-export interface FigureRow {
+export interface MetricTableRow {
   key: string;
   cells: readonly ReactNode[];
   /** the row is a total */
@@ -15,14 +15,14 @@ export interface FigureRow {
 }
 
 /** A report table with totals at the end. */
-export function FigureTable({
+export function MetricTable({
   label,
   columns,
   rows,
 }: {
   label: string;
-  columns: readonly FigureColumn[];
-  rows: readonly FigureRow[];
+  columns: readonly MetricTableColumn[];
+  rows: readonly MetricTableRow[];
 }) {
   const cellClass = (i: number) => (columns[i]?.figure === true ? `num ${classes.right ?? ''}` : undefined);
   return (

@@ -1,5 +1,5 @@
 import { IconAlertTriangle, IconCheck, IconCircleX, IconMinus } from '@tabler/icons-react';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 
 const lights = {
   green: { tone: 'good', icon: IconCheck },
@@ -9,6 +9,6 @@ const lights = {
 } as const;
 
 /** A red, amber or green status, shown by colour, icon and label. */
-export function Light({ is, label }: { is: keyof typeof lights; label: string }) {
-  return <Mark {...lights[is]} label={label} />;
+export function StatusLight({ is, label }: { is: keyof typeof lights; label: string }) {
+  return <ToneBadge {...lights[is]} label={label} />;
 }

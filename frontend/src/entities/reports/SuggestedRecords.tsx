@@ -7,15 +7,21 @@ import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
-import { mayCreate, useKind, usePathOf } from '@/records/kinds';
+import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import classes from './reports.module.css';
 
 /** Lists records that the server suggests creating, each with its reason. */
-export function Proposed({ kind, route }: { kind: string; route: Parameters<typeof reportQueries.proposals>[0] }) {
+export function SuggestedRecords({
+  kind,
+  route,
+}: {
+  kind: string;
+  route: Parameters<typeof reportQueries.proposals>[0];
+}) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const may = mayCreate(useKind(kind));
   const proposals = useQuery(reportQueries.proposals(route, language)).data?.proposals ?? [];
   const creation = useMutation({

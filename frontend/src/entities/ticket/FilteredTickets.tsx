@@ -24,7 +24,7 @@ interface FilteredTicketsProps {
 }
 
 /** Lists the most recently edited tickets that match a filter, with a link to the full list. */
-export function TicketsOf({ title, nothing, view, filter, beside, linked = [] }: FilteredTicketsProps) {
+export function FilteredTickets({ title, nothing, view, filter, beside, linked = [] }: FilteredTicketsProps) {
   const t = useText();
   const request = { view, sort: '-changedAt', ...filter };
   const tickets = useQuery(queries.ticketPage(request, 0, shownMax));

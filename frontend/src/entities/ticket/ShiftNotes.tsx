@@ -6,13 +6,13 @@ import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
 import { toast } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './ShiftNotes.module.css';
 import { Html } from '@/records/Html';
 import { PendingDot } from '@/ui/PendingDot';
 
 /** Shows the handover notes of the previous shift until someone accepts them. */
-export function HandoverNotes() {
+export function ShiftNotes() {
   const t = useText();
   const client = useQueryClient();
   const me = useMyself();
@@ -30,7 +30,7 @@ export function HandoverNotes() {
         <b>{t.handover.from(note.by?.title ?? '')}</b>
         {note.team !== undefined && <span className="muted">{note.team.title}</span>}
         <span className="muted">
-          <Ago at={note.at} />
+          <RelativeTime at={note.at} />
         </span>
         {note.pending && <PendingDot />}
         <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void accept(note.id)}>

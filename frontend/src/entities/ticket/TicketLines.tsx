@@ -6,9 +6,9 @@ import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { numberOf } from '@/records/links';
-import { PriorityMark, StatusMark } from '@/ui/badges';
+import { PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './TicketLines.module.css';
 
@@ -92,7 +92,7 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
     >
       <span>
         {row.priority === null || row.priority === '' ? null : (
-          <PriorityMark priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
+          <PriorityBadge priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
         )}
       </span>
       <span className={`num ${row.number === null ? 'muted' : ''}`}>{numberOf(row)}</span>
@@ -110,11 +110,11 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
       </span>
       <span className="ellipsis">
         {row.status === undefined ? null : (
-          <StatusMark status={row.status} label={row.statusLabel ?? row.status} phase={row.statusPhase ?? ''} />
+          <StatusBadge status={row.status} label={row.statusLabel ?? row.status} phase={row.statusPhase ?? ''} />
         )}
       </span>
       <span className={`${classes.right ?? ''} ${tone ?? ''}`}>
-        {due === null ? t.common.unset : <Ago at={row.due} />}
+        {due === null ? t.common.unset : <RelativeTime at={row.due} />}
       </span>
     </Link>
   );

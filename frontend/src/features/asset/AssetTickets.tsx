@@ -3,14 +3,14 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './asset.module.css';
 
 const ticketKinds: readonly string[] = ['incident', 'request', 'problem'];
 
 /** Lists the incidents, requests and problems linked to an asset, open ones first. */
-export function Reported({ record }: SectionProps) {
+export function AssetTickets({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(queries.links(record.id));
   if (data === undefined) return null;
@@ -28,7 +28,7 @@ export function Reported({ record }: SectionProps) {
             <li key={ticket.id}>
               <span className="num muted">{numberOf(ticket)}</span>
               <RecordLink record={ticket} className="ellipsis" />
-              <StatusMark
+              <StatusBadge
                 status={ticket.status ?? ''}
                 label={ticket.statusLabel ?? ''}
                 phase={ticket.statusPhase ?? ''}

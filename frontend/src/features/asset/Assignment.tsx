@@ -1,12 +1,12 @@
 import type { SectionProps } from '@/records/feature';
-import { HandOverButton } from '@/entities/handover/HandoverButton';
+import { HandoverButton } from '@/entities/handover/HandoverButton';
 import { Receipts } from '@/entities/handover/Receipts';
 import classes from './asset.module.css';
-import { MarkedLabels } from './Labels';
+import { PrintLabelsButton } from './Labels';
 import { MergeButton } from './MergeButton';
 
 /** Offers to check a device out or in, merge it with a duplicate and print its label, and lists its handover receipts. */
-export function Hands({ record }: SectionProps) {
+export function Assignment({ record }: SectionProps) {
   const field = (name: string) => record.fields.find((candidate) => candidate.name === name);
   const user = field('user');
   const holder = typeof user?.value === 'string' ? { id: user.value, title: user.display ?? '' } : null;
@@ -14,11 +14,11 @@ export function Hands({ record }: SectionProps) {
   return (
     <>
       <div className={classes.actions}>
-        <HandOverButton direction={holder === null ? 'out' : 'back'} devices={devices} person={holder} />
+        <HandoverButton direction={holder === null ? 'out' : 'back'} devices={devices} person={holder} />
         {record.duplicateOf.map((other) => (
           <MergeButton key={other.id} asset={record} into={other} />
         ))}
-        <MarkedLabels meant={{ records: [record.id] }} count={1} />
+        <PrintLabelsButton meant={{ records: [record.id] }} count={1} />
       </div>
       <Receipts filter={`devices:${record.id}`} />
     </>

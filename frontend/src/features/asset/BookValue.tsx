@@ -1,28 +1,28 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
-import { amountText } from '@/lib/money';
+import { formatAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { type Figure, Figures } from '@/entities/reports/MetricSummary';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 
 /** Shows an asset's book value and its depreciation per fiscal year. Renders nothing for an asset without a price. */
-export function Worth({ record }: SectionProps) {
+export function BookValue({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.assetValue(record.id));
   if (data === undefined || data.price === 0) return null;
   const c = t.contracts;
-  const amount = (cents: number) => amountText(cents, language, data.currency);
+  const amount = (cents: number) => formatAmount(cents, language, data.currency);
   if (data.lacking.length > 0)
     return (
       <Section title={c.worth}>
         <p className="muted">{c.worthLacks(data.lacking.map((name) => fieldLabel(t, name, name)).join(', '))}</p>
       </Section>
     );
-  const metrics: Figure[] = [
+  const metrics: MetricSummaryItem[] = [
     { label: data.left === undefined ? c.worthOf : c.worthLeft, value: amount(data.value) },
     { label: c.price, value: amount(data.price), hint: c.writtenOver(data.months) },
   ];
@@ -31,8 +31,8 @@ export function Worth({ record }: SectionProps) {
     metrics.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
   return (
     <Section title={c.worth}>
-      <Figures figures={metrics} />
-      <FigureTable
+      <MetricSummary figures={metrics} />
+      <MetricTable
         label={c.worth}
         columns={[
           { label: c.year },

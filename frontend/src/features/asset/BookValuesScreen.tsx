@@ -5,22 +5,22 @@ import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import type { ValueList, ValueSum } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { amountText } from '@/lib/money';
-import { namedDay } from '@/lib/time';
+import { formatAmount } from '@/lib/money';
+import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
-import { FigureTable } from '@/entities/reports/MetricTable';
-import { SaveFigures } from '@/entities/reports/ExportReport';
+import { MetricTable } from '@/entities/reports/MetricTable';
+import { ExportReport } from '@/entities/reports/ExportReport';
 import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { readerOf } from '@/records/pdf/readerLocale';
+import { buildReaderLocale } from '@/records/pdf/readerLocale';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './asset.module.css';
 
 /** Links from the asset list to the book value report. */
-export function ToValues() {
+export function BookValuesLink() {
   const t = useText();
   return (
     <Link to="/assets/values" className="muted">
@@ -30,7 +30,7 @@ export function ToValues() {
 }
 
 /** Reports the book values of all assets in a fiscal year, by class and per asset, with totals. */
-export function ValuesScreen({ search, setSearch }: ScreenProps) {
+export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const requestedYear = Number(search['year']);
@@ -72,7 +72,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
       }
       actions={
         report !== undefined && (
-          <SaveFigures
+          <ExportReport
             title={`${c.values} ${report.year}`}
             address={(format) =>
               api.assetValuesExportUrl({
@@ -80,7 +80,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
                 format,
                 zone: siteZone(),
                 headings,
-                words: [...readerOf(t, language, kind.detail).words, `Total=${c.total}`],
+                words: [...buildReaderLocale(t, language, kind.detail).words, `Total=${c.total}`],
               })
             }
           />
@@ -104,7 +104,7 @@ function FiscalYearTables({ list }: { list: ValueList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
-  const amount = (cents: number) => amountText(cents, language, list.currency);
+  const amount = (cents: number) => formatAmount(cents, language, list.currency);
   const amounts = (sum: Pick<ValueSum, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
   const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, figure: true as const }));
@@ -112,7 +112,7 @@ function FiscalYearTables({ list }: { list: ValueList }) {
   return (
     <>
       <Section title={c.byClass}>
-        <FigureTable
+        <MetricTable
           label={c.byClass}
           columns={[{ label: t.fields.class }, { label: c.count, figure: true }, ...amountColumns]}
           rows={[
@@ -128,7 +128,7 @@ function FiscalYearTables({ list }: { list: ValueList }) {
         title={c.oneByOne}
         hint={list.assets.length < list.total.count ? c.shownOf(list.assets.length, list.total.count) : undefined}
       >
-        <FigureTable
+        <MetricTable
           label={c.values}
           columns={[{ label: c.number }, { label: c.name }, { label: c.bought }, ...amountColumns]}
           rows={list.assets.map((line) => ({
@@ -136,7 +136,7 @@ function FiscalYearTables({ list }: { list: ValueList }) {
             cells: [
               numberOf(line.asset),
               <RecordLink key="name" record={line.asset} />,
-              namedDay(line.bought, language),
+              formatIsoDay(line.bought, language),
               ...amounts(line),
             ],
           }))}

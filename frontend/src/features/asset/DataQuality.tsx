@@ -5,21 +5,21 @@ import { Link } from '@tanstack/react-router';
 import type { Untidy } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
-import { dayText } from '@/lib/time';
-import { dayMeant } from '@/lib/dateOnly';
+import { formatDate } from '@/lib/time';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { bulkEdit } from '@/state/bulk';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { HandOverButton } from '@/entities/handover/HandoverButton';
+import { HandoverButton } from '@/entities/handover/HandoverButton';
 import { RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
-import { toastDone, useUndo } from '@/records/useUndo';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
 import classes from './asset.module.css';
 import { MergeButton } from './MergeButton';
 
 /** Links from the asset list to the data quality screen. Renders nothing if no asset has an issue. */
-export function ToTidy() {
+export function DataQualityLink() {
   const t = useText();
   const { data } = useQuery(queries.assetIssues());
   if (data === undefined || data.total === 0) return null;
@@ -33,7 +33,7 @@ export function ToTidy() {
 const issueTypes = ['duplicate', 'retired', 'left', 'warranty'] as const;
 
 /** Lists the data quality issues of assets by type, each with a button that fixes it. */
-export function TidyScreen() {
+export function DataQualityScreen() {
   const t = useText();
   const query = useQuery(queries.assetIssues());
   return (
@@ -73,7 +73,7 @@ function InconsistentDates({ one: { bought, warranty } }: { one: Untidy }) {
   const t = useText();
   const language = useLanguage();
   if (bought === undefined || warranty === undefined) return null;
-  const day = (at: string) => dayText(dayMeant(new Date(at)), language);
+  const day = (at: string) => formatDate(storedDateToInstant(new Date(at)), language);
   return <span className="muted">{t.stock.misdated(day(bought), day(warranty))}</span>;
 }
 
@@ -87,12 +87,12 @@ function FixButton({ one: { what, asset, other } }: { one: Untidy }) {
   const client = useQueryClient();
   const undo = useUndo();
   if (what === 'duplicate') return other === null ? null : <MergeButton asset={asset} into={other} />;
-  if (what === 'left') return <HandOverButton direction="back" devices={[asset]} person={other} />;
+  if (what === 'left') return <HandoverButton direction="back" devices={[asset]} person={other} />;
   const fix = async () => {
     try {
       const { reasons } = await bulkEdit(client, { records: [asset.id] }, { action: 'edit', changes: fixes[what] });
       for (const { code, sentence } of reasons) toast({ tone: 'bad', sentence, code });
-      if (reasons.length === 0) toastDone(t, `${t.stock.done}: ${asset.title}`, undo);
+      if (reasons.length === 0) toastWithUndo(t, `${t.stock.done}: ${asset.title}`, undo);
     } catch (error) {
       toastError(error);
     }

@@ -12,7 +12,7 @@ const separator = '|';
 const collapsedCount = 12;
 
 /** Lists the software installed on a device. Inventory imports fill the list, and users can add or remove entries. */
-export function Programs({ record, edits }: SectionProps) {
+export function InstalledSoftware({ record, edits }: SectionProps) {
   const t = useText();
   const [search, setSearch] = useState('');
   const [name, setName] = useState('');

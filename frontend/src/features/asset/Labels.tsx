@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
-import type { MarkedProps } from '@/records/feature';
-import { readerOf } from '@/records/pdf/readerLocale';
-import { savePaper } from '@/records/pdf/savePdf';
+import type { BulkActionProps } from '@/records/feature';
+import { buildReaderLocale } from '@/records/pdf/readerLocale';
+import { savePdf } from '@/records/pdf/savePdf';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './asset.module.css';
 
@@ -15,7 +15,7 @@ type Sheet = keyof typeof labelsPerSheet;
 const isSheet = (key: string | null): key is Sheet => key !== null && key in labelsPerSheet;
 
 /** A button that opens the dialog for printing labels for the selected assets. */
-export function MarkedLabels({ meant, count }: MarkedProps) {
+export function PrintLabelsButton({ meant, count }: BulkActionProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const close = () => {
@@ -39,7 +39,7 @@ export function MarkedLabels({ meant, count }: MarkedProps) {
   );
 }
 
-function LabelSheetForm({ meant, close }: { meant: MarkedProps['meant']; close: () => void }) {
+function LabelSheetForm({ meant, close }: { meant: BulkActionProps['meant']; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [sheet, setSheet] = useState<Sheet>('L7160');
@@ -49,10 +49,10 @@ function LabelSheetForm({ meant, close }: { meant: MarkedProps['meant']; close: 
       'records' in meant
         ? { record: [...meant.records] }
         : { view: meant.list.view, q: meant.list.q, filter: [...(meant.list.filter ?? [])] };
-    await savePaper(
+    await savePdf(
       t,
       t.stock.labels.replace(/\s?…$/, ''),
-      api.labelsUrl({ ...readerOf(t, language), ...selection, sheet, first }),
+      api.labelsUrl({ ...buildReaderLocale(t, language), ...selection, sheet, first }),
     );
     close();
   };

@@ -1,15 +1,15 @@
 import { IconDevices } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Programs } from './InstalledSoftware';
-import { Reported } from './AssetTickets';
-import { ToValues, ValuesScreen } from './BookValuesScreen';
-import { Worth } from './BookValue';
-import { Hands } from './Assignment';
-import { MarkedLabels } from './Labels';
-import { TidyScreen, ToTidy } from './DataQuality';
+import { InstalledSoftware } from './InstalledSoftware';
+import { AssetTickets } from './AssetTickets';
+import { BookValuesLink, BookValuesScreen } from './BookValuesScreen';
+import { BookValue } from './BookValue';
+import { Assignment } from './Assignment';
+import { PrintLabelsButton } from './Labels';
+import { DataQualityScreen, DataQualityLink } from './DataQuality';
 
-const assets: ShownKind = {
+const assets: KindConfig = {
   kind: 'asset',
   icon: IconDevices,
   one: { en: 'Asset', de: 'Asset' },
@@ -19,13 +19,13 @@ const assets: ShownKind = {
     en: 'Devices, servers and programs stand here, with who has them and what hangs on them. A table of them can be imported.',
     de: 'Hier stehen Geräte, Server und Programme, mit denen, die sie haben, und dem, was daran hängt. Eine Tabelle davon lässt sich importieren.',
   },
-  ...below('/assets'),
+  ...standardRoutes('/assets'),
   inNewMenu: { en: 'A device, a server, a program', de: 'Ein Gerät, ein Server, ein Programm' },
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
   filters: ['status', 'class', 'location', 'user'],
   beside: AssetListLinks,
-  marked: MarkedLabels,
-  sections: [Hands, Reported, Worth, Programs],
+  marked: PrintLabelsButton,
+  sections: [Assignment, AssetTickets, BookValue, InstalledSoftware],
   apart: ['software'],
   imported: true,
 };
@@ -34,8 +34,8 @@ export const asset: Feature = {
   kinds: [assets],
   places: [{ to: '/assets', label: assets.many, icon: IconDevices, key: 'a' }],
   screens: [
-    { path: '/assets/values', show: ValuesScreen },
-    { path: '/assets/tidy', show: TidyScreen },
+    { path: '/assets/values', show: BookValuesScreen },
+    { path: '/assets/tidy', show: DataQualityScreen },
     ...recordScreens(assets),
   ],
 };
@@ -44,8 +44,8 @@ export const asset: Feature = {
 function AssetListLinks() {
   return (
     <>
-      <ToTidy />
-      <ToValues />
+      <DataQualityLink />
+      <BookValuesLink />
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { TicketsOf } from '@/entities/ticket/FilteredTickets';
+import { FilteredTickets } from '@/entities/ticket/FilteredTickets';
 
 /** Lists a service's open tickets, including tickets of other services that link to it as affected. */
 export function OpenTickets({ id }: { id: string }) {
@@ -9,7 +9,7 @@ export function OpenTickets({ id }: { id: string }) {
   const request = { view: 'open', filter: [`links:${id}`], fields: ['service'] };
   const { data } = useQuery(queries.recordPage(['incident', 'request'], request, 0));
   return (
-    <TicketsOf
+    <FilteredTickets
       title={t.catalogue.openTickets}
       nothing={t.catalogue.noOpenTickets}
       view="open"

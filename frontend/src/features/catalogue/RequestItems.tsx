@@ -13,14 +13,14 @@ import { useMeta, useMyself } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { specOf } from '@/records/fields/spec';
+import { resolveFieldSpec } from '@/records/fields/spec';
 import { useSubmission } from '@/records/fields/useSubmission';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './catalogue.module.css';
 
 /** Links to the request forms of a service, or to a free-text request if it has none. */
-export function RequestThis({ service }: { service: string }) {
+export function RequestFormLinks({ service }: { service: string }) {
   const t = useText();
   const forms = useQuery(queries.forms(service)).data;
   if (forms === undefined) return null;
@@ -134,7 +134,10 @@ function RequestFormPage({ service, form }: { service: string; form: RequestForm
       >
         {form.description !== undefined && <p className="muted">{form.description}</p>}
         <FieldInput
-          spec={{ ...specOf(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }), label: t.requests.caller }}
+          spec={{
+            ...resolveFieldSpec(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }),
+            label: t.requests.caller,
+          }}
           value={requester?.id ?? null}
           display={requester?.title}
           onChange={(id, title) => {

@@ -1,6 +1,6 @@
 import { useText } from '@/state/language';
 import type { RowProps } from '@/records/feature';
-import { PersonName, StatusMark } from '@/ui/badges';
+import { PersonName, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './catalogue.module.css';
 
@@ -13,7 +13,7 @@ export function ServiceCard({ row }: RowProps) {
         <b>{row.title}</b>
         {row.pending && <PendingDot />}
         {row.status !== undefined && row.status !== '' && (
-          <StatusMark status={row.status} label={row.statusLabel ?? row.status} phase={row.statusPhase ?? ''} filled />
+          <StatusBadge status={row.status} label={row.statusLabel ?? row.status} phase={row.statusPhase ?? ''} filled />
         )}
       </span>
       <span className="muted">{row.category === undefined || row.category === '' ? t.common.unset : row.category}</span>

@@ -8,15 +8,15 @@ import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
-import { Around } from '@/records/dependencies/DependencySummary';
-import { Mark } from '@/ui/badges';
-import { newOf, useKind } from '@/records/kinds';
+import { DependencySummary } from '@/records/dependencies/DependencySummary';
+import { ToneBadge } from '@/ui/badges';
+import { newRecordLabel, useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
 import { Loaded } from '@/ui/states';
 import { OpenTickets } from './OpenTickets';
-import { RequestThis } from './RequestItems';
+import { RequestFormLinks } from './RequestItems';
 import classes from './catalogue.module.css';
 
 const properties = [
@@ -69,7 +69,7 @@ function ServicePage({ service }: { service: ServiceView }) {
               }
             />
           )}
-          {stage?.value === 'live' ? <RequestThis service={service.id} /> : <GoLiveChecklist service={service} />}
+          {stage?.value === 'live' ? <RequestFormLinks service={service.id} /> : <GoLiveChecklist service={service} />}
         </>
       }
     >
@@ -94,7 +94,7 @@ function ServicePage({ service }: { service: ServiceView }) {
             />
           )}
           <OpenTickets id={service.id} />
-          <Around id={service.id} />
+          <DependencySummary id={service.id} />
         </>
       )}
     </RecordPage>
@@ -108,9 +108,9 @@ function GoLiveChecklist({ service }: { service: ServiceView }) {
   return (
     <div className={classes.gate} data-ready={service.gate.ready} role="status">
       {service.gate.ready ? (
-        <Mark tone="good" icon={IconCircleCheck} label={t.catalogue.gateReady} />
+        <ToneBadge tone="good" icon={IconCircleCheck} label={t.catalogue.gateReady} />
       ) : (
-        <Mark wrap tone="risk" icon={IconAlertTriangle} label={t.catalogue.gateMissing(missing.length)} />
+        <ToneBadge wrap tone="risk" icon={IconAlertTriangle} label={t.catalogue.gateMissing(missing.length)} />
       )}
       {missing.length > 0 && (
         <ul>
@@ -141,7 +141,7 @@ const createFields = [
 
 export function NewServiceScreen() {
   const t = useText();
-  const title = newOf(t, useLanguage(), useKind('service'));
+  const title = newRecordLabel(t, useLanguage(), useKind('service'));
   const navigate = useNavigate();
   return (
     <Page title={title} narrow>

@@ -1,17 +1,17 @@
 import { IconLayoutGrid } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { RequestScreen } from './RequestItems';
 import { ServiceCard } from './ServiceCard';
 import { NewServiceScreen, ServiceScreen } from './ServiceScreen';
 
-const services: ShownKind = {
+const services: KindConfig = {
   kind: 'service',
   icon: IconLayoutGrid,
   one: { en: 'Service', de: 'Service' },
   many: { en: 'Services', de: 'Services' },
   newOne: { en: 'New service', de: 'Neuer Service' },
-  ...below('/catalogue'),
+  ...standardRoutes('/catalogue'),
   inNewMenu: true,
   columns: ['number', 'title', 'stage', 'category', 'owner', 'team', 'changedAt'],
   start: { view: 'all', sort: 'title', as: 'cards' },

@@ -14,7 +14,7 @@ import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 
 /** Offers to notify the users affected by a change before, during and after its implementation. */
-export function Notice({ record }: SectionProps) {
+export function Announcement({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const canEdit = useKind(record.kind).detail?.may.edit === true;

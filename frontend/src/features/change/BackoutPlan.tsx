@@ -7,7 +7,7 @@ import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 
 /** Shows the backout plan as soon as a task fails while the change is being implemented. */
-export function WayBack({ record, edits }: SectionProps) {
+export function BackoutPlan({ record, edits }: SectionProps) {
   const t = useText();
   const isImplementing = record.fields.find((field) => field.name === 'status')?.value === 'implement';
   const { data } = useQuery({ ...queries.tasks(record.id), enabled: isImplementing });

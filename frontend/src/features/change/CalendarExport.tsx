@@ -9,7 +9,7 @@ import { Dialog } from '@/ui/Dialog';
 const command = 'holdfast node --gateway HOST:PORT';
 
 /** Offers the change schedule as an iCalendar file and explains how to subscribe to it. */
-export function ToCalendar() {
+export function CalendarExport() {
   const t = useText();
   const [opened, { open, close }] = useDisclosure();
   const save = async () => {

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { Causes } from '@/records/page/Causes';
+import { SuggestedCauses } from '@/records/page/Causes';
 
 /** Shows the review deadline of a change and the incidents that it caused or may have caused. */
-export function Aftermath({ record }: SectionProps) {
+export function ChangeOutcome({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.changeOutcome(record.id));
@@ -15,12 +15,12 @@ export function Aftermath({ record }: SectionProps) {
   return (
     <>
       {data.reviewBy !== undefined && (
-        <strong>{t.changes.reviewBy(dateOrTime(new Date(data.reviewBy), language))}</strong>
+        <strong>{t.changes.reviewBy(formatDateOrTime(new Date(data.reviewBy), language))}</strong>
       )}
       {data.caused > 0 && <div>{t.changes.caused(data.caused)}</div>}
       {data.suspects.length > 0 && (
         <Section title={t.changes.suspects} hint={t.changes.suspectsHint}>
-          <Causes id={record.id} as="causes" proposed={data.suspects} />
+          <SuggestedCauses id={record.id} as="causes" proposed={data.suspects} />
           {data.more > 0 && <span className="muted">{t.changes.moreSuspects(data.more)}</span>}
         </Section>
       )}

@@ -3,7 +3,7 @@ import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 
 /** Describes one schedule conflict, with a link to the other change if there is one. */
-export function ClashLine({ clash }: { clash: ClashView }) {
+export function ConflictLine({ clash }: { clash: ClashView }) {
   const t = useText();
   const reason = t.changes.reason(clash.kind, {
     minutes: clash.minutes,

@@ -11,20 +11,20 @@ import { siteFormat } from '@/lib/zone';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
-import { usePathOf } from '@/records/kinds';
-import { numberOf, openedBy } from '@/records/links';
-import { Ways } from '@/entities/change/ChangeNav';
+import { useRecordPath } from '@/records/kinds';
+import { numberOf, rowClickTarget } from '@/records/links';
+import { ChangeNav } from '@/entities/change/ChangeNav';
 import { Page } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, ErrorState } from '@/ui/states';
-import { ClashLine } from './ConflictLine';
+import { ConflictLine } from './ConflictLine';
 import { Legend } from './Legend';
-import { markMs, Scale } from './TimeAxis';
+import { tickIntervalMs, TimeAxis } from './TimeAxis';
 import classes from './schedule.module.css';
-import { firstOf, type Span, spans, stepOf } from './timeline';
-import { ToCalendar } from './CalendarExport';
-import { inWindow, percent, Track } from './Track';
-import { useMoving } from './useReschedule';
+import { spanStart, type Span, spans, snapStepMs } from './timeline';
+import { CalendarExport } from './CalendarExport';
+import { rowsInViewport, percent, Track } from './Track';
+import { useReschedule } from './useReschedule';
 
 const groupings = ['services', 'assets', 'team', 'implementer'] as const;
 const rowsPerPage = 100;
@@ -38,7 +38,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   const by = groupings.find((option) => option === search['by']) ?? 'services';
   const requestedDay = search['at'];
   const at = typeof requestedDay === 'string' && isDay(requestedDay) ? requestedDay : today;
-  const [first, end] = [firstOf(span, at), firstOf(span, at, 1)];
+  const [first, end] = [spanStart(span, at), spanStart(span, at, 1)];
   const [from, to] = [startOfDay(first), startOfDay(end)];
   const { data, error, refetch } = useQuery({
     queryKey: keys.changeSchedule(first, end, by),
@@ -52,8 +52,8 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   return (
     <Page
       title={t.changes.schedule}
-      actions={<ToCalendar />}
-      ways={<Ways />}
+      actions={<CalendarExport />}
+      ways={<ChangeNav />}
       tools={
         <div className={classes.tools}>
           <ActionIcon
@@ -61,7 +61,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             color="gray"
             aria-label={t.records.before}
             onClick={() => {
-              updateSearch({ at: firstOf(span, at, -1) });
+              updateSearch({ at: spanStart(span, at, -1) });
             }}
           >
             <IconChevronLeft size={18} stroke={1.5} aria-hidden />
@@ -159,12 +159,12 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const rows = useMemo(() => filterRows(schedule.rows, sought), [schedule.rows, sought]);
-  const part = usePart(rows, rowsPerPage);
+  const part = useShowMore(rows, rowsPerPage);
   const isFirstPaintDone = useDeferredValue(true, false);
-  const renderedRows = isFirstPaintDone ? part.shown : inWindow(part.shown, from, to);
-  const { dragged, landing, handlers, changeAt, forget } = useMoving(schedule.rows, to - from, stepOf(span));
+  const renderedRows = isFirstPaintDone ? part.shown : rowsInViewport(part.shown, from, to);
+  const { dragged, landing, handlers, changeAt, forget } = useReschedule(schedule.rows, to - from, snapStepMs(span));
   const [hovered, setHovered] = useState<ScheduledChange>();
   const onHover = (event: SyntheticEvent) => {
     const change = changeAt(event);
@@ -177,7 +177,8 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
     onFocus: onHover,
     onClick: (event) => {
       const change = changeAt(event);
-      if (change !== undefined && openedBy(event) === 'here' && dragged === null) void navigate({ to: pathOf(change) });
+      if (change !== undefined && rowClickTarget(event) === 'here' && dragged === null)
+        void navigate({ to: pathOf(change) });
     },
   };
   const time = siteFormat(language, {
@@ -202,7 +203,7 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
               ) : (
                 <strong>
                   {landing.clashes.length > 1 && `${t.changes.inTheWay(landing.clashes.length)} · `}
-                  <ClashLine clash={conflict} />
+                  <ConflictLine clash={conflict} />
                 </strong>
               )}
             </>
@@ -217,11 +218,11 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
             ].join(' · ')
           )}
         </p>
-        <Scale span={span} from={from} to={to} holidays={schedule.holidays} />
+        <TimeAxis span={span} from={from} to={to} holidays={schedule.holidays} />
       </div>
       <div
         className={classes.rows}
-        style={{ backgroundSize: `${percent(markMs(span) / (to - from))} 100%` }}
+        style={{ backgroundSize: `${percent(tickIntervalMs(span) / (to - from))} 100%` }}
         {...handlers}
         {...linkHandlers}
       >
@@ -240,7 +241,7 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
           );
         })}
       </div>
-      <MorePart part={part} />
+      <ShowMore part={part} />
       {part.all === 0 && <Empty title={t.changes.nothingScheduled} hint={t.changes.nothingHint} />}
     </div>
   );

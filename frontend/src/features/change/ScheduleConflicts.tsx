@@ -2,15 +2,15 @@ import { Button } from '@mantine/core';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { mutationsFor, rawText } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { ClashLine } from './ConflictLine';
+import { ConflictLine } from './ConflictLine';
 import classes from './change.module.css';
 
 /** Lists the schedule conflicts of a planned change and offers to move it to the next conflict-free time. */
-export function Clashes({ record, edits }: SectionProps) {
+export function ScheduleConflicts({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.scheduleConflicts(record.id));
@@ -32,13 +32,13 @@ export function Clashes({ record, edits }: SectionProps) {
       <ul>
         {clashes.map((conflict, i) => (
           <li key={i}>
-            <ClashLine clash={conflict} />
+            <ConflictLine clash={conflict} />
           </li>
         ))}
       </ul>
       {free !== null && (
         <p>
-          {t.changes.free(dateOrTime(new Date(free), language))}{' '}
+          {t.changes.free(formatDateOrTime(new Date(free), language))}{' '}
           {start?.readOnly !== true && (
             <Button size="compact-xs" variant="light" onClick={() => void moveToFreeSlot()}>
               {t.changes.moveThere}

@@ -3,7 +3,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 
 /** Shows how many recently completed changes were successful. */
-export function Success() {
+export function SuccessRate() {
   const t = useText();
   const { data } = useQuery(queries.changeSuccess());
   if (data === undefined || data.done === 0) return null;

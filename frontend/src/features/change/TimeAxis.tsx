@@ -15,7 +15,7 @@ const tickSettings: Record<Span, [number, Intl.DateTimeFormatOptions]> = {
   quarter: [7 * 24, { day: 'numeric', month: 'short' }],
 };
 
-export const markMs = (span: Span): number => tickSettings[span][0] * 3_600_000;
+export const tickIntervalMs = (span: Span): number => tickSettings[span][0] * 3_600_000;
 
 interface TimeAxisProps {
   span: Span;
@@ -25,7 +25,7 @@ interface TimeAxisProps {
 }
 
 /** The time axis above the schedule, with holidays and a marker for the current time. */
-export function Scale({ span, from, to, holidays }: TimeAxisProps) {
+export function TimeAxis({ span, from, to, holidays }: TimeAxisProps) {
   const language = useLanguage();
   const now = useNow();
   const [hours, options] = tickSettings[span];

@@ -1,10 +1,10 @@
 import { memo } from 'react';
 import type { Schedule, ScheduleRow } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { usePathOf } from '@/records/kinds';
+import { useRecordPath } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import classes from './schedule.module.css';
-import { placed } from './timeline';
+import { layOutBars } from './timeline';
 import { type Dragged, isMovable } from './useReschedule';
 
 const laneHeight = 26;
@@ -15,10 +15,10 @@ const trackHeight = (bars: readonly { lane: number }[]): number =>
   (Math.max(0, ...bars.map((bar) => bar.lane)) + 1) * laneHeight + 6;
 
 /** Returns the leading rows that fill the browser window, so that they can be painted before the rest is rendered. */
-export function inWindow(rows: readonly ScheduleRow[], from: number, to: number): readonly ScheduleRow[] {
+export function rowsInViewport(rows: readonly ScheduleRow[], from: number, to: number): readonly ScheduleRow[] {
   let filled = 0;
   const last = rows.findIndex((row) => {
-    filled += trackHeight(placed(row.changes, new Date(from), new Date(to)));
+    filled += trackHeight(layOutBars(row.changes, new Date(from), new Date(to)));
     return filled > window.innerHeight;
   });
   return last < 0 ? rows : rows.slice(0, last + 1);
@@ -38,8 +38,8 @@ interface TrackProps {
 /** One schedule row: the changes of a service, asset, team or person, drawn over the maintenance windows and blackouts that apply. */
 export const Track = memo(function Track({ row, periods, from, to, dragged, clashing }: TrackProps) {
   const t = useText();
-  const pathOf = usePathOf();
-  const bars = placed(row.changes, new Date(from), new Date(to));
+  const pathOf = useRecordPath();
+  const bars = layOutBars(row.changes, new Date(from), new Date(to));
   const label = row.about?.title ?? t.changes.withoutAny;
   const fractionAt = (at: string) => (Date.parse(at) - from) / (to - from);
   return (

@@ -1,16 +1,16 @@
 import { IconReplace } from '@tabler/icons-react';
-import { Ways } from '@/entities/change/ChangeNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ChangeNav } from '@/entities/change/ChangeNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Aftermath } from './ChangeOutcome';
-import { Clashes } from './ScheduleConflicts';
-import { Notice } from './Announcement';
-import { Risk } from './Risk';
+import { ChangeOutcome } from './ChangeOutcome';
+import { ScheduleConflicts } from './ScheduleConflicts';
+import { Announcement } from './Announcement';
+import { RiskAssessment } from './RiskAssessment';
 import { ScheduleScreen } from './Schedule';
-import { Success } from './SuccessRate';
-import { WayBack } from './BackoutPlan';
+import { SuccessRate } from './SuccessRate';
+import { BackoutPlan } from './BackoutPlan';
 
-const changes: ShownKind = {
+const changes: KindConfig = {
   kind: 'change',
   icon: IconReplace,
   one: { en: 'Change', de: 'Änderung' },
@@ -20,7 +20,7 @@ const changes: ShownKind = {
     en: 'Plan here what is to become different, so that everybody knows when, and what it may disturb.',
     de: 'Planen Sie hier, was anders werden soll, damit alle wissen, wann, und was es stören kann.',
   },
-  ...below('/changes'),
+  ...standardRoutes('/changes'),
   inNewMenu: { en: 'Something is to become different', de: 'Etwas soll anders werden' },
   columns: ['number', 'title', 'status', 'type', 'risk', 'start', 'implementer'],
   asks: [
@@ -38,13 +38,13 @@ const changes: ShownKind = {
     'implementer',
     'team',
   ],
-  head: Ways,
-  beside: Success,
+  head: ChangeNav,
+  beside: SuccessRate,
   initial: { type: 'normal' },
   paired: ['start'],
   checklistIn: 'implement',
-  foremost: [WayBack, Clashes, Aftermath, Notice],
-  sections: [Risk],
+  foremost: [BackoutPlan, ScheduleConflicts, ChangeOutcome, Announcement],
+  sections: [RiskAssessment],
   imported: true,
 };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstOf, movedBy, placed } from './timeline';
+import { spanStart, shiftRange, layOutBars } from './timeline';
 
 const day = (n: number, hour = 0) => `2026-12-${String(n).padStart(2, '0')}T${String(hour).padStart(2, '0')}:00:00Z`;
 
@@ -7,7 +7,7 @@ describe('changes on a timeline', () => {
   const [from, to] = [new Date(day(7)), new Date(day(17))];
 
   it('share a lane when one starts as the other ends, and are clipped to the visible range', () => {
-    const lanes = placed(
+    const lanes = layOutBars(
       [
         { start: day(5), end: day(10) },
         { start: day(9), end: day(12) },
@@ -25,7 +25,7 @@ describe('changes on a timeline', () => {
 
   it('reserve room for the titles of short changes', () => {
     const short = (n: number) => ({ start: day(n), end: day(n, 1) });
-    const lanes = placed([short(8), short(9), short(12), short(16)], from, to);
+    const lanes = layOutBars([short(8), short(9), short(12), short(16)], from, to);
     expect(lanes.map(({ lane, title }) => [lane, title])).toEqual([
       [0, 'after'],
       [1, 'after'],
@@ -35,15 +35,15 @@ describe('changes on a timeline', () => {
   });
 
   it('are paged by calendar day, week, month and quarter', () => {
-    expect(firstOf('day', '2026-12-31', 1)).toBe('2027-01-01');
-    expect(firstOf('week', '2026-12-31', -1)).toBe('2026-12-21');
-    expect(firstOf('month', '2027-01-31', 1)).toBe('2027-02-01');
-    expect(firstOf('quarter', '2026-12-31', 1)).toBe('2027-03-01');
+    expect(spanStart('day', '2026-12-31', 1)).toBe('2027-01-01');
+    expect(spanStart('week', '2026-12-31', -1)).toBe('2026-12-21');
+    expect(spanStart('month', '2027-01-31', 1)).toBe('2027-02-01');
+    expect(spanStart('quarter', '2026-12-31', 1)).toBe('2027-03-01');
   });
 
   it('move by whole steps and keep their duration', () => {
     const change = { start: day(8, 22), end: day(8, 23) };
-    expect(movedBy(change, 100 * 60_000, 3_600_000)).toEqual({ start: day(9), end: day(9, 1) });
-    expect(movedBy(change, 20 * 60_000, 3_600_000)).toEqual(change);
+    expect(shiftRange(change, 100 * 60_000, 3_600_000)).toEqual({ start: day(9), end: day(9, 1) });
+    expect(shiftRange(change, 20 * 60_000, 3_600_000)).toEqual(change);
   });
 });

@@ -1,7 +1,7 @@
-import { dayOf, mondayOf, onDay, plusDays, plusMonths } from '@/lib/days';
+import { dayOf, mondayOf, withDay, plusDays, plusMonths } from '@/lib/days';
 
 /** The position of a change's bar in its row. Left and width are fractions of the visible range. */
-export interface Placed<T> {
+export interface Bar<T> {
   one: T;
   left: number;
   width: number;
@@ -23,7 +23,7 @@ interface TimeRange {
 }
 
 /** Packs changes into as few lanes as possible without overlap. The changes must be sorted by start time. */
-export function placed<T extends TimeRange>(changes: readonly T[], from: Date, to: Date): Placed<T>[] {
+export function layOutBars<T extends TimeRange>(changes: readonly T[], from: Date, to: Date): Bar<T>[] {
   const length = to.getTime() - from.getTime();
   const laneEnds: number[] = [];
   return changes.map((one) => {
@@ -46,21 +46,21 @@ const hour = 3_600_000;
 const day = 24 * hour;
 
 /** Returns the step, in milliseconds, to which a moved change snaps in the given span. */
-export const stepOf = (span: Span): number => ({ day: hour / 4, week: hour, month: day, quarter: day })[span];
+export const snapStepMs = (span: Span): number => ({ day: hour / 4, week: hour, month: day, quarter: day })[span];
 
 /** Returns the first day of the span that contains a day, shifted by `offset` spans. A quarter may start in any month. */
-export function firstOf(span: Span, at: string, offset = 0): string {
+export function spanStart(span: Span, at: string, offset = 0): string {
   if (span === 'day') return plusDays(at, offset);
   if (span === 'week') return plusDays(mondayOf(at), 7 * offset);
   return plusMonths(`${at.slice(0, 8)}01`, span === 'month' ? offset : 3 * offset);
 }
 
 /** Shifts a range by `by` milliseconds, rounded to whole steps. Steps of a day keep the time of day across daylight saving changes. */
-export function movedBy({ start, end }: TimeRange, by: number, step: number): TimeRange {
+export function shiftRange({ start, end }: TimeRange, by: number, step: number): TimeRange {
   const steps = Math.round(by / step);
   const begins = new Date(start);
   const shiftMs =
-    step === day ? onDay(begins, plusDays(dayOf(begins), steps)).getTime() - Date.parse(start) : steps * step;
+    step === day ? withDay(begins, plusDays(dayOf(begins), steps)).getTime() - Date.parse(start) : steps * step;
   const shift = (at: string) => new Date(Date.parse(at) + shiftMs).toISOString().replace(/\.\d+Z$/, 'Z');
   return { start: shift(start), end: shift(end) };
 }

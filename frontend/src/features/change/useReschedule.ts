@@ -7,8 +7,8 @@ import { mutationsFor } from '@/state/mutations';
 import { saveEdit } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { toastDone, useUndo } from '@/records/useUndo';
-import { movedBy } from './timeline';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { shiftRange } from './timeline';
 
 export interface Dragged {
   id: string;
@@ -32,7 +32,7 @@ const dragThresholdPx = 4;
  * Reschedules changes by dragging or with Shift and an arrow key. The handlers belong on the whole schedule, because it may hold thousands
  * of bars. `length` (the visible range) and `step` are in milliseconds.
  */
-export function useMoving(rows: readonly ScheduleRow[], length: number, step: number) {
+export function useReschedule(rows: readonly ScheduleRow[], length: number, step: number) {
   const t = useText();
   const undo = useUndo();
   const client = useQueryClient();
@@ -57,12 +57,12 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
     const { fields, title } = await client.fetchQuery({ ...queries.detail(id), staleTime: 0 });
     const [start, end] = ['start', 'end'].map((name) => fields.find((candidate) => candidate.name === name));
     if (typeof start?.value !== 'string' || typeof end?.value !== 'string' || Math.round(by / step) === 0) return;
-    const planned = movedBy({ start: start.value, end: end.value }, by, step);
+    const planned = shiftRange({ start: start.value, end: end.value }, by, step);
     await saveEdit(client, id, 'edit', [
       ...mutationsFor(start, start, planned.start),
       ...mutationsFor(end, end, planned.end),
     ]);
-    toastDone(t, t.changes.moved(title), undo);
+    toastWithUndo(t, t.changes.moved(title), undo);
     await checkConflicts(id, planned);
   };
   // Saves are queued so that each key press starts from the result of the previous one.
@@ -90,7 +90,7 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
       if (dragged === null && Math.abs(event.clientX - x) < dragThresholdPx) return;
       const by = ((event.clientX - x) / width) * length;
       setDragged({ id: change.id, by });
-      checkConflicts(change.id, movedBy(change, by, step)).catch(toastError);
+      checkConflicts(change.id, shiftRange(change, by, step)).catch(toastError);
     },
     onPointerUp: () => {
       if (dragged !== null) move(dragged.id, dragged.by);

@@ -2,24 +2,24 @@ import { Select, TagsInput, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { FilledFields } from './PresetFields';
-import { type ChangeValue, type Group, groupOf, textOf, textsOf, withValue } from './formValue';
+import { PresetFields } from './PresetFields';
+import { type UpdateValue, type Mapping, getMapping, getString, getStrings, withValue } from './formValue';
 import classes from './sla.module.css';
 
 interface ActionFieldsProps {
   detail: KindDetail;
   title: string;
   hint: string;
-  value: Group;
-  change: ChangeValue;
+  value: Mapping;
+  change: UpdateValue;
 }
 
 /** Edits the actions of an automation rule or macro: the "then" section of its file. */
 export function ActionFields({ detail, title, hint, value, change }: ActionFieldsProps) {
   const t = useText();
-  const then = groupOf(value, 'then');
+  const then = getMapping(value, 'then');
   const setAction = (name: string, next: unknown) => {
-    change((current) => withValue(current, 'then', withValue(groupOf(current, 'then'), name, next)));
+    change((current) => withValue(current, 'then', withValue(getMapping(current, 'then'), name, next)));
   };
   return (
     <section className={classes.section} aria-label={title}>
@@ -28,7 +28,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
         <Select
           size="xs"
           label={t.automation.status}
-          value={textOf(then, 'status')}
+          value={getString(then, 'status')}
           allowDeselect={false}
           data={[
             { value: '', label: t.automation.stays },
@@ -41,32 +41,32 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
         <TagsInput
           size="xs"
           label={t.fields.tags}
-          value={textsOf(then, 'tags')}
+          value={getStrings(then, 'tags')}
           onChange={(next) => {
             setAction('tags', next);
           }}
         />
       </div>
-      <FilledFields
+      <PresetFields
         detail={detail}
-        fields={groupOf(then, 'fields')}
+        fields={getMapping(then, 'fields')}
         change={(next) => {
           change((current) => {
-            const action = groupOf(current, 'then');
-            return withValue(current, 'then', withValue(action, 'fields', next(groupOf(action, 'fields'))));
+            const action = getMapping(current, 'then');
+            return withValue(current, 'then', withValue(action, 'fields', next(getMapping(action, 'fields'))));
           });
         }}
       />
       <CommitTextarea
         label={t.automation.reply}
-        value={textOf(then, 'reply')}
+        value={getString(then, 'reply')}
         commit={(text) => {
           setAction('reply', text);
         }}
       />
       <CommitTextarea
         label={t.automation.note}
-        value={textOf(then, 'note')}
+        value={getString(then, 'note')}
         commit={(text) => {
           setAction('note', text);
         }}

@@ -6,10 +6,19 @@ import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
-import { type ChangeValue, groupOf, type Group, targetOf, targetShown, textOf, textsOf, withValue } from './formValue';
+import {
+  type UpdateValue,
+  getMapping,
+  type Mapping,
+  parseTarget,
+  formatTarget,
+  getString,
+  getStrings,
+  withValue,
+} from './formValue';
 import { ActionFields } from './ActionFields';
-import { AddField, Remove } from './PresetFields';
-import { Entry } from './CommitInput';
+import { AddField, RemoveButton } from './PresetFields';
+import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
 
 const events = ['created', 'changed', 'answered', 'replied', 'quiet'] as const;
@@ -17,7 +26,7 @@ const noValue = 'none';
 const defaultKinds = ['incident', 'request'];
 
 /** Edits an automation rule: its triggers, conditions and actions. */
-export function AutomationForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function AutomationForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const german = useLanguage() === 'de';
   const kinds = useQuery(queries.kinds()).data ?? [];
@@ -25,19 +34,19 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
-  const chosen = textsOf(value, 'kinds');
+  const chosen = getStrings(value, 'kinds');
   const { detail } = useKind(chosen[0] ?? 'incident');
-  const when = textsOf(value, 'when');
+  const when = getStrings(value, 'when');
   const calendars = (state.data?.files ?? [])
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
   return (
     <>
-      <Entry
+      <CommitInput
         label={t.automation.name}
         visible
         placeholder={t.automation.nameHint}
-        value={textOf(value, 'label')}
+        value={getString(value, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
       />
       <MultiSelect
@@ -61,20 +70,20 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
           change((current) => {
             const changed = withValue(current, 'when', next);
             if (next.includes('quiet'))
-              return textOf(changed, 'after') === '' ? withValue(changed, 'after', '3 working days') : changed;
+              return getString(changed, 'after') === '' ? withValue(changed, 'after', '3 working days') : changed;
             return withValue(withValue(changed, 'after', ''), 'calendar', '');
           });
         }}
       />
       {when.includes('quiet') && (
         <div className={classes.pair}>
-          <Entry
+          <CommitInput
             label={t.automation.after}
             visible
-            value={targetShown(textOf(value, 'after'), german)}
+            value={formatTarget(getString(value, 'after'), german)}
             wrong={t.levels.targetBad}
             commit={(text) => {
-              const duration = targetOf(text);
+              const duration = parseTarget(text);
               if (duration === null || duration === '') return false;
               set('after', duration);
               return true;
@@ -83,7 +92,7 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
           <Select
             size="xs"
             label={t.levels.calendar}
-            value={textOf(value, 'calendar')}
+            value={getString(value, 'calendar')}
             data={[{ value: '', label: t.levels.always }, ...calendars]}
             allowDeselect={false}
             onChange={(next) => {
@@ -125,8 +134,8 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
 
 interface RuleSectionProps {
   detail: KindDetail;
-  value: Group;
-  change: ChangeValue;
+  value: Mapping;
+  change: UpdateValue;
 }
 
 function Conditions({
@@ -138,14 +147,14 @@ function Conditions({
   change,
 }: RuleSectionProps & { title: string; hint: string; name: 'if' | 'unless' }) {
   const t = useText();
-  const conditions = groupOf(value, name);
+  const conditions = getMapping(value, name);
   // Fields that were added but have no value yet. They are not written to the file until they have one.
   const [pendingFields, setPendingFields] = useState<string[]>([]);
   const names = [...new Set([...Object.keys(conditions), ...pendingFields])];
   const setCondition = (field: string, values: string[]) => {
     if (values.length > 0) setPendingFields((all) => all.filter((item) => item !== field));
     change((current) => {
-      const next = withValue(groupOf(current, name), field, values);
+      const next = withValue(getMapping(current, name), field, values);
       return withValue(current, name, Object.keys(next).length === 0 ? '' : next);
     });
   };
@@ -157,7 +166,7 @@ function Conditions({
         const definition = detail.fields.find((item) => item.name === field);
         const label = fieldLabel(t, field, definition?.label ?? field);
         const choices = definition?.choices ?? [];
-        const values = textsOf(conditions, field);
+        const values = getStrings(conditions, field);
         const shared = {
           size: 'xs',
           'aria-label': label,
@@ -181,7 +190,7 @@ function Conditions({
             ) : (
               <TagsInput {...shared} placeholder={values.length === 0 ? t.automation.typeWords : ''} />
             )}
-            <Remove
+            <RemoveButton
               what={label}
               onClick={() => {
                 setPendingFields((all) => all.filter((item) => item !== field));

@@ -3,19 +3,19 @@ import { IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
 import {
-  type ChangeValue,
-  groupOf,
-  groupsOf,
-  type Group,
-  hoursOf,
-  hoursText,
-  replaced,
-  textOf,
+  type UpdateValue,
+  getMapping,
+  getMappings,
+  type Mapping,
+  parseHours,
+  formatHours,
+  replaceAt,
+  getString,
   withValue,
 } from './formValue';
 import { HolidayFile } from './HolidayFile';
-import { Entry } from './CommitInput';
-import { Opens } from './NextOccurrences';
+import { CommitInput } from './CommitInput';
+import { NextOccurrences } from './NextOccurrences';
 import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
 
@@ -23,9 +23,9 @@ const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'
 const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
 
 interface CalendarFormProps {
-  value: Group;
+  value: Mapping;
   opens: readonly { from: string; to: string }[];
-  change: ChangeValue;
+  change: UpdateValue;
 }
 
 /** Edits a business calendar (weekly hours, exception dates and yearly closures) and previews the next opening times. */
@@ -34,15 +34,15 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
-  const week = groupOf(value, 'week');
-  const zone = textOf(value, 'zone');
+  const week = getMapping(value, 'week');
+  const zone = getString(value, 'zone');
   return (
     <>
       <div className={classes.pair}>
-        <Entry
+        <CommitInput
           label={t.levels.name}
           visible
-          value={textOf(value, 'label')}
+          value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
@@ -63,15 +63,15 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
         {days.map((day) => (
           <div key={day} className={classes.day}>
             <span>{t.levels.days[day]}</span>
-            <Entry
+            <CommitInput
               label={t.levels.days[day]}
-              value={hoursText(week, day)}
+              value={formatHours(week, day)}
               placeholder={t.levels.closed}
               wrong={t.levels.hoursBad}
               commit={(text) => {
-                const hours = hoursOf(text);
+                const hours = parseHours(text);
                 if (hours === null) return false;
-                change((current) => ({ ...current, week: withValue(groupOf(current, 'week'), day, hours) }));
+                change((current) => ({ ...current, week: withValue(getMapping(current, 'week'), day, hours) }));
                 return true;
               }}
             />
@@ -80,45 +80,45 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
       </section>
       <ExceptionDates value={value} change={change} />
       <YearlyClosures value={value} change={change} />
-      <Opens title={t.levels.opens} spans={opens} zone={zone} />
+      <NextOccurrences title={t.levels.opens} spans={opens} zone={zone} />
     </>
   );
 }
 
 function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
   const t = useText();
-  const list = groupsOf(value, 'exceptions');
+  const list = getMappings(value, 'exceptions');
   const edit = (at: number, name: string, next: unknown) => {
     change((current) => {
-      const all = groupsOf(current, 'exceptions');
-      return { ...current, exceptions: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
+      const all = getMappings(current, 'exceptions');
+      return { ...current, exceptions: replaceAt(all, at, withValue(all[at] ?? {}, name, next)) };
     });
   };
   return (
     <section className={classes.section} aria-label={t.levels.special}>
       <h3 className={classes.title}>{t.levels.special}</h3>
       {list.map((exception, i) => {
-        const itemName = `${textOf(exception, 'date')} ${textOf(exception, 'name')}`.trim();
+        const itemName = `${getString(exception, 'date')} ${getString(exception, 'name')}`.trim();
         return (
-          <div key={`${textOf(exception, 'date')}-${String(i)}`} className={classes.special}>
-            <Entry
+          <div key={`${getString(exception, 'date')}-${String(i)}`} className={classes.special}>
+            <CommitInput
               label={`${t.levels.date}: ${itemName}`}
               type="date"
-              value={textOf(exception, 'date')}
+              value={getString(exception, 'date')}
               commit={(text) => (text === '' ? false : void edit(i, 'date', text))}
             />
-            <Entry
+            <CommitInput
               label={`${t.levels.day}: ${itemName}`}
-              value={textOf(exception, 'name')}
+              value={getString(exception, 'name')}
               commit={(text) => (text === '' ? false : void edit(i, 'name', text))}
             />
-            <Entry
+            <CommitInput
               label={`${t.levels.hours}: ${itemName}`}
-              value={hoursText(exception, 'windows')}
+              value={formatHours(exception, 'windows')}
               placeholder={t.levels.closed}
               wrong={t.levels.hoursBad}
               commit={(text) => {
-                const hours = hoursOf(text);
+                const hours = parseHours(text);
                 if (hours === null) return false;
                 edit(i, 'windows', hours);
                 return true;
@@ -133,7 +133,7 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
           add={(date, name) => {
             change((current) => ({
               ...current,
-              exceptions: [...groupsOf(current, 'exceptions'), { date, name }].sort(byDate),
+              exceptions: [...getMappings(current, 'exceptions'), { date, name }].sort(byDate),
             }));
           }}
         />
@@ -143,9 +143,9 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
   );
 }
 
-const byDate = (a: Group, b: Group) => textOf(a, 'date').localeCompare(textOf(b, 'date'));
+const byDate = (a: Mapping, b: Mapping) => getString(a, 'date').localeCompare(getString(b, 'date'));
 
-function RemoveItemButton({ what, name, at, change }: { what: string; name: string; at: number; change: ChangeValue }) {
+function RemoveItemButton({ what, name, at, change }: { what: string; name: string; at: number; change: UpdateValue }) {
   const t = useText();
   return (
     <ActionIcon
@@ -158,7 +158,7 @@ function RemoveItemButton({ what, name, at, change }: { what: string; name: stri
           withValue(
             current,
             name,
-            groupsOf(current, name).filter((_one, i) => i !== at),
+            getMappings(current, name).filter((_one, i) => i !== at),
           ),
         );
       }}
@@ -176,8 +176,8 @@ function NewExceptionRow({ add }: { add: (date: string, name: string) => void })
   const [resetKey, setResetKey] = useState(0);
   return (
     <div className={classes.fresh} key={resetKey}>
-      <Entry label={t.levels.date} type="date" value={date} commit={(text) => void setDate(text)} />
-      <Entry label={t.levels.day} placeholder={t.levels.day} value={name} commit={(text) => void setName(text)} />
+      <CommitInput label={t.levels.date} type="date" value={date} commit={(text) => void setDate(text)} />
+      <CommitInput label={t.levels.day} placeholder={t.levels.day} value={name} commit={(text) => void setName(text)} />
       <Button
         size="compact-xs"
         variant="default"
@@ -198,22 +198,22 @@ function NewExceptionRow({ add }: { add: (date: string, name: string) => void })
 
 function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
   const t = useText();
-  const list = groupsOf(value, 'closures');
+  const list = getMappings(value, 'closures');
   return (
     <section className={classes.section} aria-label={t.levels.yearly}>
       <h3 className={classes.title}>{t.levels.yearly}</h3>
       {list.map((closure, i) => {
-        const itemName = textOf(closure, 'name');
+        const itemName = getString(closure, 'name');
         const entry = (name: string, label: string, isValid: (text: string) => boolean, errorText: string) => (
-          <Entry
+          <CommitInput
             label={`${label}: ${itemName}`}
-            value={textOf(closure, name)}
+            value={getString(closure, name)}
             wrong={errorText}
             commit={(text) => {
               if (!isValid(text)) return false;
               change((current) => {
-                const all = groupsOf(current, 'closures');
-                return { ...current, closures: replaced(all, i, withValue(all[i] ?? {}, name, text)) };
+                const all = getMappings(current, 'closures');
+                return { ...current, closures: replaceAt(all, i, withValue(all[i] ?? {}, name, text)) };
               });
               return true;
             }}
@@ -236,7 +236,7 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
           onClick={() => {
             change((current) => ({
               ...current,
-              closures: [...groupsOf(current, 'closures'), { from: '12-31', to: '12-31', name: t.levels.closed }],
+              closures: [...getMappings(current, 'closures'), { from: '12-31', to: '12-31', name: t.levels.closed }],
             }));
           }}
         >

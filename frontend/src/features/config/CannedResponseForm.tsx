@@ -5,38 +5,38 @@ import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
-import { Entry } from './CommitInput';
-import { type ChangeValue, type Group, groupOf, listOf, textOf, textsOf, withValue } from './formValue';
+import { CommitInput } from './CommitInput';
+import { type UpdateValue, type Mapping, getMapping, splitList, getString, getStrings, withValue } from './formValue';
 
 /** The placeholders that are filled in when the response is used. */
 const placeholders = ['caller', 'number', 'title', 'service', 'me'] as const;
 
 /** Returns the fields required by any transition into a status, plus those that the response already sets. */
-export function fieldsWith(kind: KindDetail | undefined, status: string, filled: Group): string[] {
+export function fieldsForStatus(kind: KindDetail | undefined, status: string, filled: Mapping): string[] {
   const steps = (kind?.states ?? []).flatMap((state) => state.steps.filter((step) => step.to === status));
   return [...new Set([...steps.flatMap((step) => step.required), ...Object.keys(filled)])];
 }
 
 /** Edits a canned response and the status, tags and fields that are set when it is sent. */
-export function ReplyForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function CannedResponseForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const language = useLanguage();
   const kinds = useAllKinds().filter((candidate) => candidate.detail?.traits.includes('discussed') === true);
-  const kind = textOf(value, 'kind');
+  const kind = getString(value, 'kind');
   // A response for all kinds uses the incident workflow, since most conversations are on incidents.
   const detail = kinds.find((candidate) => candidate.kind === (kind === '' ? 'incident' : kind))?.detail;
-  const status = textOf(value, 'status');
-  const fields = groupOf(value, 'fields');
+  const status = getString(value, 'status');
+  const fields = getMapping(value, 'fields');
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
   return (
     <>
       <div className={classes.pair}>
-        <Entry
+        <CommitInput
           label={t.editors.replyName}
           visible
-          value={textOf(value, 'label')}
+          value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
@@ -53,7 +53,7 @@ export function ReplyForm({ value, change }: { value: Group; change: ChangeValue
           }}
         />
       </div>
-      <ResponseTextarea value={textOf(value, 'text')} commit={(text) => void set('text', text)} />
+      <ResponseTextarea value={getString(value, 'text')} commit={(text) => void set('text', text)} />
       <Checkbox
         size="xs"
         label={t.editors.note}
@@ -78,21 +78,21 @@ export function ReplyForm({ value, change }: { value: Group; change: ChangeValue
               set('status', next ?? '');
             }}
           />
-          <Entry
+          <CommitInput
             label={t.fields.tags}
             visible
-            value={textsOf(value, 'tags').join(', ')}
-            commit={(text) => void set('tags', listOf(text))}
+            value={getStrings(value, 'tags').join(', ')}
+            commit={(text) => void set('tags', splitList(text))}
           />
-          {fieldsWith(detail, status, fields).map((name) => (
+          {fieldsForStatus(detail, status, fields).map((name) => (
             <FieldValue
               key={name}
               name={name}
               kind={detail}
-              value={textOf(fields, name)}
+              value={getString(fields, name)}
               commit={(text) => {
                 change((current) => {
-                  const next = withValue(groupOf(current, 'fields'), name, text);
+                  const next = withValue(getMapping(current, 'fields'), name, text);
                   const rest = Object.fromEntries(Object.entries(current).filter(([key]) => key !== 'fields'));
                   return Object.keys(next).length === 0 ? rest : { ...current, fields: next };
                 });
@@ -117,7 +117,8 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   const field = kind?.fields.find((candidate) => candidate.name === name || candidate.name === `own_${name}`);
   const label = fieldLabel(t, name, field?.label ?? name);
   const choices = field?.choices ?? [];
-  if (choices.length === 0) return <Entry label={label} visible value={value} commit={(text) => void commit(text)} />;
+  if (choices.length === 0)
+    return <CommitInput label={label} visible value={value} commit={(text) => void commit(text)} />;
   return (
     <Select
       size="xs"

@@ -1,28 +1,37 @@
 import { useText } from '@/state/language';
-import { type ChangeValue, groupsOf, type Group, keyFor, moved, replaced, textOf, withValue } from './formValue';
-import { Items } from './OrderedList';
+import {
+  type UpdateValue,
+  getMappings,
+  type Mapping,
+  uniqueKey,
+  moveItem,
+  replaceAt,
+  getString,
+  withValue,
+} from './formValue';
+import { OrderedList } from './OrderedList';
 
 /** Edits the ticket categories, in the order in which they are offered. */
-export function CategoriesForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function CategoriesForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const set = (next: (all: readonly Group[]) => readonly Group[]) => {
-    change((current) => ({ ...current, categories: next(groupsOf(current, 'categories')) }));
+  const set = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {
+    change((current) => ({ ...current, categories: next(getMappings(current, 'categories')) }));
   };
   return (
-    <Items
+    <OrderedList
       title={t.editors.categories}
       hint={t.editors.categoriesHint}
-      items={groupsOf(value, 'categories')}
+      items={getMappings(value, 'categories')}
       columns={[
         { name: 'label', label: t.levels.name },
         { name: 'subcategories', label: t.editors.subcategories, optional: true, several: true },
       ]}
       fresh={t.editors.newCategory}
       edit={(at, name, text) => {
-        set((all) => replaced(all, at, withValue(all[at] ?? {}, name, text)));
+        set((all) => replaceAt(all, at, withValue(all[at] ?? {}, name, text)));
       }}
       move={(from, to) => {
-        set((all) => moved(all, from, to));
+        set((all) => moveItem(all, from, to));
       }}
       remove={(at) => {
         set((all) => all.filter((_, i) => i !== at));
@@ -31,9 +40,9 @@ export function CategoriesForm({ value, change }: { value: Group; change: Change
         set((all) => [
           ...all,
           {
-            key: keyFor(
+            key: uniqueKey(
               label,
-              all.map((category) => textOf(category, 'key')),
+              all.map((category) => getString(category, 'key')),
             ),
             label,
           },

@@ -1,5 +1,5 @@
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from 'react';
-import { indent, outdent, startOfLine } from '@/lib/indent';
+import { indent, outdent, lineRange } from '@/lib/indent';
 import classes from './config.module.css';
 
 const lineHeight = 20;
@@ -28,7 +28,7 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
     const field = area.current;
     if (field === null || jump === null || lastJump.current === jump.count) return;
     lastJump.current = jump.count;
-    const [from, to] = startOfLine(field.value, jump.line);
+    const [from, to] = lineRange(field.value, jump.line);
     field.focus();
     field.setSelectionRange(from, to);
     field.scrollTop = Math.max(0, (jump.line - 1) * lineHeight - field.clientHeight / 3);

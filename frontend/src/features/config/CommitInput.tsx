@@ -16,7 +16,15 @@ interface CommitInputProps {
 }
 
 /** A text input that commits on blur or Enter, so that the file is not rewritten on every keystroke. */
-export function Entry({ label, value, commit, placeholder, wrong, type = 'text', visible = false }: CommitInputProps) {
+export function CommitInput({
+  label,
+  value,
+  commit,
+  placeholder,
+  wrong,
+  type = 'text',
+  visible = false,
+}: CommitInputProps) {
   const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
   const [rejected, setRejected] = useState(false);

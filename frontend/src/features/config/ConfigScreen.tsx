@@ -4,10 +4,10 @@ import { useState } from 'react';
 import type { ConfigStatus, Publication } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { Changes } from './DraftChanges';
+import { DraftChanges } from './DraftChanges';
 import classes from './config.module.css';
 import { Files } from './Files';
 import { History } from './History';
@@ -85,7 +85,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
                 <Files state={status} file={file} open={open} jump={jump} />
               </Tabs.Panel>
               <Tabs.Panel value="changes" className={classes.scroll ?? ''}>
-                <Changes
+                <DraftChanges
                   state={status}
                   outcome={outcome}
                   setOutcome={setOutcome}
@@ -126,7 +126,7 @@ function PublicationStatus({ state }: { state: ConfigStatus }) {
   return (
     <div className={classes.status}>
       <span className="muted">
-        {by !== '' && t.config.publishedBy(by)} <Ago at={state.publishedAt} />{' '}
+        {by !== '' && t.config.publishedBy(by)} <RelativeTime at={state.publishedAt} />{' '}
         <span className="faint mono" title={state.commit}>
           {state.commit.slice(0, 10)}
         </span>

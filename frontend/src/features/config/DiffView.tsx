@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Fragment, useState } from 'react';
 import type { ConfigDiffLine, ConfigFileDiff } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { beside, stretches, tally } from '@/lib/diff';
+import { pairLines, splitIntoHunks, countDiffLines } from '@/lib/diff';
 import { readStored, writeStored } from '@/lib/storage';
 import { useText } from '@/state/language';
 import { Loaded } from '@/ui/states';
@@ -12,7 +12,7 @@ import classes from './config.module.css';
 type Mode = 'inline' | 'beside';
 
 /** Shows the diff between two versions, or between a version and the draft if `to` is empty. */
-export function Difference({ from, to }: { from: string; to: string }) {
+export function DiffView({ from, to }: { from: string; to: string }) {
   const t = useText();
   const query = useQuery(queries.configDiff(from, to));
   const [mode, setMode] = useState<Mode>(() => (readStored('diff-mode') === 'beside' ? 'beside' : 'inline'));
@@ -53,7 +53,7 @@ export function Difference({ from, to }: { from: string; to: string }) {
 
 function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
-  const { added, removed } = tally(file.lines);
+  const { added, removed } = countDiffLines(file.lines);
   const status = (t.config.status as Record<string, string>)[file.status] ?? file.status;
   return (
     <section className={classes.diff} aria-label={file.path}>
@@ -66,7 +66,7 @@ function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
       <div className={classes.diffScroll}>
         <table aria-label={file.path} data-mode={mode}>
           <tbody>
-            {stretches(file.lines).map((stretch, i) =>
+            {splitIntoHunks(file.lines).map((stretch, i) =>
               stretch.folded ? (
                 <CollapsedLines key={i} lines={stretch.lines} mode={mode} />
               ) : (
@@ -111,7 +111,7 @@ function DiffLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
       </tr>
     ));
   }
-  return beside(lines).map((pair, i) => (
+  return pairLines(lines).map((pair, i) => (
     <tr key={i}>
       <DiffCells line={pair.left} side="old" />
       <DiffCells line={pair.right} side="new" />

@@ -12,8 +12,8 @@ import { toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty } from '@/ui/states';
 import classes from './config.module.css';
-import { Difference } from './DiffView';
-import { Effects } from './DraftImpact';
+import { DiffView } from './DiffView';
+import { DraftImpact } from './DraftImpact';
 import { NoticeList, ProblemList } from './ProblemList';
 import { PublishOutcome } from './PublishOutcome';
 
@@ -26,7 +26,7 @@ interface DraftChangesProps {
 }
 
 /** Compares the draft with the published configuration and offers to publish or discard it. */
-export function Changes({ state, outcome, setOutcome, open, openFiles }: DraftChangesProps) {
+export function DraftChanges({ state, outcome, setOutcome, open, openFiles }: DraftChangesProps) {
   const t = useText();
   const changed = state.draft.changed > 0;
   return (
@@ -55,10 +55,10 @@ export function Changes({ state, outcome, setOutcome, open, openFiles }: DraftCh
           <NoticeList notices={state.notices} open={open} />
           {state.files.some((file) => file.changed && /^(calendars|sla|levels)\/|^priorities/.test(file.path)) && (
             <div className={classes.publish}>
-              <Effects wrong={state.problems.length > 0} />
+              <DraftImpact wrong={state.problems.length > 0} />
             </div>
           )}
-          <Difference from={state.commit} to="" />
+          <DiffView from={state.commit} to="" />
         </>
       )}
     </div>

@@ -3,7 +3,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './sla.module.css';
 
 interface DraftImpactProps {
@@ -18,7 +18,7 @@ interface DraftImpactProps {
 }
 
 /** Previews how the draft would change the due dates of open tickets. If a path is given, `text` replaces that file. */
-export function Effects({ path = '', text = '', wrong, lacks = '', settled = true }: DraftImpactProps) {
+export function DraftImpact({ path = '', text = '', wrong, lacks = '', settled = true }: DraftImpactProps) {
   const t = useText();
   const state = useQuery(queries.config());
   const broken = wrong || (state.data?.problems ?? []).some((problem) => problem.file !== path);
@@ -81,8 +81,8 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
                 <td>
                   <span className="faint">{example.number}</span> {example.title}
                 </td>
-                <td>{example.before === null ? t.levels.never : <Ago at={example.before} />}</td>
-                <td>{example.after === null ? t.levels.never : <Ago at={example.after} />}</td>
+                <td>{example.before === null ? t.levels.never : <RelativeTime at={example.before} />}</td>
+                <td>{example.after === null ? t.levels.never : <RelativeTime at={example.after} />}</td>
               </tr>
             ))}
           </tbody>

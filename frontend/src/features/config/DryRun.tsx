@@ -4,14 +4,14 @@ import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
-import { usePathOf } from '@/records/kinds';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { useRecordPath } from '@/records/kinds';
 import classes from './sla.module.css';
 
 /** Shows what an automation rule would have done to the local records. It runs only on request, because it reads their histories. */
-export function Rehearsal({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
+export function DryRun({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
   const t = useText();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const run = useMutation({
     mutationFn: (all: boolean) => api.dryRunAutomation({ path, text, all }),
     onError: toastError,
@@ -63,7 +63,7 @@ export function Rehearsal({ path, text, wrong }: { path: string; text: string; w
                 </td>
                 <td>{example.times > 1 && t.automation.times(example.times)}</td>
                 <td>
-                  <Ago at={example.at} />
+                  <RelativeTime at={example.at} />
                 </td>
               </tr>
             ))}

@@ -2,32 +2,32 @@ import { Checkbox, MultiSelect, Select } from '@mantine/core';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './editors.module.css';
-import { Entry } from './CommitInput';
+import { CommitInput } from './CommitInput';
 import {
-  type ChangeValue,
-  type Group,
-  groupsOf,
-  listOf,
-  moved,
-  replaced,
-  textOf,
-  textsOf,
+  type UpdateValue,
+  type Mapping,
+  getMappings,
+  splitList,
+  moveItem,
+  replaceAt,
+  getString,
+  getStrings,
   withValue,
 } from './formValue';
-import { NewItem, Order } from './OrderedList';
-import { choicesCalled, freshField, isOwnType, ownTypes, withType } from './customFields';
+import { NewItem, ReorderButtons } from './OrderedList';
+import { choicesFromLabels, newCustomField, isCustomFieldType, customFieldTypes, withType } from './customFields';
 
 /** Edits a set of custom fields and the kinds of record that get them. */
-export function FieldsForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function FieldsForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const language = useLanguage();
   const kinds = useAllKinds()
     .filter((item) => item.detail?.may.create === true)
     .map((item) => ({ value: item.kind, label: item.many[language] }));
-  const chosen = textsOf(value, 'kinds');
-  const fields = groupsOf(value, 'fields');
-  const set = (next: (all: readonly Group[]) => readonly Group[]) => {
-    change((current) => ({ kinds: [], ...current, fields: next(groupsOf(current, 'fields')) }));
+  const chosen = getStrings(value, 'kinds');
+  const fields = getMappings(value, 'fields');
+  const set = (next: (all: readonly Mapping[]) => readonly Mapping[]) => {
+    change((current) => ({ kinds: [], ...current, fields: next(getMappings(current, 'fields')) }));
   };
   return (
     <>
@@ -46,21 +46,21 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
         <p className={classes.hint}>{t.editors.fieldsHint}</p>
         <ol className={classes.items}>
           {fields.map((field, i) => (
-            <li key={textOf(field, 'key')} className={classes.section}>
+            <li key={getString(field, 'key')} className={classes.section}>
               <CustomFieldEditor
                 field={field}
                 kinds={kinds}
                 change={(next) => {
-                  set((all) => replaced(all, i, next(all[i] ?? {})));
+                  set((all) => replaceAt(all, i, next(all[i] ?? {})));
                 }}
               />
-              <Order
-                named={textOf(field, 'label')}
+              <ReorderButtons
+                named={getString(field, 'label')}
                 at={i}
                 of={fields.length}
                 least={0}
                 move={(from, to) => {
-                  set((all) => moved(all, from, to));
+                  set((all) => moveItem(all, from, to));
                 }}
                 remove={() => {
                   set((all) => all.filter((_, at) => at !== i));
@@ -74,9 +74,9 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
           add={(label) => {
             set((all) => [
               ...all,
-              freshField(
+              newCustomField(
                 label,
-                all.map((item) => textOf(item, 'key')),
+                all.map((item) => getString(item, 'key')),
               ),
             ]);
           }}
@@ -87,22 +87,22 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
 }
 
 interface CustomFieldEditorProps {
-  field: Group;
+  field: Mapping;
   kinds: { value: string; label: string }[];
-  change: (next: (field: Group) => Group) => void;
+  change: (next: (field: Mapping) => Mapping) => void;
 }
 
 function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
   const t = useText();
-  const fieldName = textOf(field, 'label');
-  const type = textOf(field, 'type');
+  const fieldName = getString(field, 'label');
+  const type = getString(field, 'type');
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
   };
   return (
     <>
       <div className={classes.pair} role="group" aria-label={fieldName}>
-        <Entry
+        <CommitInput
           label={`${t.levels.name}: ${fieldName}`}
           value={fieldName}
           commit={(text) => (text === '' ? false : void set('label', text))}
@@ -112,21 +112,21 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
           aria-label={t.editors.holds(fieldName)}
           allowDeselect={false}
           value={type}
-          data={ownTypes.map((item) => ({ value: item, label: t.editors.ownTypes[item] }))}
+          data={customFieldTypes.map((item) => ({ value: item, label: t.editors.ownTypes[item] }))}
           onChange={(next) => {
-            if (next !== null && isOwnType(next)) change((current) => withType(current, next));
+            if (next !== null && isCustomFieldType(next)) change((current) => withType(current, next));
           }}
         />
       </div>
       {type === 'choice' && (
-        <Entry
+        <CommitInput
           label={t.editors.choices}
           visible
-          value={groupsOf(field, 'choices')
-            .map((item) => textOf(item, 'label'))
+          value={getMappings(field, 'choices')
+            .map((item) => getString(item, 'label'))
             .join(', ')}
           commit={(text) => {
-            change((current) => withValue(current, 'choices', choicesCalled(current, listOf(text))));
+            change((current) => withValue(current, 'choices', choicesFromLabels(current, splitList(text))));
             return true;
           }}
         />
@@ -137,7 +137,7 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
           label={t.editors.recordOf}
           searchable
           allowDeselect={false}
-          value={textOf(field, 'record')}
+          value={getString(field, 'record')}
           data={kinds}
           onChange={(next) => {
             set('record', next ?? '');
@@ -145,7 +145,12 @@ function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
         />
       )}
       {type === 'number' && (
-        <Entry label={t.editors.unit} visible value={textOf(field, 'unit')} commit={(text) => void set('unit', text)} />
+        <CommitInput
+          label={t.editors.unit}
+          visible
+          value={getString(field, 'unit')}
+          commit={(text) => void set('unit', text)}
+        />
       )}
       <div className={classes.placeholders}>
         <Checkbox

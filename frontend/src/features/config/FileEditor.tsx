@@ -9,7 +9,7 @@ import { useDraft } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { ConfirmButton } from '@/ui/ConfirmButton';
-import { Preview } from '@/records/fields/MarkdownEditor';
+import { MarkdownPreview } from '@/records/fields/MarkdownEditor';
 import { Loaded } from '@/ui/states';
 import { CodeField } from './CodeField';
 import classes from './config.module.css';
@@ -33,8 +33,8 @@ function isUnsavedText(value: unknown): value is UnsavedText | null {
   );
 }
 
-export const draftStart = 'config/file/';
-export const draftKey = (path: string): string => draftStart + path;
+export const draftKeyPrefix = 'config/file/';
+export const draftKey = (path: string): string => draftKeyPrefix + path;
 
 interface FileEditorProps {
   path: string;
@@ -227,7 +227,7 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
       </div>
       {file.path.endsWith('.md') ? (
         <section className={classes.preview} aria-label={t.common.preview}>
-          <Preview text={text} />
+          <MarkdownPreview text={text} />
         </section>
       ) : (
         <FileSchema path={file.path} />

@@ -9,24 +9,24 @@ import { toastError } from '@/state/toasts';
 import { AutomationForm } from './AutomationForm';
 import { CalendarForm } from './CalendarForm';
 import { CategoriesForm } from './CategoriesForm';
-import { Effects } from './DraftImpact';
+import { DraftImpact } from './DraftImpact';
 import { FieldsForm } from './FieldsForm';
-import type { ChangeValue } from './formValue';
+import type { UpdateValue } from './formValue';
 import classes from './sla.module.css';
-import { LifecycleForm } from './WorkflowForm';
+import { WorkflowForm } from './WorkflowForm';
 import { MacroForm } from './MacroForm';
-import { MannerForm } from './SlaOptionsForm';
+import { SlaOptionsForm } from './SlaOptionsForm';
 import { PeriodForm } from './PeriodForm';
 import { PolicyForm } from './PolicyForm';
 import { PrioritiesForm } from './PrioritiesForm';
 import { RecurringForm } from './RecurringForm';
-import { Rehearsal } from './DryRun';
-import { ReplyForm } from './CannedResponseForm';
+import { DryRun } from './DryRun';
+import { CannedResponseForm } from './CannedResponseForm';
 
 interface FormProps {
   path: string;
   form: ConfigForm;
-  change: ChangeValue;
+  change: UpdateValue;
   open: (path: string) => void;
 }
 
@@ -53,18 +53,21 @@ const forms: readonly FormDefinition[] = [
   },
   {
     fits: /^levels\/[^/]+\.yaml$/,
-    show: ({ form, change }) => <MannerForm value={form.value} change={change} />,
+    show: ({ form, change }) => <SlaOptionsForm value={form.value} change={change} />,
     due: true,
   },
   { fits: /^categories\.yaml$/, show: ({ form, change }) => <CategoriesForm value={form.value} change={change} /> },
   { fits: /^fields\/[^/]+\.yaml$/, show: ({ form, change }) => <FieldsForm value={form.value} change={change} /> },
   { fits: /^priorities\.yaml$/, show: ({ form, change }) => <PrioritiesForm value={form.value} change={change} /> },
-  { fits: /^replies\/[^/]+\.yaml$/, show: ({ form, change }) => <ReplyForm value={form.value} change={change} /> },
+  {
+    fits: /^replies\/[^/]+\.yaml$/,
+    show: ({ form, change }) => <CannedResponseForm value={form.value} change={change} />,
+  },
   { fits: /^macros\/[^/]+\.yaml$/, show: ({ form, change }) => <MacroForm value={form.value} change={change} /> },
   {
     fits: /^workflows\/(kinds\/)?[^/]+\.yaml$/,
     show: ({ path, form, change }) => (
-      <LifecycleForm kind={path.replace(/^.*\/|\.yaml$/g, '')} value={form.value} change={change} />
+      <WorkflowForm kind={path.replace(/^.*\/|\.yaml$/g, '')} value={form.value} change={change} />
     ),
   },
   {
@@ -72,7 +75,7 @@ const forms: readonly FormDefinition[] = [
     show: ({ path, form, change }) => (
       <>
         <AutomationForm value={form.value} change={change} />
-        <Rehearsal path={path} text={form.text} wrong={(form.problems ?? []).length > 0} />
+        <DryRun path={path} text={form.text} wrong={(form.problems ?? []).length > 0} />
       </>
     ),
   },
@@ -110,7 +113,7 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
   useEffect(() => {
     latest.current = text;
   }, [text]);
-  const change: ChangeValue = (next) => {
+  const change: UpdateValue = (next) => {
     const applyEdit = async () => {
       const current = await client.fetchQuery({ ...queries.configForm(path, latest.current), staleTime: Infinity });
       const form = await api.configForm({ path, text: latest.current, value: { ...next(current.value) } });
@@ -137,7 +140,7 @@ export function FileForm({ path, text, write, open }: FileFormProps) {
         </ul>
       )}
       {definition.due === true && (
-        <Effects
+        <DraftImpact
           path={path}
           text={text}
           wrong={problems.length > 0}

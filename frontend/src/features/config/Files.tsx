@@ -2,14 +2,14 @@ import { ActionIcon, Button, TextInput } from '@mantine/core';
 import { IconAlertTriangle, IconPlus } from '@tabler/icons-react';
 import { type KeyboardEvent, type SubmitEvent, useCallback, useState } from 'react';
 import type { ConfigFileInfo, ConfigStatus } from '@/bridge/api.gen';
-import { configPath } from '@/lib/configPath';
-import { byFolder } from '@/lib/folders';
+import { normaliseConfigPath } from '@/lib/configPath';
+import { groupByFolder } from '@/lib/folders';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
 import type { Jump } from './ConfigScreen';
 import classes from './config.module.css';
-import { draftKey, draftStart, FileEditor } from './FileEditor';
-import { StarterNews } from './StarterUpdates';
+import { draftKey, draftKeyPrefix, FileEditor } from './FileEditor';
+import { StarterUpdates } from './StarterUpdates';
 import { NoticeList, ProblemList } from './ProblemList';
 import { isFolder } from './topicList';
 import { Topics } from './Topics';
@@ -25,7 +25,7 @@ interface FilesProps {
 export function Files({ state, file, open, jump }: FilesProps) {
   const t = useText();
   const [unsaved, setUnsaved] = useState<ReadonlySet<string>>(
-    () => new Set(draftsOf(draftStart).map((draft) => draft.key)),
+    () => new Set(draftsOf(draftKeyPrefix).map((draft) => draft.key)),
   );
   const trackUnsaved = useCallback((path: string, dirty: boolean) => {
     setUnsaved((before) => {
@@ -46,7 +46,7 @@ export function Files({ state, file, open, jump }: FilesProps) {
         {file === '' || isFolder(file) ? (
           <div className={classes.choose}>
             <p>{t.config.choose}</p>
-            <StarterNews />
+            <StarterUpdates />
             <Topics files={state.files} only={file} begin={setFresh} />
           </div>
         ) : (
@@ -96,7 +96,7 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <nav className={classes.tree} aria-label={t.config.files} onKeyDown={moveFocus}>
       <div className={classes.treeFiles}>
-        {[...byFolder(state.files)].map(([folder, files]) => (
+        {[...groupByFolder(state.files)].map(([folder, files]) => (
           <div key={folder} role="group" aria-label={folder === '' ? t.config.files : folder}>
             {folder !== '' && (
               <div className={classes.folder}>
@@ -226,7 +226,7 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
       </Button>
     );
   }
-  const path = configPath(typed);
+  const path = normaliseConfigPath(typed);
   const error = !pathPattern.test(path)
     ? t.config.newFileBad
     : state.files.some((info) => info.path === path)

@@ -5,14 +5,14 @@ import { api } from '@/bridge/api';
 import type { ConfigCommit, ConfigStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { exactTime, parseInstant } from '@/lib/time';
+import { formatDateTime, parseInstant } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
-import { Difference } from './DiffView';
+import { DiffView } from './DiffView';
 
 interface VersionRange {
   from: string;
@@ -49,7 +49,7 @@ export function History({ state, openChanges }: { state: ConfigStatus; openChang
               {compared === null && state.draft.changed === 0 ? (
                 <p className="muted">{t.config.chooseVersion}</p>
               ) : (
-                <Difference from={compared?.from ?? state.commit} to={compared?.to ?? ''} />
+                <DiffView from={compared?.from ?? state.commit} to={compared?.to ?? ''} />
               )}
             </section>
           </div>
@@ -84,7 +84,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
     <>
       <b>{t.config.wrote(commit.message)}</b>
       <span className="muted">
-        {commit.author} · <Ago at={commit.at} /> · <span className="mono">{commit.hash.slice(0, 10)}</span>
+        {commit.author} · <RelativeTime at={commit.at} /> · <span className="mono">{commit.hash.slice(0, 10)}</span>
         {!commit.published && <span className={classes.changed}> {t.config.notPublished}</span>}
       </span>
     </>
@@ -130,7 +130,7 @@ function VersionPicker({ state, commits, compared, choose }: VersionPickerProps)
   const language = useLanguage();
   const versionLabel = (commit: ConfigCommit) => {
     const at = parseInstant(commit.at);
-    return `${t.config.wrote(commit.message)} · ${at === null ? '' : exactTime(at, language)} · ${commit.hash.slice(0, 7)}`;
+    return `${t.config.wrote(commit.message)} · ${at === null ? '' : formatDateTime(at, language)} · ${commit.hash.slice(0, 7)}`;
   };
   const versions = commits.map((commit) => ({ value: commit.hash, label: versionLabel(commit) }));
   const from = compared?.from ?? state.commit;

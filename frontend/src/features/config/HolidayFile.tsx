@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Holiday } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
-import { savedText } from '@/lib/textEncoding';
+import { decodeTextFile } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { type ChangeValue, groupsOf, type Group, textOf } from './formValue';
+import { type UpdateValue, getMappings, type Mapping, getString } from './formValue';
 import classes from './sla.module.css';
 
 interface ParsedHolidays {
@@ -18,7 +18,7 @@ interface ParsedHolidays {
 }
 
 /** Imports holidays from an iCalendar file, which may cover several countries. */
-export function HolidayFile({ change }: { change: ChangeValue }) {
+export function HolidayFile({ change }: { change: UpdateValue }) {
   const t = useText();
   const today = dayOf(useNow());
   const [parsed, setParsed] = useState<ParsedHolidays | null>(null);
@@ -26,7 +26,9 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
   const loadFile = async (file: File | null) => {
     if (file === null) return;
     try {
-      const { days, left, lastYear } = await api.holidays(savedText(new Uint8Array(await file.arrayBuffer())) ?? '');
+      const { days, left, lastYear } = await api.holidays(
+        decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? '',
+      );
       setParsed({ days: days ?? [], left, lastYear });
       setChosen(new Set((days ?? []).slice(0, 1).map((day) => day.group)));
     } catch (error) {
@@ -95,24 +97,26 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
 }
 
 /** Adds holidays to a calendar. Days that it already has are left unchanged, because they may have custom hours. */
-export function withHolidays(calendar: Group, days: readonly Holiday[]): Group {
-  const closures = [...groupsOf(calendar, 'closures')];
-  const exceptions = [...groupsOf(calendar, 'exceptions')];
+export function withHolidays(calendar: Mapping, days: readonly Holiday[]): Mapping {
+  const closures = [...getMappings(calendar, 'closures')];
+  const exceptions = [...getMappings(calendar, 'exceptions')];
   for (const day of days) {
     const [from, to] = [day.from.slice(5), day.to.slice(5)];
     if (day.yearly) {
       const known = datesOf(day).every((date) =>
-        closures.some((closure) => closureIncludes(textOf(closure, 'from'), textOf(closure, 'to'), date.slice(5))),
+        closures.some((closure) =>
+          closureIncludes(getString(closure, 'from'), getString(closure, 'to'), date.slice(5)),
+        ),
       );
       if (!known) closures.push({ from, to, name: day.name });
       continue;
     }
     for (const date of datesOf(day)) {
-      if (!exceptions.some((exception) => textOf(exception, 'date') === date))
+      if (!exceptions.some((exception) => getString(exception, 'date') === date))
         exceptions.push({ date, name: day.name });
     }
   }
-  exceptions.sort((a, b) => textOf(a, 'date').localeCompare(textOf(b, 'date')));
+  exceptions.sort((a, b) => getString(a, 'date').localeCompare(getString(b, 'date')));
   return {
     ...calendar,
     ...(exceptions.length > 0 ? { exceptions } : {}),

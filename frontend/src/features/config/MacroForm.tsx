@@ -4,18 +4,18 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { ActionFields } from './ActionFields';
-import { Entry } from './CommitInput';
-import { type ChangeValue, type Group, textOf, textsOf, withValue } from './formValue';
+import { CommitInput } from './CommitInput';
+import { type UpdateValue, type Mapping, getString, getStrings, withValue } from './formValue';
 import classes from './sla.module.css';
 
 const defaultKinds = ['incident', 'request'];
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
 /** Edits a macro: field edits and a reply that an agent applies with one key. */
-export function MacroForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function MacroForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const kinds = useQuery(queries.kinds()).data ?? [];
-  const chosen = textsOf(value, 'kinds');
+  const chosen = getStrings(value, 'kinds');
   const { detail } = useKind(chosen[0] ?? 'incident');
   const digit = value['digit'];
   const set = (name: string, next: unknown) => {
@@ -24,10 +24,10 @@ export function MacroForm({ value, change }: { value: Group; change: ChangeValue
   return (
     <>
       <div className={classes.pair}>
-        <Entry
+        <CommitInput
           label={t.macros.name}
           visible
-          value={textOf(value, 'label')}
+          value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select

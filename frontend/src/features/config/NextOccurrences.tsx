@@ -10,7 +10,7 @@ interface NextOccurrencesProps {
 }
 
 /** Lists upcoming time ranges, such as opening hours or the occurrences of a recurring record. */
-export function Opens({ title, spans, zone }: NextOccurrencesProps) {
+export function NextOccurrences({ title, spans, zone }: NextOccurrencesProps) {
   const language = useLanguage();
   if (spans.length === 0) return null;
   const format = new Intl.DateTimeFormat(language, {

@@ -2,8 +2,8 @@ import { ActionIcon, Button } from '@mantine/core';
 import { IconArrowDown, IconArrowUp, IconPlus, IconX } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useText } from '@/state/language';
-import { Entry } from './CommitInput';
-import { type Group, listOf, textOf, textsOf } from './formValue';
+import { CommitInput } from './CommitInput';
+import { type Mapping, splitList, getString, getStrings } from './formValue';
 import classes from './editors.module.css';
 
 interface Column {
@@ -18,7 +18,7 @@ interface Column {
 interface OrderedListProps {
   title: string;
   hint?: string;
-  items: readonly Group[];
+  items: readonly Mapping[];
   columns: readonly Column[];
   /** The label of the input that adds an item. */
   fresh: string;
@@ -29,30 +29,30 @@ interface OrderedListProps {
 }
 
 /** Edits an ordered list in a file. Texts are edited in place, and keys never change because records refer to them. */
-export function Items({ title, hint, items, columns, fresh, edit, move, remove, add }: OrderedListProps) {
+export function OrderedList({ title, hint, items, columns, fresh, edit, move, remove, add }: OrderedListProps) {
   return (
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
       {hint !== undefined && <p className={classes.hint}>{hint}</p>}
       <ol className={classes.items}>
         {items.map((item, i) => {
-          const itemName = textOf(item, 'label');
+          const itemName = getString(item, 'label');
           return (
-            <li key={textOf(item, 'key')} className={classes.item} data-columns={columns.length}>
+            <li key={getString(item, 'key')} className={classes.item} data-columns={columns.length}>
               {columns.map(({ name, label, optional, several }) => (
-                <Entry
+                <CommitInput
                   key={name}
                   label={`${label}: ${itemName}`}
                   placeholder={label}
-                  value={several === true ? textsOf(item, name).join(', ') : textOf(item, name)}
+                  value={several === true ? getStrings(item, name).join(', ') : getString(item, name)}
                   commit={(text) => {
                     if (text === '' && optional === undefined) return false;
-                    edit(i, name, several === true ? listOf(text) : text);
+                    edit(i, name, several === true ? splitList(text) : text);
                     return true;
                   }}
                 />
               ))}
-              <Order named={itemName} at={i} of={items.length} least={1} move={move} remove={remove} />
+              <ReorderButtons named={itemName} at={i} of={items.length} least={1} move={move} remove={remove} />
             </li>
           );
         })}
@@ -74,7 +74,7 @@ interface ReorderButtonsProps {
 }
 
 /** The buttons that move an item up or down or remove it. */
-export function Order({ named, at, of, least, move, remove }: ReorderButtonsProps) {
+export function ReorderButtons({ named, at, of, least, move, remove }: ReorderButtonsProps) {
   const t = useText();
   return (
     <span className={classes.tools}>
@@ -137,7 +137,13 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
         setResetKey(resetKey + 1);
       }}
     >
-      <Entry key={resetKey} label={label} placeholder={label} value={typed} commit={(text) => void setTyped(text)} />
+      <CommitInput
+        key={resetKey}
+        label={label}
+        placeholder={label}
+        value={typed}
+        commit={(text) => void setTyped(text)}
+      />
       <Button
         type="submit"
         size="compact-xs"

@@ -2,27 +2,36 @@ import { Button, Checkbox, CloseButton, FileButton, Group as Row, MultiSelect, S
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf } from '@/lib/days';
-import { savedText } from '@/lib/textEncoding';
+import { decodeTextFile } from '@/lib/textEncoding';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useKind } from '@/records/kinds';
-import { Days, periods } from './RecurrenceDays';
-import { Entry } from './CommitInput';
-import { type ChangeValue, type Group, groupsOf, hoursOf, replaced, textOf, textsOf, withValue } from './formValue';
+import { RecurrenceDays, periods } from './RecurrenceDays';
+import { CommitInput } from './CommitInput';
+import {
+  type UpdateValue,
+  type Mapping,
+  getMappings,
+  parseHours,
+  replaceAt,
+  getString,
+  getStrings,
+  withValue,
+} from './formValue';
 import classes from './sla.module.css';
-import { Opens } from './NextOccurrences';
+import { NextOccurrences } from './NextOccurrences';
 
 interface PeriodFormProps {
-  value: Group;
+  value: Mapping;
   next: readonly { from: string; to: string }[];
-  change: ChangeValue;
+  change: UpdateValue;
 }
 
 const once = 'once';
 
 /** Removes keys from a mapping. A period is either recurring or a list of times, so switching must remove the other's keys. */
-const withoutKeys = (group: Group, names: readonly string[]) =>
+const withoutKeys = (group: Mapping, names: readonly string[]) =>
   names.reduce((rest, name) => withValue(rest, name, ''), group);
 
 /** Edits a maintenance window or blackout: when it applies and to which assets and services. */
@@ -35,10 +44,10 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   const every = periods.find((item) => item === value['every']);
   return (
     <>
-      <Entry
+      <CommitInput
         label={t.levels.name}
         visible
-        value={textOf(value, 'label')}
+        value={getString(value, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
       />
       <Checkbox
@@ -67,23 +76,23 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
             );
           }}
         />
-        <Entry
+        <CommitInput
           label={t.periods.zone}
           visible
           placeholder={t.periods.usualZone}
-          value={textOf(value, 'zone')}
+          value={getString(value, 'zone')}
           commit={(text) => void set('zone', text)}
         />
-        <Days value={value} set={set} />
+        <RecurrenceDays value={value} set={set} />
         {every !== undefined && (
-          <Entry
+          <CommitInput
             label={t.periods.hours}
             visible
             placeholder="22:00-02:00"
             wrong={t.periods.hoursBad}
-            value={textOf(value, 'hours')}
+            value={getString(value, 'hours')}
             commit={(text) => {
-              const hours = hoursOf(text);
+              const hours = parseHours(text);
               return hours === null || hours.length > 1 ? false : void set('hours', hours[0] ?? '');
             }}
           />
@@ -94,7 +103,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         size="xs"
         searchable
         label={t.periods.only.classes}
-        value={textsOf(value, 'classes')}
+        value={getStrings(value, 'classes')}
         data={assetClasses.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
         onChange={(chosen) => {
           set('classes', chosen);
@@ -105,13 +114,13 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           key={name}
           size="xs"
           label={t.periods.only[name]}
-          value={textsOf(value, name)}
+          value={getStrings(value, name)}
           onChange={(names) => {
             set(name, names);
           }}
         />
       ))}
-      <Opens title={t.periods.next} spans={next} />
+      <NextOccurrences title={t.periods.next} spans={next} />
     </>
   );
 }
@@ -120,32 +129,32 @@ function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
   const t = useText();
   const today = dayOf(useNow());
   const [omittedFrom, setOmittedFrom] = useState<string>();
-  const edit = (next: (times: readonly Group[]) => readonly Group[]) => {
-    change((current) => withValue(withoutKeys(current, ['calendar']), 'times', next(groupsOf(current, 'times'))));
+  const edit = (next: (times: readonly Mapping[]) => readonly Mapping[]) => {
+    change((current) => withValue(withoutKeys(current, ['calendar']), 'times', next(getMappings(current, 'times'))));
   };
   const importCalendar = async (file: File | null) => {
     if (file === null) return;
-    const text = savedText(new Uint8Array(await file.arrayBuffer())) ?? '';
-    const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: textOf(value, 'zone') });
+    const text = decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? '';
+    const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: getString(value, 'zone') });
     setOmittedFrom(omitted?.from);
     edit((known) => [...known.filter((item) => !times.some(({ from }) => from === item['from'])), ...times]);
     if (foreign !== undefined) toast({ tone: 'idle', sentence: t.periods.foreign(foreign, zone) });
   };
   return (
     <section className={classes.section} aria-label={t.periods.once}>
-      {groupsOf(value, 'times').map((time, at) => (
+      {getMappings(value, 'times').map((time, at) => (
         <Row key={at} gap={8} wrap="nowrap" align="end">
           {(['from', 'to'] as const).map((name) => (
-            <Entry
+            <CommitInput
               key={name}
               label={t.periods[name]}
               visible={at === 0}
-              value={textOf(time, name)}
-              commit={(text) => void edit((times) => replaced(times, at, { ...times[at], [name]: text }))}
+              value={getString(time, name)}
+              commit={(text) => void edit((times) => replaceAt(times, at, { ...times[at], [name]: text }))}
             />
           ))}
           <CloseButton
-            aria-label={t.levels.remove(textOf(time, 'from'))}
+            aria-label={t.levels.remove(getString(time, 'from'))}
             onClick={() => {
               edit((times) => times.filter((_, i) => i !== at));
             }}

@@ -4,16 +4,16 @@ import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import {
-  type ChangeValue,
-  groupsOf,
-  type Group,
-  replaced,
-  targetOf,
-  targetShown,
-  textOf,
+  type UpdateValue,
+  getMappings,
+  type Mapping,
+  replaceAt,
+  parseTarget,
+  formatTarget,
+  getString,
   withValue,
 } from './formValue';
-import { Entry } from './CommitInput';
+import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
 
 const timers = [
@@ -23,8 +23,8 @@ const timers = [
 ] as const;
 
 interface PolicyFormProps {
-  value: Group;
-  change: ChangeValue;
+  value: Mapping;
+  change: UpdateValue;
   /** The path of the file with this SLA's further options. */
   more: string;
   open: (path: string) => void;
@@ -43,29 +43,29 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
   const priorities = choicesOf(meta, 'incident', 'priority');
-  const targets = groupsOf(value, 'promises');
+  const targets = getMappings(value, 'promises');
   const setTarget = (priority: string, name: string, next: string) => {
     change((current) => {
-      const all = groupsOf(current, 'promises');
-      const at = all.findIndex((row) => textOf(row, 'priority') === priority);
+      const all = getMappings(current, 'promises');
+      const at = all.findIndex((row) => getString(row, 'priority') === priority);
       const changed = withValue(all[at] ?? { priority }, name, next);
-      return { ...current, promises: at < 0 ? [...all, changed] : replaced(all, at, changed) };
+      return { ...current, promises: at < 0 ? [...all, changed] : replaceAt(all, at, changed) };
     });
   };
   return (
     <>
       <div className={classes.pair}>
-        <Entry
+        <CommitInput
           label={t.levels.name}
           visible
-          value={textOf(value, 'label')}
+          value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
           label={t.levels.kind}
           allowDeselect={false}
-          value={textOf(value, 'kind')}
+          value={getString(value, 'kind')}
           data={[
             { value: 'incident', label: t.tickets.incident },
             { value: 'request', label: t.tickets.request },
@@ -77,7 +77,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
         <Select
           size="xs"
           label={t.levels.calendar}
-          value={textOf(value, 'calendar')}
+          value={getString(value, 'calendar')}
           data={[{ value: '', label: t.levels.always }, ...calendars]}
           allowDeselect={false}
           onChange={(next) => {
@@ -88,7 +88,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
           size="xs"
           label={t.levels.onChange}
           allowDeselect={false}
-          value={textOf(value, 'on_change') === '' ? 'retroactive' : textOf(value, 'on_change')}
+          value={getString(value, 'on_change') === '' ? 'retroactive' : getString(value, 'on_change')}
           data={Object.entries(t.levels.change).map(([key, label]) => ({ value: key, label }))}
           onChange={(next) => {
             if (next !== null) set('on_change', next);
@@ -120,19 +120,19 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
           </thead>
           <tbody>
             {priorities.map(({ key, label }) => {
-              const priorityTargets = targets.find((row) => textOf(row, 'priority') === key) ?? {};
+              const priorityTargets = targets.find((row) => getString(row, 'priority') === key) ?? {};
               const priorityLabel = t.common.word(label);
               return (
                 <tr key={key}>
                   <th scope="row">{priorityLabel}</th>
                   {timers.map(([name, column]) => (
                     <td key={name}>
-                      <Entry
+                      <CommitInput
                         label={`${t.levels[column]}, ${priorityLabel}`}
-                        value={targetShown(textOf(priorityTargets, name), german)}
+                        value={formatTarget(getString(priorityTargets, name), german)}
                         wrong={t.levels.targetBad}
                         commit={(text) => {
-                          const duration = targetOf(text);
+                          const duration = parseTarget(text);
                           if (duration === null) return false;
                           setTarget(key, name, duration);
                           return true;
@@ -145,7 +145,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
                       size="xs"
                       aria-label={`${t.levels.calendar}, ${priorityLabel}`}
                       allowDeselect={false}
-                      value={textOf(priorityTargets, 'calendar')}
+                      value={getString(priorityTargets, 'calendar')}
                       data={[
                         { value: '', label: t.levels.likeAbove },
                         { value: 'none', label: t.levels.always },

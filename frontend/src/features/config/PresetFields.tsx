@@ -4,8 +4,8 @@ import { useState } from 'react';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
-import { type Group, textOf, withValue } from './formValue';
-import { Entry } from './CommitInput';
+import { type Mapping, getString, withValue } from './formValue';
+import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
 
 /** Returns the fields that a rule can test or, if `writable` is true, set. */
@@ -48,7 +48,7 @@ export function AddField({
   );
 }
 
-export function Remove({ what, onClick }: { what: string; onClick: () => void }) {
+export function RemoveButton({ what, onClick }: { what: string; onClick: () => void }) {
   const t = useText();
   return (
     <ActionIcon size={24} aria-label={t.levels.remove(what)} onClick={onClick}>
@@ -59,12 +59,12 @@ export function Remove({ what, onClick }: { what: string; onClick: () => void })
 
 interface PresetFieldsProps {
   detail: KindDetail;
-  fields: Group;
-  change: (next: (fields: Group) => Group) => void;
+  fields: Mapping;
+  change: (next: (fields: Mapping) => Mapping) => void;
 }
 
 /** Edits the field values that a rule, macro or recurring record sets. */
-export function FilledFields({ detail, fields, change }: PresetFieldsProps) {
+export function PresetFields({ detail, fields, change }: PresetFieldsProps) {
   const t = useText();
   // Fields that were added but have no value yet, and so are not in the file.
   const [pendingFields, setPendingFields] = useState<string[]>([]);
@@ -90,16 +90,20 @@ export function FilledFields({ detail, fields, change }: PresetFieldsProps) {
                 size="xs"
                 aria-label={label}
                 placeholder={t.automation.choose}
-                value={textOf(fields, field) === '' ? null : textOf(fields, field)}
+                value={getString(fields, field) === '' ? null : getString(fields, field)}
                 data={choices.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
                 onChange={(next) => {
                   setField(field, next ?? '');
                 }}
               />
             ) : (
-              <Entry label={label} value={textOf(fields, field)} commit={(text) => void setField(field, text)} />
+              <CommitInput
+                label={label}
+                value={getString(fields, field)}
+                commit={(text) => void setField(field, text)}
+              />
             )}
-            <Remove
+            <RemoveButton
               what={label}
               onClick={() => {
                 removePending(field);

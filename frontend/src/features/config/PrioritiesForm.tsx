@@ -1,24 +1,31 @@
 import { Select } from '@mantine/core';
 import { useText } from '@/state/language';
 import classes from './editors.module.css';
-import { type ChangeValue, groupsOf, type Group, replaced, textOf, withValue } from './formValue';
-import { Items } from './OrderedList';
-import { matrixOf, type Scale, withAdded, withCell, withMoved, withRemoved } from './priorityScales';
+import { type UpdateValue, getMappings, type Mapping, replaceAt, getString, withValue } from './formValue';
+import { OrderedList } from './OrderedList';
+import {
+  getMatrix,
+  type Scale,
+  withLevelAdded,
+  withMatrixCell,
+  withLevelMoved,
+  withLevelRemoved,
+} from './priorityScales';
 
 const scales: readonly Scale[] = ['impacts', 'urgencies', 'priorities'];
 
 /** Edits the impact, urgency and priority scales and the matrix that derives the priority from impact and urgency. */
-export function PrioritiesForm({ value, change }: { value: Group; change: ChangeValue }) {
+export function PrioritiesForm({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   return (
     <>
       <PriorityMatrix value={value} change={change} />
       {scales.map((scale) => (
-        <Items
+        <OrderedList
           key={scale}
           title={t.editors[scale]}
           hint={t.editors.seriousFirst}
-          items={groupsOf(value, scale)}
+          items={getMappings(value, scale)}
           columns={[
             { name: 'label', label: t.levels.name },
             { name: 'means', label: t.editors.means, optional: true },
@@ -26,18 +33,18 @@ export function PrioritiesForm({ value, change }: { value: Group; change: Change
           fresh={t.editors.newStep}
           edit={(at, name, text) => {
             change((current) => {
-              const all = groupsOf(current, scale);
-              return { ...current, [scale]: replaced(all, at, withValue(all[at] ?? {}, name, text)) };
+              const all = getMappings(current, scale);
+              return { ...current, [scale]: replaceAt(all, at, withValue(all[at] ?? {}, name, text)) };
             });
           }}
           move={(from, to) => {
-            change((current) => withMoved(current, scale, from, to));
+            change((current) => withLevelMoved(current, scale, from, to));
           }}
           remove={(at) => {
-            change((current) => withRemoved(current, scale, at));
+            change((current) => withLevelRemoved(current, scale, at));
           }}
           add={(label) => {
-            change((current) => withAdded(current, scale, label));
+            change((current) => withLevelAdded(current, scale, label));
           }}
         />
       ))}
@@ -45,15 +52,15 @@ export function PrioritiesForm({ value, change }: { value: Group; change: Change
   );
 }
 
-function PriorityMatrix({ value, change }: { value: Group; change: ChangeValue }) {
+function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
-  const impacts = groupsOf(value, 'impacts');
-  const urgencies = groupsOf(value, 'urgencies');
-  const priorities = groupsOf(value, 'priorities').map((level) => ({
-    value: textOf(level, 'key'),
-    label: t.common.word(textOf(level, 'label')),
+  const impacts = getMappings(value, 'impacts');
+  const urgencies = getMappings(value, 'urgencies');
+  const priorities = getMappings(value, 'priorities').map((level) => ({
+    value: getString(level, 'key'),
+    label: t.common.word(getString(level, 'label')),
   }));
-  const rows = matrixOf(value);
+  const rows = getMatrix(value);
   return (
     <section className={classes.section} aria-label={t.editors.matrix}>
       <h3 className={classes.title}>{t.editors.matrix}</h3>
@@ -63,28 +70,28 @@ function PriorityMatrix({ value, change }: { value: Group; change: ChangeValue }
           <tr>
             <td />
             {urgencies.map((urgency) => (
-              <th key={textOf(urgency, 'key')} scope="col">
-                {t.editors.urgency(t.common.word(textOf(urgency, 'label')))}
+              <th key={getString(urgency, 'key')} scope="col">
+                {t.editors.urgency(t.common.word(getString(urgency, 'label')))}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
           {impacts.map((impact, i) => {
-            const row = t.editors.impact(t.common.word(textOf(impact, 'label')));
+            const row = t.editors.impact(t.common.word(getString(impact, 'label')));
             return (
-              <tr key={textOf(impact, 'key')}>
+              <tr key={getString(impact, 'key')}>
                 <th scope="row">{row}</th>
                 {urgencies.map((urgency, j) => (
-                  <td key={textOf(urgency, 'key')}>
+                  <td key={getString(urgency, 'key')}>
                     <Select
                       size="xs"
-                      aria-label={`${row}, ${t.editors.urgency(t.common.word(textOf(urgency, 'label')))}`}
+                      aria-label={`${row}, ${t.editors.urgency(t.common.word(getString(urgency, 'label')))}`}
                       allowDeselect={false}
                       data={priorities}
                       value={rows[i]?.[j] ?? null}
                       onChange={(priority) => {
-                        if (priority !== null) change((current) => withCell(current, i, j, priority));
+                        if (priority !== null) change((current) => withMatrixCell(current, i, j, priority));
                       }}
                     />
                   </td>

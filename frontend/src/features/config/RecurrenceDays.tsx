@@ -1,11 +1,11 @@
 import { MultiSelect, TagsInput } from '@mantine/core';
 import { useText } from '@/state/language';
-import { type Group, textsOf } from './formValue';
+import { type Mapping, getStrings } from './formValue';
 
 export const periods = ['day', 'week', 'month', 'year'] as const;
 
 /** Edits the days of the week, month or year on which something recurs. */
-export function Days({ value, set }: { value: Group; set: (name: string, next: unknown) => void }) {
+export function RecurrenceDays({ value, set }: { value: Mapping; set: (name: string, next: unknown) => void }) {
   const t = useText();
   const every = periods.find((period) => period === value['every']);
   return (
@@ -14,7 +14,7 @@ export function Days({ value, set }: { value: Group; set: (name: string, next: u
         <MultiSelect
           size="xs"
           label={t.recurring.days}
-          value={textsOf(value, 'days')}
+          value={getStrings(value, 'days')}
           data={Object.entries(t.levels.days).map(([key, label]) => ({ value: key, label }))}
           onChange={(next) => {
             set('days', next);
@@ -26,7 +26,7 @@ export function Days({ value, set }: { value: Group; set: (name: string, next: u
           size="xs"
           label={t.recurring.days}
           description={t.recurring.dayHints[every]}
-          value={textsOf(value, 'days')}
+          value={getStrings(value, 'days')}
           onChange={(next) => {
             set(
               'days',

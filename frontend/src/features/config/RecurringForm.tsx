@@ -4,21 +4,21 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
-import { FilledFields } from './PresetFields';
-import { type ChangeValue, groupOf, type Group, textOf, textsOf, withValue } from './formValue';
-import { Days, periods } from './RecurrenceDays';
-import { Entry } from './CommitInput';
+import { PresetFields } from './PresetFields';
+import { type UpdateValue, getMapping, type Mapping, getString, getStrings, withValue } from './formValue';
+import { RecurrenceDays, periods } from './RecurrenceDays';
+import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
-import { Opens } from './NextOccurrences';
+import { NextOccurrences } from './NextOccurrences';
 
 const closedDayRules = ['next open day', 'open day before', 'left out'] as const;
 
 interface RecurringFormProps {
-  value: Group;
+  value: Mapping;
   /** The next occurrences; `zone` is their time zone. */
   next: readonly { from: string; to: string }[];
   zone: string | undefined;
-  change: ChangeValue;
+  change: UpdateValue;
 }
 
 /** Edits a recurring record: its schedule and its field values. */
@@ -26,7 +26,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
   const t = useText();
   const state = useQuery(queries.config());
   const kinds = useQuery(queries.kinds()).data ?? [];
-  const kind = textOf(value, 'kind') === '' ? 'request' : textOf(value, 'kind');
+  const kind = getString(value, 'kind') === '' ? 'request' : getString(value, 'kind');
   const { detail } = useKind(kind);
   const set = (name: string, next: unknown) => {
     change((current) => withValue(current, name, next));
@@ -38,10 +38,10 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
   return (
     <>
       <div className={classes.pair}>
-        <Entry
+        <CommitInput
           label={t.levels.name}
           visible
-          value={textOf(value, 'label')}
+          value={getString(value, 'label')}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
@@ -76,12 +76,12 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             if (next !== null) set('interval', next === 1 ? '' : next);
           }}
         />
-        <Days value={value} set={set} />
-        <Entry
+        <RecurrenceDays value={value} set={set} />
+        <CommitInput
           label={t.recurring.at}
           visible
           placeholder="08:00"
-          value={textOf(value, 'at')}
+          value={getString(value, 'at')}
           wrong={t.recurring.atBad}
           commit={(text) => {
             const [, hour = '', minute = '00'] = /^(\d{1,2})(?:[:.](\d\d))?$/.exec(text) ?? [];
@@ -94,7 +94,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
           size="xs"
           label={t.levels.calendar}
           placeholder={t.automation.choose}
-          value={textOf(value, 'calendar') === '' ? null : textOf(value, 'calendar')}
+          value={getString(value, 'calendar') === '' ? null : getString(value, 'calendar')}
           data={calendars}
           allowDeselect={false}
           onChange={(next) => {
@@ -104,7 +104,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
         <Select
           size="xs"
           label={t.recurring.closed}
-          value={textOf(value, 'closed') === '' ? closedDayRules[0] : textOf(value, 'closed')}
+          value={getString(value, 'closed') === '' ? closedDayRules[0] : getString(value, 'closed')}
           data={closedDayRules.map((option) => ({ value: option, label: t.recurring.shifts[option] }))}
           allowDeselect={false}
           onChange={(next) => {
@@ -115,24 +115,24 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
       {detail !== undefined && (
         <section className={classes.section} aria-label={t.recurring.says}>
           <h3 className={classes.title}>{t.recurring.says}</h3>
-          <FilledFields
+          <PresetFields
             detail={detail}
-            fields={groupOf(value, 'fields')}
+            fields={getMapping(value, 'fields')}
             change={(fields) => {
-              change((current) => withValue(current, 'fields', fields(groupOf(current, 'fields'))));
+              change((current) => withValue(current, 'fields', fields(getMapping(current, 'fields'))));
             }}
           />
           <TagsInput
             size="xs"
             label={t.fields.tags}
-            value={textsOf(value, 'tags')}
+            value={getStrings(value, 'tags')}
             onChange={(next) => {
               set('tags', next);
             }}
           />
         </section>
       )}
-      <Opens title={t.recurring.next} spans={next} {...(zone === undefined ? {} : { zone })} />
+      <NextOccurrences title={t.recurring.next} spans={next} {...(zone === undefined ? {} : { zone })} />
     </>
   );
 }

@@ -5,8 +5,8 @@ import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { Html } from '@/records/Html';
-import { readerOf } from '@/records/pdf/readerLocale';
-import { savePaper } from '@/records/pdf/savePdf';
+import { buildReaderLocale } from '@/records/pdf/readerLocale';
+import { savePdf } from '@/records/pdf/savePdf';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
 
@@ -66,7 +66,11 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
                   variant="default"
                   size="compact-sm"
                   onClick={() =>
-                    void savePaper(t, open.title, api.runbookPdfUrl({ ...readerOf(t, language), path: open.path }))
+                    void savePdf(
+                      t,
+                      open.title,
+                      api.runbookPdfUrl({ ...buildReaderLocale(t, language), path: open.path }),
+                    )
                   }
                 >
                   {t.papers.save}

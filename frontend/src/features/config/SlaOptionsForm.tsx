@@ -5,31 +5,31 @@ import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import {
-  type ChangeValue,
-  groupsOf,
-  type Group,
-  replaced,
-  stepsOf,
-  stepsShown,
-  targetOf,
-  targetShown,
-  textOf,
-  textsOf,
+  type UpdateValue,
+  getMappings,
+  type Mapping,
+  replaceAt,
+  parseEscalationSteps,
+  formatEscalationSteps,
+  parseTarget,
+  formatTarget,
+  getString,
+  getStrings,
   withValue,
 } from './formValue';
-import { Entry } from './CommitInput';
+import { CommitInput } from './CommitInput';
 import classes from './sla.module.css';
 
 const timers = ['first_response', 'next_update', 'resolution', 'approval', 'agreement'] as const;
 const maxTeams = 200;
 
 interface SlaOptionsFormProps {
-  value: Group;
-  change: ChangeValue;
+  value: Mapping;
+  change: UpdateValue;
 }
 
 /** Edits an SLA's options other than its targets: timer behaviour, escalation steps, and agreements with teams and suppliers. */
-export function MannerForm({ value, change }: SlaOptionsFormProps) {
+export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
   const set = (name: string, next: unknown) => {
@@ -52,20 +52,20 @@ export function MannerForm({ value, change }: SlaOptionsFormProps) {
             size="xs"
             label={t.levels.reopened}
             allowDeselect={false}
-            value={textOf(value, 'when_reopened') === '' ? 'goes on' : textOf(value, 'when_reopened')}
+            value={getString(value, 'when_reopened') === '' ? 'goes on' : getString(value, 'when_reopened')}
             data={Object.entries(t.levels.reopenedAs).map(([key, label]) => ({ value: key, label }))}
             onChange={(next) => {
               set('when_reopened', next === 'goes on' ? '' : next);
             }}
           />
-          <Entry
+          <CommitInput
             label={t.levels.decision}
             visible
-            value={targetShown(textOf(value, 'approval'), german)}
+            value={formatTarget(getString(value, 'approval'), german)}
             placeholder={t.levels.decisionHint}
             wrong={t.levels.targetBad}
             commit={(text) => {
-              const duration = targetOf(text);
+              const duration = parseTarget(text);
               if (duration === null) return false;
               set('approval', duration);
               return true;
@@ -82,7 +82,7 @@ export function MannerForm({ value, change }: SlaOptionsFormProps) {
 function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
-  const all = groupsOf(value, 'steps');
+  const all = getMappings(value, 'steps');
   return (
     <section className={classes.section} aria-label={t.levels.steps}>
       <h3 className={classes.title}>{t.levels.steps}</h3>
@@ -90,18 +90,18 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
       {timers.map((clock) => (
         <div key={clock} className={classes.step}>
           <span>{t.levels.clocks[clock]}</span>
-          <Entry
+          <CommitInput
             label={`${t.levels.steps}: ${t.levels.clocks[clock]}`}
-            value={stepsShown(
-              all.filter((entry) => textOf(entry, 'clock') === clock).flatMap((entry) => textsOf(entry, 'at')),
+            value={formatEscalationSteps(
+              all.filter((entry) => getString(entry, 'clock') === clock).flatMap((entry) => getStrings(entry, 'at')),
               german,
             )}
             wrong={t.levels.stepsBad}
             commit={(text) => {
-              const at = stepsOf(text);
+              const at = parseEscalationSteps(text);
               if (at === null) return false;
               change((current) => {
-                const others = groupsOf(current, 'steps').filter((entry) => textOf(entry, 'clock') !== clock);
+                const others = getMappings(current, 'steps').filter((entry) => getString(entry, 'clock') !== clock);
                 return withValue(current, 'steps', at.length === 0 ? others : [...others, { clock, at }]);
               });
               return true;
@@ -122,14 +122,14 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
   const calendars = files
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
-  const agreements = groupsOf(value, 'agreements');
+  const agreements = getMappings(value, 'agreements');
   const availableTeams = teams
     .map((team) => team.title)
-    .filter((title) => !agreements.some((entry) => textOf(entry, 'team') === title));
+    .filter((title) => !agreements.some((entry) => getString(entry, 'team') === title));
   const edit = (at: number, name: string, next: unknown) => {
     change((current) => {
-      const all = groupsOf(current, 'agreements');
-      return { ...current, agreements: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
+      const all = getMappings(current, 'agreements');
+      return { ...current, agreements: replaceAt(all, at, withValue(all[at] ?? {}, name, next)) };
     });
   };
   return (
@@ -137,18 +137,18 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
       <h3 className={classes.title}>{t.levels.agreements}</h3>
       <p className={classes.hint}>{t.levels.agreementsHint}</p>
       {agreements.map((entry, i) => {
-        const team = textOf(entry, 'team');
+        const team = getString(entry, 'team');
         return (
           <div key={`${team}-${String(i)}`} className={classes.agreement}>
             <span className="ellipsis" title={team}>
               {team}
             </span>
-            <Entry
+            <CommitInput
               label={`${t.levels.within}: ${team}`}
-              value={targetShown(textOf(entry, 'within'), german)}
+              value={formatTarget(getString(entry, 'within'), german)}
               wrong={t.levels.targetBad}
               commit={(text) => {
-                const duration = targetOf(text);
+                const duration = parseTarget(text);
                 if (duration === null || duration === '') return false;
                 edit(i, 'within', duration);
                 return true;
@@ -158,7 +158,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
               size="xs"
               aria-label={`${t.levels.calendar}: ${team}`}
               allowDeselect={false}
-              value={textOf(entry, 'calendar')}
+              value={getString(entry, 'calendar')}
               data={[{ value: '', label: t.levels.always }, ...calendars]}
               onChange={(next) => {
                 edit(i, 'calendar', next ?? '');
@@ -167,8 +167,8 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             <MultiSelect
               size="xs"
               aria-label={`${t.levels.priorities}: ${team}`}
-              placeholder={textsOf(entry, 'priorities').length === 0 ? t.levels.allPriorities : ''}
-              value={textsOf(entry, 'priorities')}
+              placeholder={getStrings(entry, 'priorities').length === 0 ? t.levels.allPriorities : ''}
+              value={getStrings(entry, 'priorities')}
               data={priorities.map(({ key, label }) => ({ value: key, label: t.common.word(label) }))}
               onChange={(next) => {
                 edit(i, 'priorities', next);
@@ -184,7 +184,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                   withValue(
                     current,
                     'agreements',
-                    groupsOf(current, 'agreements').filter((_one, at) => at !== i),
+                    getMappings(current, 'agreements').filter((_one, at) => at !== i),
                   ),
                 );
               }}
@@ -206,7 +206,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
             if (team !== null)
               change((current) => ({
                 ...current,
-                agreements: [...groupsOf(current, 'agreements'), { team, within: '8 hours' }],
+                agreements: [...getMappings(current, 'agreements'), { team, within: '8 hours' }],
               }));
           }}
         />

@@ -6,7 +6,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
 /** Offers to add the starter configuration files that came with newer versions and that this site lacks. */
-export function StarterNews() {
+export function StarterUpdates() {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery({ queryKey: keys.starterUpdates, queryFn: ({ signal }) => api.starterUpdates(signal) });

@@ -6,22 +6,22 @@ import { fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { useKind } from '@/records/kinds';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import classes from './editors.module.css';
-import { Entry } from './CommitInput';
-import { type ChangeValue, groupsOf, type Group, textOf, textsOf } from './formValue';
+import { CommitInput } from './CommitInput';
+import { type UpdateValue, getMappings, type Mapping, getString, getStrings } from './formValue';
 import { NewItem } from './OrderedList';
 import {
-  arcsOf,
+  layOutArcs,
   rowHeight,
   sideWidth,
   withInitial,
   withNewState,
-  withNewStep,
+  withNewTransition,
   withoutState,
-  withoutStep,
+  withoutTransition,
   withState,
-  withStep,
+  withTransition,
 } from './workflow';
 
 const stateWidth = 146;
@@ -30,21 +30,21 @@ const phases = ['open', 'paused', 'resolved', 'closed'] as const;
 interface WorkflowFormProps {
   /** The kind of record that the workflow applies to. */
   kind: string;
-  value: Group;
-  change: ChangeValue;
+  value: Mapping;
+  change: UpdateValue;
 }
 
 /** Edits a workflow: a graph of its states and transitions, and the settings of the selected state. */
-export function LifecycleForm({ kind, value, change }: WorkflowFormProps) {
+export function WorkflowForm({ kind, value, change }: WorkflowFormProps) {
   const t = useText();
   const { detail } = useKind(kind);
-  const states = groupsOf(value, 'states');
+  const states = getMappings(value, 'states');
   const [chosen, setChosen] = useState('');
-  const state = states.find((candidate) => textOf(candidate, 'key') === chosen) ?? states[0];
+  const state = states.find((candidate) => getString(candidate, 'key') === chosen) ?? states[0];
   return (
     <div className={classes.lifecycle}>
       <div style={{ width: stateWidth + 2 * sideWidth }}>
-        <WorkflowGraph value={value} chosen={state === undefined ? '' : textOf(state, 'key')} choose={setChosen} />
+        <WorkflowGraph value={value} chosen={state === undefined ? '' : getString(state, 'key')} choose={setChosen} />
         <NewItem
           label={t.editors.newState}
           add={(label) => {
@@ -54,16 +54,16 @@ export function LifecycleForm({ kind, value, change }: WorkflowFormProps) {
         />
       </div>
       {state !== undefined && (
-        <StateEditor key={textOf(state, 'key')} state={state} value={value} detail={detail} change={change} />
+        <StateEditor key={getString(state, 'key')} state={state} value={value} detail={detail} change={change} />
       )}
     </div>
   );
 }
 
-function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string; choose: (key: string) => void }) {
+function WorkflowGraph({ value, chosen, choose }: { value: Mapping; chosen: string; choose: (key: string) => void }) {
   const t = useText();
-  const states = groupsOf(value, 'states');
-  const at = states.findIndex((state) => textOf(state, 'key') === chosen);
+  const states = getMappings(value, 'states');
+  const at = states.findIndex((state) => getString(state, 'key') === chosen);
   const height = states.length * rowHeight;
   const width = stateWidth + 2 * sideWidth;
   return (
@@ -86,7 +86,7 @@ function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string
             </marker>
           ))}
         </defs>
-        {arcsOf(value, stateWidth)
+        {layOutArcs(value, stateWidth)
           .sort((a, b) => Number(a.from === at) - Number(b.from === at))
           .map((arc) => (
             <path
@@ -99,7 +99,7 @@ function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string
           ))}
       </svg>
       {states.map((state, i) => {
-        const key = textOf(state, 'key');
+        const key = getString(state, 'key');
         return (
           <button
             key={key}
@@ -111,7 +111,7 @@ function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string
               choose(key);
             }}
           >
-            <StatusMark status={key} label={textOf(state, 'label')} phase={textOf(state, 'phase')} />
+            <StatusBadge status={key} label={getString(state, 'label')} phase={getString(state, 'phase')} />
           </button>
         );
       })}
@@ -120,33 +120,33 @@ function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string
 }
 
 interface StateEditorProps {
-  state: Group;
-  value: Group;
+  state: Mapping;
+  value: Mapping;
   detail: KindDetail | undefined;
-  change: ChangeValue;
+  change: UpdateValue;
 }
 
 function StateEditor({ state, value, detail, change }: StateEditorProps) {
   const t = useText();
-  const key = textOf(state, 'key');
-  const label = t.common.word(textOf(state, 'label'));
+  const key = getString(state, 'key');
+  const label = t.common.word(getString(state, 'label'));
   const set = (name: string, next: unknown) => {
     change((current) => withState(current, key, name, next));
   };
   return (
     <section className={classes.section} aria-label={label}>
       <h3 className={classes.title}>{label}</h3>
-      <Entry
+      <CommitInput
         label={t.levels.name}
         visible
-        value={textOf(state, 'label')}
+        value={getString(state, 'label')}
         commit={(text) => (text === '' ? false : void set('label', text))}
       />
       <Select
         size="xs"
         label={t.editors.phase}
         allowDeselect={false}
-        value={textOf(state, 'phase')}
+        value={getString(state, 'phase')}
         data={phases.map((phase) => ({ value: phase, label: t.editors.phases[phase] }))}
         onChange={(next) => {
           if (next !== null) set('phase', next);
@@ -155,14 +155,14 @@ function StateEditor({ state, value, detail, change }: StateEditorProps) {
       <RequiredFieldsSelect
         detail={detail}
         label={t.editors.needs}
-        value={textsOf(state, 'required')}
+        value={getStrings(state, 'required')}
         commit={(next) => void set('required', next)}
       />
-      {textOf(state, 'phase') === 'resolved' && (
-        <Entry
+      {getString(state, 'phase') === 'resolved' && (
+        <CommitInput
           label={t.editors.closesAfter}
           visible
-          value={textOf(state, 'closes_after_days')}
+          value={getString(state, 'closes_after_days')}
           placeholder={t.editors.never}
           wrong={t.editors.wholeDays}
           commit={(text) => {
@@ -234,29 +234,29 @@ function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSe
 function TransitionsEditor({ from, value, detail, change }: { from: string } & Omit<StateEditorProps, 'state'>) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');
-  const states = groupsOf(value, 'states');
-  const transitions = groupsOf(value, 'transitions').filter((transition) => textOf(transition, 'from') === from);
+  const states = getMappings(value, 'states');
+  const transitions = getMappings(value, 'transitions').filter((transition) => getString(transition, 'from') === from);
   const stateLabel = (key: string) =>
-    t.common.word(textOf(states.find((state) => textOf(state, 'key') === key) ?? {}, 'label') || key);
+    t.common.word(getString(states.find((state) => getString(state, 'key') === key) ?? {}, 'label') || key);
   const availableTargets = states
-    .map((state) => textOf(state, 'key'))
-    .filter((key) => key !== from && !transitions.some((transition) => textOf(transition, 'to') === key));
+    .map((state) => getString(state, 'key'))
+    .filter((key) => key !== from && !transitions.some((transition) => getString(transition, 'to') === key));
   return (
     <section className={classes.section} aria-label={t.editors.steps}>
       <h4 className={classes.title}>{t.editors.steps}</h4>
       <ul className={classes.steps}>
         {transitions.map((transition) => {
-          const to = textOf(transition, 'to');
+          const to = getString(transition, 'to');
           const set = (name: string, next: unknown) => {
-            change((current) => withStep(current, from, to, name, next));
+            change((current) => withTransition(current, from, to, name, next));
           };
           return (
             <li key={to}>
               <div className={classes.step}>
                 <span className="ellipsis">→ {stateLabel(to)}</span>
-                <Entry
+                <CommitInput
                   label={t.editors.button(stateLabel(to))}
-                  value={textOf(transition, 'label')}
+                  value={getString(transition, 'label')}
                   commit={(text) => (text === '' ? false : void set('label', text))}
                 />
                 <ActionIcon
@@ -265,26 +265,26 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
                   size={24}
                   aria-label={t.editors.removeStep(stateLabel(to))}
                   onClick={() => {
-                    change((current) => withoutStep(current, from, to));
+                    change((current) => withoutTransition(current, from, to));
                   }}
                 >
                   <IconX size={14} stroke={1.5} aria-hidden />
                 </ActionIcon>
               </div>
-              <details open={textsOf(transition, 'roles').length + textsOf(transition, 'required').length > 0}>
+              <details open={getStrings(transition, 'roles').length + getStrings(transition, 'required').length > 0}>
                 <summary className={classes.hint}>{t.editors.conditions}</summary>
                 <RequiredFieldsSelect
                   detail={detail}
                   label={t.editors.needsToo}
-                  value={textsOf(transition, 'required')}
+                  value={getStrings(transition, 'required')}
                   commit={(next) => void set('required', next)}
                 />
                 <MultiSelect
                   size="xs"
                   label={t.editors.roles}
-                  placeholder={textsOf(transition, 'roles').length === 0 ? t.editors.everybody : ''}
+                  placeholder={getStrings(transition, 'roles').length === 0 ? t.editors.everybody : ''}
                   data={roles.map((role) => ({ value: role.key, label: t.common.word(role.label) }))}
-                  value={textsOf(transition, 'roles')}
+                  value={getStrings(transition, 'roles')}
                   onChange={(next) => {
                     set('roles', next);
                   }}
@@ -302,7 +302,7 @@ function TransitionsEditor({ from, value, detail, change }: { from: string } & O
           data={availableTargets.map((key) => ({ value: key, label: stateLabel(key) }))}
           value={null}
           onChange={(to) => {
-            if (to !== null) change((current) => withNewStep(current, from, to));
+            if (to !== null) change((current) => withNewTransition(current, from, to));
           }}
         />
       )}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { choicesCalled, freshField, withType } from './customFields';
+import { choicesFromLabels, newCustomField, withType } from './customFields';
 
 it('keeps the key of a renamed choice and generates keys for new choices', () => {
   const field = {
@@ -8,11 +8,11 @@ it('keeps the key of a renamed choice and generates keys for new choices', () =>
       { key: 'green', label: 'Green' },
     ],
   };
-  expect(choicesCalled(field, ['Crimson', 'Green'])).toEqual([
+  expect(choicesFromLabels(field, ['Crimson', 'Green'])).toEqual([
     { key: 'red', label: 'Crimson', means: 'stop' },
     { key: 'green', label: 'Green' },
   ]);
-  expect(choicesCalled(field, ['Green', 'Blau', 'Red'])).toEqual([
+  expect(choicesFromLabels(field, ['Green', 'Blau', 'Red'])).toEqual([
     { key: 'green', label: 'Green' },
     { key: 'blau', label: 'Blau' },
     { key: 'red', label: 'Red', means: 'stop' },
@@ -20,9 +20,9 @@ it('keeps the key of a renamed choice and generates keys for new choices', () =>
 });
 
 it('generates a valid key from any label', () => {
-  expect(freshField('Größe (m²)', ['size'])).toEqual({ key: 'grosse_m', label: 'Größe (m²)', type: 'text' });
-  expect(freshField('5G', [])).toMatchObject({ key: 'field_5g' });
-  expect(freshField('a'.repeat(80), [])['key']).toHaveLength(36);
+  expect(newCustomField('Größe (m²)', ['size'])).toEqual({ key: 'grosse_m', label: 'Größe (m²)', type: 'text' });
+  expect(newCustomField('5G', [])).toMatchObject({ key: 'field_5g' });
+  expect(newCustomField('a'.repeat(80), [])['key']).toHaveLength(36);
 });
 
 it('drops the settings that only apply to the previous type', () => {

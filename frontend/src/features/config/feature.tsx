@@ -1,5 +1,5 @@
 import { IconTool } from '@tabler/icons-react';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { ConfigScreen } from './ConfigScreen';
 import { topics } from './topicList';
@@ -30,8 +30,8 @@ export const config: Feature = {
 function Configuration({ search, setSearch }: ScreenProps) {
   return (
     <ConfigScreen
-      file={wordOf(search['file'])}
-      tab={wordOf(search['tab'])}
+      file={firstParam(search['file'])}
+      tab={firstParam(search['tab'])}
       go={(to) => {
         setSearch({ ...to });
       }}

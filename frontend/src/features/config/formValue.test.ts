@@ -1,5 +1,12 @@
 import { expect, it } from 'vitest';
-import { hoursOf, stepsOf, stepsShown, targetOf, targetShown, withValue } from './formValue';
+import {
+  parseHours,
+  parseEscalationSteps,
+  formatEscalationSteps,
+  parseTarget,
+  formatTarget,
+  withValue,
+} from './formValue';
 
 it.each([
   ['08:00-18:00', ['08:00-18:00']],
@@ -11,7 +18,7 @@ it.each([
   ['morning', null],
   ['08:00', null],
 ])('parses the hours %j', (text, hours) => {
-  expect(hoursOf(text)).toEqual(hours);
+  expect(parseHours(text)).toEqual(hours);
 });
 
 it('omits empty values and keeps the key order', () => {
@@ -27,13 +34,13 @@ it.each([
   ['1 working day, end of day', '1 working day, end of day', '1 Arbeitstag, Tagesende'],
   ['2 Arbeitstage', '2 working days', '2 Arbeitstage'],
 ])('parses the target %j', (typed, written, german) => {
-  expect(targetOf(typed)).toBe(written);
-  expect(targetShown(written, true)).toBe(german);
-  expect(targetOf(german)).toBe(written);
+  expect(parseTarget(typed)).toBe(written);
+  expect(formatTarget(written, true)).toBe(german);
+  expect(parseTarget(german)).toBe(written);
 });
 
 it('rejects ambiguous or invalid targets', () => {
-  expect(['4', '2 days', '2 Tage', '0 hours', '4 hours, end of day', 'soon'].map(targetOf)).toEqual(
+  expect(['4', '2 days', '2 Tage', '0 hours', '4 hours, end of day', 'soon'].map(parseTarget)).toEqual(
     Array<null>(6).fill(null),
   );
 });
@@ -46,6 +53,6 @@ it.each([
   ['30 minutes', null, ''],
   ['0%', null, ''],
 ])('parses the escalation steps %j', (typed, written, german) => {
-  expect(stepsOf(typed)).toEqual(written);
-  expect(stepsShown(written ?? [], true)).toBe(german);
+  expect(parseEscalationSteps(typed)).toEqual(written);
+  expect(formatEscalationSteps(written ?? [], true)).toBe(german);
 });

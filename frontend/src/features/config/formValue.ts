@@ -1,26 +1,26 @@
 /** A YAML mapping as a form reads it. It is not validated, so any value may be missing or of the wrong type. */
-export type Group = Readonly<Record<string, unknown>>;
+export type Mapping = Readonly<Record<string, unknown>>;
 
-export const textOf = (mapping: Group, name: string): string => {
+export const getString = (mapping: Mapping, name: string): string => {
   const value = mapping[name];
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : '';
 };
 
-export const isGroup = (value: unknown): value is Group =>
+export const isMapping = (value: unknown): value is Mapping =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-export const groupOf = (mapping: Group, name: string): Group => {
+export const getMapping = (mapping: Mapping, name: string): Mapping => {
   const value = mapping[name];
-  return isGroup(value) ? value : {};
+  return isMapping(value) ? value : {};
 };
 
-export const groupsOf = (mapping: Group, name: string): readonly Group[] => {
+export const getMappings = (mapping: Mapping, name: string): readonly Mapping[] => {
   const value = mapping[name];
-  return Array.isArray(value) ? value.filter(isGroup) : [];
+  return Array.isArray(value) ? value.filter(isMapping) : [];
 };
 
 /** Returns a copy with one key set, keeping the key order. An empty string, an empty list or false removes the key. */
-export function withValue(mapping: Group, name: string, value: unknown): Group {
+export function withValue(mapping: Mapping, name: string, value: unknown): Mapping {
   const empty = value === '' || value === false || (Array.isArray(value) && value.length === 0);
   const rest = Object.fromEntries(Object.entries(mapping).filter(([key]) => key !== name));
   if (empty) return rest;
@@ -29,13 +29,13 @@ export function withValue(mapping: Group, name: string, value: unknown): Group {
     : { ...mapping, [name]: value };
 }
 
-export const replaced = (list: readonly Group[], at: number, next: Group): readonly Group[] =>
+export const replaceAt = (list: readonly Mapping[], at: number, next: Mapping): readonly Mapping[] =>
   list.map((item, i) => (i === at ? next : item));
 
 const hoursPattern = /^([01]\d|2[0-3]):[0-5]\d-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
 
 /** Parses hours such as "8:00 – 12:00; 13:00-17:00" into the calendar file's format. Returns null if they are invalid. */
-export function hoursOf(text: string): string[] | null {
+export function parseHours(text: string): string[] | null {
   const parts = text
     .split(/[,;]/)
     .map((part) => part.replace(/\s|Uhr/g, '').replace(/[–—]/g, '-'))
@@ -44,7 +44,7 @@ export function hoursOf(text: string): string[] | null {
   return parts.every((part) => hoursPattern.test(part)) ? parts : null;
 }
 
-export const hoursText = (mapping: Group, name: string): string => {
+export const formatHours = (mapping: Mapping, name: string): string => {
   const value = mapping[name];
   return Array.isArray(value) ? value.join(', ') : '';
 };
@@ -57,7 +57,7 @@ const units: readonly (readonly [RegExp, string, string])[] = [
 const targetPattern = /^(\d+) *([a-z ]+?)\.?(, *(end of day|tagesende))?$/;
 
 /** Parses an SLA target such as "4h" or "2 Arbeitstage" into the file's format. Returns null if it is invalid. */
-export function targetOf(text: string): string | null {
+export function parseTarget(text: string): string | null {
   if (text === '') return '';
   const [, amount = '', unit = '', end] = targetPattern.exec(text.toLowerCase()) ?? [];
   const found = units.find(([pattern]) => pattern.test(unit));
@@ -72,7 +72,7 @@ const stepDirections: readonly (readonly [RegExp, string, string])[] = [
 ];
 
 /** Parses escalation steps such as "75%, 30 Minuten vorher" into the file's format. Returns null if any step is invalid. */
-export function stepsOf(text: string): string[] | null {
+export function parseEscalationSteps(text: string): string[] | null {
   const steps = text
     .split(/[,;]/)
     .map((part) => part.trim().toLowerCase())
@@ -82,7 +82,7 @@ export function stepsOf(text: string): string[] | null {
       if (percentage !== undefined)
         return Number(percentage) < 1 || Number(percentage) > 1000 ? null : `${String(Number(percentage))}%`;
       const direction = stepDirections.find(([pattern]) => pattern.test(part));
-      const length = direction === undefined ? null : targetOf(part.replace(direction[0], '').trim());
+      const length = direction === undefined ? null : parseTarget(part.replace(direction[0], '').trim());
       return direction === undefined || length === null || length === '' || length.includes('day')
         ? null
         : `${length} ${direction[1]}`;
@@ -91,18 +91,18 @@ export function stepsOf(text: string): string[] | null {
 }
 
 /** Formats stored escalation steps for display in English or German. */
-export const stepsShown = (steps: readonly string[], german: boolean): string =>
+export const formatEscalationSteps = (steps: readonly string[], german: boolean): string =>
   steps
     .map((step) => {
       const direction = german ? stepDirections.find(([pattern]) => pattern.test(step)) : undefined;
       return direction === undefined
         ? step
-        : `${targetShown(step.replace(direction[0], '').trim(), true)} ${direction[2]}`;
+        : `${formatTarget(step.replace(direction[0], '').trim(), true)} ${direction[2]}`;
     })
     .join(', ');
 
 /** Formats a stored SLA target for display in English or German. */
-export function targetShown(stored: string, german: boolean): string {
+export function formatTarget(stored: string, german: boolean): string {
   const [, amount = '', unit = '', end] = targetPattern.exec(stored) ?? [];
   const found = units.find(([pattern]) => pattern.test(unit));
   if (!german || found === undefined) return stored;
@@ -111,29 +111,29 @@ export function targetShown(stored: string, german: boolean): string {
 }
 
 /** Applies a form edit, given as a function from the file's current value to its new one. */
-export type ChangeValue = (next: (value: Group) => Group) => void;
+export type UpdateValue = (next: (value: Mapping) => Mapping) => void;
 
-export const textsOf = (mapping: Group, name: string): string[] => {
+export const getStrings = (mapping: Mapping, name: string): string[] => {
   const value = mapping[name];
   return Array.isArray(value) ? value.map(String) : [];
 };
 
 /** Splits comma-separated text such as "VPN, Wireless" into trimmed, non-empty items. */
-export const listOf = (text: string): string[] =>
+export const splitList = (text: string): string[] =>
   text
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
 
 /** Returns a copy of the list with one item moved to another index. */
-export function moved<T>(list: readonly T[], from: number, to: number): T[] {
+export function moveItem<T>(list: readonly T[], from: number, to: number): T[] {
   const rest = list.filter((_, i) => i !== from);
   const part = list.slice(from, from + 1);
   return [...rest.slice(0, to), ...part, ...rest.slice(to)];
 }
 
 /** Derives an unused key from a label. Records store the key, so it must not change when the label does. */
-export function keyFor(label: string, taken: readonly string[]): string {
+export function uniqueKey(label: string, taken: readonly string[]): string {
   const slug = label
     .toLowerCase()
     .replaceAll('ß', 'ss')

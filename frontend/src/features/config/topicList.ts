@@ -1,10 +1,10 @@
-import type { Words } from '@/lib/i18n';
+import type { LocalisedText } from '@/lib/i18n';
 
 /** A subject of the configuration, such as SLAs or macros. */
 export interface Topic {
   /** The topic's file, or its folder with a trailing slash. */
   path: string;
-  label: Words;
+  label: LocalisedText;
 }
 
 export const topics: readonly Topic[] = [

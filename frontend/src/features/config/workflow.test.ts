@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest';
-import { groupsOf, textOf } from './formValue';
-import { arcsOf, sideWidth, withInitial, withNewState, withNewStep, withoutState, withoutStep } from './workflow';
+import { getMappings, getString } from './formValue';
+import {
+  layOutArcs,
+  sideWidth,
+  withInitial,
+  withNewState,
+  withNewTransition,
+  withoutState,
+  withoutTransition,
+} from './workflow';
 
 const workflow = {
   states: [
@@ -15,12 +23,12 @@ const workflow = {
   ],
 };
 const transitions = (value: object) =>
-  groupsOf({ ...value }, 'transitions').map(
-    (transition) => `${textOf(transition, 'from')}>${textOf(transition, 'to')}`,
+  getMappings({ ...value }, 'transitions').map(
+    (transition) => `${getString(transition, 'from')}>${getString(transition, 'to')}`,
   );
 
 it('draws forward transitions on the right and backward ones on the left, and skips those to unknown states', () => {
-  const arcs = arcsOf(workflow, 100);
+  const arcs = layOutArcs(workflow, 100);
   expect(arcs.map(({ from, to }) => [from, to])).toEqual([
     [0, 1],
     [1, 0],
@@ -39,16 +47,16 @@ it("gives a new state a unique key, and removes a state's transitions with it", 
 });
 
 it('inserts a new transition after the others from its state and labels it with the target state', () => {
-  const next = withNewStep(workflow, 'new', 'done');
+  const next = withNewTransition(workflow, 'new', 'done');
   expect(transitions(next)).toEqual(['new>held', 'held>new', 'new>gone', 'new>done']);
-  expect(groupsOf(next, 'transitions').at(-1)).toEqual({ from: 'new', to: 'done', label: 'Done' });
-  expect(transitions(withoutStep(next, 'new', 'held'))).toEqual(['held>new', 'new>gone', 'new>done']);
+  expect(getMappings(next, 'transitions').at(-1)).toEqual({ from: 'new', to: 'done', label: 'Done' });
+  expect(transitions(withoutTransition(next, 'new', 'held'))).toEqual(['held>new', 'new>gone', 'new>done']);
 });
 
 it('keeps exactly one initial state', () => {
   expect(
-    groupsOf(withInitial(workflow, 'held'), 'states')
+    getMappings(withInitial(workflow, 'held'), 'states')
       .filter((state) => state['initial'] === true)
-      .map((state) => textOf(state, 'key')),
+      .map((state) => getString(state, 'key')),
   ).toEqual(['held']);
 });

@@ -1,4 +1,4 @@
-import { groupsOf, type Group, keyFor, textOf, withValue } from './formValue';
+import { getMappings, type Mapping, uniqueKey, getString, withValue } from './formValue';
 
 /** A transition as drawn: an SVG path between the rows of two states. */
 export interface Arc {
@@ -19,12 +19,12 @@ const arcDepth = (rows: number, maxRows: number): number =>
  * Lays out the transitions beside the states, which are stacked in file order: forward ones on the right, backward ones on the left.
  * `width` is the width of a state in pixels.
  */
-export function arcsOf(value: Group, width: number): Arc[] {
-  const states = groupsOf(value, 'states').map((state) => textOf(state, 'key'));
-  const transitions = groupsOf(value, 'transitions')
+export function layOutArcs(value: Mapping, width: number): Arc[] {
+  const states = getMappings(value, 'states').map((state) => getString(state, 'key'));
+  const transitions = getMappings(value, 'transitions')
     .map((transition) => ({
-      from: states.indexOf(textOf(transition, 'from')),
-      to: states.indexOf(textOf(transition, 'to')),
+      from: states.indexOf(getString(transition, 'from')),
+      to: states.indexOf(getString(transition, 'to')),
     }))
     .filter(({ from, to }) => from >= 0 && to >= 0 && from !== to);
   const maxRows = Math.max(1, ...transitions.map(({ from, to }) => Math.abs(from - to)));
@@ -44,66 +44,70 @@ export function arcsOf(value: Group, width: number): Arc[] {
 }
 
 const updateMatching = (
-  value: Group,
+  value: Mapping,
   name: string,
-  matches: (item: Group) => boolean,
-  next: (item: Group) => Group,
-): Group => ({
+  matches: (item: Mapping) => boolean,
+  next: (item: Mapping) => Mapping,
+): Mapping => ({
   ...value,
-  [name]: groupsOf(value, name).map((item) => (matches(item) ? next(item) : item)),
+  [name]: getMappings(value, name).map((item) => (matches(item) ? next(item) : item)),
 });
 
-export const withState = (value: Group, key: string, name: string, next: unknown): Group =>
+export const withState = (value: Mapping, key: string, name: string, next: unknown): Mapping =>
   updateMatching(
     value,
     'states',
-    (state) => textOf(state, 'key') === key,
+    (state) => getString(state, 'key') === key,
     (state) => withValue(state, name, next),
   );
 
 /** Makes the given state the only initial state. */
-export const withInitial = (value: Group, key: string): Group => ({
+export const withInitial = (value: Mapping, key: string): Mapping => ({
   ...value,
-  states: groupsOf(value, 'states').map((state) => withValue(state, 'initial', textOf(state, 'key') === key)),
+  states: getMappings(value, 'states').map((state) => withValue(state, 'initial', getString(state, 'key') === key)),
 });
 
-export function withNewState(value: Group, label: string): { value: Group; key: string } {
-  const states = groupsOf(value, 'states');
-  const key = keyFor(
+export function withNewState(value: Mapping, label: string): { value: Mapping; key: string } {
+  const states = getMappings(value, 'states');
+  const key = uniqueKey(
     label,
-    states.map((state) => textOf(state, 'key')),
+    states.map((state) => getString(state, 'key')),
   );
   return { key, value: { ...value, states: [...states, { key, label, phase: 'open' }] } };
 }
 
 /** Removes a state and all transitions to and from it. */
-export const withoutState = (value: Group, key: string): Group => ({
+export const withoutState = (value: Mapping, key: string): Mapping => ({
   ...value,
-  states: groupsOf(value, 'states').filter((state) => textOf(state, 'key') !== key),
-  transitions: groupsOf(value, 'transitions').filter(
-    (transition) => textOf(transition, 'from') !== key && textOf(transition, 'to') !== key,
+  states: getMappings(value, 'states').filter((state) => getString(state, 'key') !== key),
+  transitions: getMappings(value, 'transitions').filter(
+    (transition) => getString(transition, 'from') !== key && getString(transition, 'to') !== key,
   ),
 });
 
-const isTransition = (from: string, to: string) => (transition: Group) =>
-  textOf(transition, 'from') === from && textOf(transition, 'to') === to;
+const isTransition = (from: string, to: string) => (transition: Mapping) =>
+  getString(transition, 'from') === from && getString(transition, 'to') === to;
 
-export const withStep = (value: Group, from: string, to: string, name: string, next: unknown): Group =>
+export const withTransition = (value: Mapping, from: string, to: string, name: string, next: unknown): Mapping =>
   updateMatching(value, 'transitions', isTransition(from, to), (transition) => withValue(transition, name, next));
 
-export const withoutStep = (value: Group, from: string, to: string): Group => ({
+export const withoutTransition = (value: Mapping, from: string, to: string): Mapping => ({
   ...value,
-  transitions: groupsOf(value, 'transitions').filter((transition) => !isTransition(from, to)(transition)),
+  transitions: getMappings(value, 'transitions').filter((transition) => !isTransition(from, to)(transition)),
 });
 
 /** Adds a transition after the others from the same state, labelled with the name of its target state. */
-export function withNewStep(value: Group, from: string, to: string): Group {
-  const transitions = groupsOf(value, 'transitions');
-  const target = groupsOf(value, 'states').find((state) => textOf(state, 'key') === to) ?? {};
-  const last = transitions.findLastIndex((transition) => textOf(transition, 'from') === from);
+export function withNewTransition(value: Mapping, from: string, to: string): Mapping {
+  const transitions = getMappings(value, 'transitions');
+  const target = getMappings(value, 'states').find((state) => getString(state, 'key') === to) ?? {};
+  const last = transitions.findLastIndex((transition) => getString(transition, 'from') === from);
   const at = last < 0 ? transitions.length : last + 1;
   return {
     ...value,
-    transitions: [...transitions.slice(0, at), { from, to, label: textOf(target, 'label') }, ...transitions.slice(at)],
+    transitions: [
+      ...transitions.slice(0, at),
+      { from, to, label: getString(target, 'label') },
+      ...transitions.slice(at),
+    ],
   };
 }

@@ -4,10 +4,10 @@ import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
 import type { ConnectionView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { mayCreate, useKind } from '@/records/kinds';
@@ -23,10 +23,10 @@ const stateBadges = {
 } as const;
 
 /** Shows whether each direction of a connection works, with the last error and the number of waiting messages. */
-export function Jobs({ of }: { of: ConnectionView }) {
+export function ConnectionJobs({ of }: { of: ConnectionView }) {
   const t = useText();
   const messages = t.connections;
-  if (of.paused) return <Mark tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
+  if (of.paused) return <ToneBadge tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
   if (of.jobs.length === 0) return <span>{of.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
     <Stack gap={4}>
@@ -35,8 +35,8 @@ export function Jobs({ of }: { of: ConnectionView }) {
         return (
           <div key={direction}>
             <Group gap="sm">
-              <Mark {...stateBadges[state]} label={`${messages.directions[direction]}: ${messages[state]}`} />
-              {since !== undefined && <Ago at={since} />}
+              <ToneBadge {...stateBadges[state]} label={`${messages.directions[direction]}: ${messages[state]}`} />
+              {since !== undefined && <RelativeTime at={since} />}
             </Group>
             {trouble !== undefined && <div>{t.errors.said('', trouble)}</div>}
             <div className="muted">{answer}</div>
@@ -48,7 +48,7 @@ export function Jobs({ of }: { of: ConnectionView }) {
   );
 }
 
-export function Standing({ record, edits }: SectionProps) {
+export function ConnectionStatus({ record, edits }: SectionProps) {
   const t = useText();
   const connection = useConnection(record.id);
   const kind = useKind(record.kind);
@@ -70,14 +70,14 @@ export function Standing({ record, edits }: SectionProps) {
         )
       }
     >
-      <Jobs of={connection} />
+      <ConnectionJobs of={connection} />
       {record.kind === 'portal' && <p className="muted">{t.connections.portalHint}</p>}
     </Section>
   );
 }
 
 /** Shows what the last directory sync changed in the people records, or would change if it was a dry run. */
-export function Run({ record, edits }: SectionProps) {
+export function DirectorySyncResult({ record, edits }: SectionProps) {
   const t = useText();
   const messages = t.connections;
   const run = useConnection(record.id)?.run;

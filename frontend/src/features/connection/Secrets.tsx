@@ -25,7 +25,7 @@ function useSecret({ record }: SectionProps) {
 }
 
 /** Lets the user enter a secret issued by the other system. It is never saved as a draft, so it does not reach the disk unencrypted. */
-export function GivenSecret(props: SectionProps) {
+export function SecretInput(props: SectionProps) {
   const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
   const [typed, setTyped] = useState('');
@@ -71,7 +71,7 @@ export function GivenSecret(props: SectionProps) {
 }
 
 /** Generates a secret and shows it once. */
-export function MadeSecret(props: SectionProps) {
+export function GeneratedSecret(props: SectionProps) {
   const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
   const generate = () => {

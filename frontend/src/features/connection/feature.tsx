@@ -1,20 +1,20 @@
 import { IconAddressBook, IconKey, IconMail, IconPlugConnected, IconWebhook, IconWorld } from '@tabler/icons-react';
-import { Traffic } from '@/entities/connection/MessageLog';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { MessageLog } from '@/entities/connection/MessageLog';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Overview, Ways } from './Overview';
-import { GivenSecret, MadeSecret } from './Secrets';
-import { Run, Standing } from './ConnectionStatus';
+import { ConnectionsScreen, ConnectionNav } from './ConnectionsScreen';
+import { SecretInput, GeneratedSecret } from './Secrets';
+import { DirectorySyncResult, ConnectionStatus } from './ConnectionStatus';
 
 const list = { to: '/connections' };
 
-const mailboxes: ShownKind = {
+const mailboxes: KindConfig = {
   kind: 'mailbox',
   icon: IconMail,
   one: { en: 'Mailbox', de: 'Postfach' },
   many: { en: 'Mailboxes', de: 'Postfächer' },
   newOne: { en: 'New mailbox', de: 'Neues Postfach' },
-  ...below('/connections/mailboxes'),
+  ...standardRoutes('/connections/mailboxes'),
   asks: [
     'title',
     'email',
@@ -29,17 +29,17 @@ const mailboxes: ShownKind = {
   ],
   initial: { sign_in: 'password' },
   shows: ['paused'],
-  foremost: [Standing, GivenSecret, Traffic],
+  foremost: [ConnectionStatus, SecretInput, MessageLog],
   list,
 };
 
-const portals: ShownKind = {
+const portals: KindConfig = {
   kind: 'portal',
   icon: IconWorld,
   one: { en: 'Portal', de: 'Portal' },
   many: { en: 'Portal', de: 'Portal' },
   newOne: { en: 'New portal', de: 'Neues Portal' },
-  ...below('/connections/portals'),
+  ...standardRoutes('/connections/portals'),
   asks: [
     'title',
     'description',
@@ -51,38 +51,38 @@ const portals: ShownKind = {
     'client_id',
   ],
   shows: ['url', 'house_domains', 'paused'],
-  foremost: [Standing, GivenSecret],
+  foremost: [ConnectionStatus, SecretInput],
   list,
 };
 
-const directories: ShownKind = {
+const directories: KindConfig = {
   kind: 'directory',
   icon: IconAddressBook,
   one: { en: 'Directory', de: 'Verzeichnis' },
   many: { en: 'Directories', de: 'Verzeichnisse' },
   newOne: { en: 'New directory', de: 'Neues Verzeichnis' },
-  ...below('/connections/directories'),
+  ...standardRoutes('/connections/directories'),
   asks: ['title', 'url', 'account', 'search_base', 'search_filter'],
   shows: ['applies', 'leavers_allowed', 'paused'],
-  foremost: [Standing, Run, GivenSecret],
+  foremost: [ConnectionStatus, DirectorySyncResult, SecretInput],
   list,
 };
 
-const webhooks: ShownKind = {
+const webhooks: KindConfig = {
   kind: 'webhook',
   icon: IconWebhook,
   one: { en: 'Webhook', de: 'Webhook' },
   many: { en: 'Webhooks', de: 'Webhooks' },
   newOne: { en: 'New webhook', de: 'Neuer Webhook' },
-  ...below('/connections/webhooks'),
+  ...standardRoutes('/connections/webhooks'),
   asks: ['title', 'url', 'hook_kinds'],
   initial: { hook_kinds: ['incident', 'request'] },
   shows: ['paused'],
-  foremost: [Standing, MadeSecret, Traffic],
+  foremost: [ConnectionStatus, GeneratedSecret, MessageLog],
   list,
 };
 
-const tokens: ShownKind = {
+const tokens: KindConfig = {
   kind: 'script_token',
   icon: IconKey,
   one: { en: 'Script token', de: 'Skript-Token' },
@@ -92,15 +92,15 @@ const tokens: ShownKind = {
     en: 'With a token, a script on another computer reads and changes records, within the roles of a person.',
     de: 'Mit einem Token liest und ändert ein Skript auf einem anderen Rechner Einträge, im Rahmen der Rollen einer Person.',
   },
-  ...below('/connections/tokens'),
+  ...standardRoutes('/connections/tokens'),
   asks: ['title', 'acts_as', 'token_rights', 'token_until'],
   columns: ['title', 'acts_as', 'token_rights', 'token_until'],
   initial: { token_rights: 'read' },
-  head: Ways,
-  foremost: [MadeSecret],
+  head: ConnectionNav,
+  foremost: [GeneratedSecret],
 };
 
-const mails: ShownKind = {
+const mails: KindConfig = {
   kind: 'mail',
   icon: IconMail,
   one: { en: 'Mail', de: 'Mail' },
@@ -112,7 +112,7 @@ const mails: ShownKind = {
   list: { to: '/connections/mail' },
   page: '/connections/mail/$id',
   columns: ['title', 'sender', 'mail_outcome', 'about', 'changedAt'],
-  head: Ways,
+  head: ConnectionNav,
 };
 
 const label = { en: 'Connections', de: 'Verbindungen' };
@@ -133,7 +133,7 @@ export const connection: Feature = {
   places: [{ ...list, label, icon: IconPlugConnected, lower: true }],
   innerPlaces: [tokens, mails].map((kind) => ({ ...kind.list, label: kind.many, icon: kind.icon })),
   screens: [
-    { path: list.to, show: Overview },
+    { path: list.to, show: ConnectionsScreen },
     ...[...connectionKinds, tokens, mails]
       .flatMap((kind) => recordScreens(kind))
       .filter(({ path }) => path !== list.to),

@@ -6,12 +6,12 @@ import { continuityQueries } from '@/bridge/continuity';
 import type { Reach } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
-import { Reached } from '@/entities/continuity/ContactLine';
+import { ContactLine } from '@/entities/continuity/ContactLine';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Empty, Loaded } from '@/ui/states';
 
 const maxIndent = 6;
@@ -23,9 +23,9 @@ export function ContactsScreen() {
   const { role, holder, deputy, calledBy, ways } = t.continuity;
   const contactCell = (reach: Reach | undefined, hotline = '') => (
     <>
-      <Reached reach={reach} />
+      <ContactLine reach={reach} />
       <span className="num">{hotline}</span>{' '}
-      {reach?.stale === true && <Mark tone="risk" icon={IconAlertTriangle} label={t.continuity.unconfirmed} />}
+      {reach?.stale === true && <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.continuity.unconfirmed} />}
     </>
   );
   const actions = mayCreate(useKind('plan_role')) && (
@@ -42,7 +42,7 @@ export function ContactsScreen() {
             {contacts.length === 0 ? (
               <Empty icon={IconPhoneCall} title={t.continuity.noRoles} hint={t.continuity.noRolesHint} />
             ) : (
-              <FigureTable
+              <MetricTable
                 label={ways.contacts}
                 columns={[role, holder, deputy, calledBy].map((label) => ({ label }))}
                 rows={contacts.map((contact) => ({

@@ -4,17 +4,17 @@ import { useState } from 'react';
 import type { PackOrder } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
 
 /** Configures the contents of this device's emergency pack and exports it. */
-export function PackScreen() {
+export function EmergencyPackScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.pack());
   return (
@@ -82,13 +82,13 @@ function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: Pack
         />
       </Group>
       <Group gap="xs" mb="md">
-        <Button onClick={() => void savePaper(t, name, continuityFiles.packPdf(language, settings))}>
+        <Button onClick={() => void savePdf(t, name, continuityFiles.packPdf(language, settings))}>
           {messages.paper}
         </Button>
         <Button
           variant="default"
           disabled={hasUnsavedEncryption}
-          onClick={() => void savePaper(t, name, continuityFiles.packPage(language, settings), 'html')}
+          onClick={() => void savePdf(t, name, continuityFiles.packPage(language, settings), 'html')}
         >
           {messages.page}
         </Button>
@@ -134,7 +134,7 @@ function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: Pack
         {messages.keep}
       </Button>
       {written !== undefined && (
-        <span className="muted">{messages.written(exactTime(new Date(written), language))}</span>
+        <span className="muted">{messages.written(formatDateTime(new Date(written), language))}</span>
       )}
     </Stack>
   );

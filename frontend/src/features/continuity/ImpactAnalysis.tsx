@@ -2,43 +2,43 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { continuityQueries } from '@/bridge/continuity';
 import type { Contradiction } from '@/bridge/api.gen';
-import { minutesText } from '@/lib/time';
+import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
-import { HarmGrid } from './ImpactGrid';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
+import { ImpactGrid } from './ImpactGrid';
 
 /** Shows a business impact analysis: the impact of an outage over time, the dependencies, and contradicting RTOs and RPOs. */
-export function Analysis({ record, edits }: SectionProps) {
+export function ImpactAnalysis({ record, edits }: SectionProps) {
   const t = useText();
   const { needs = [], contradictions = [] } = useQuery(continuityQueries.analysis(record.id)).data ?? {};
-  const part = usePart(needs, 15);
+  const part = useShowMore(needs, 15);
   return (
     <div>
-      <HarmGrid record={record} edits={edits} />
+      <ImpactGrid record={record} edits={edits} />
       <Contradictions found={contradictions} />
       <Section title={t.continuity.needs}>
         {needs.length === 0 ? (
           <span className="muted">{t.continuity.needsNothing}</span>
         ) : (
-          <FigureTable
+          <MetricTable
             label={t.continuity.needs}
             columns={[{ label: t.common.name }, { label: 'RTO', figure: true }, { label: 'RPO', figure: true }]}
             rows={part.shown.map(({ record: needed, rto, rpo }) => ({
               key: needed.id,
               cells: [
                 <RecordLink key="needed" record={needed} />,
-                rto === 0 ? '–' : minutesText(rto),
-                rpo === undefined ? '–' : minutesText(rpo),
+                rto === 0 ? '–' : formatDurationMinutes(rto),
+                rpo === undefined ? '–' : formatDurationMinutes(rpo),
               ],
             }))}
           />
         )}
-        <MorePart part={part} />
+        <ShowMore part={part} />
       </Section>
     </div>
   );
@@ -46,7 +46,7 @@ export function Analysis({ record, edits }: SectionProps) {
 
 export function Contradictions({ found }: { found: readonly Contradiction[] }) {
   const t = useText();
-  const part = usePart(found, 10);
+  const part = useShowMore(found, 10);
   if (found.length === 0) return null;
   return (
     <Section title={t.continuity.contradictions} hint={found.length}>
@@ -56,12 +56,16 @@ export function Contradictions({ found }: { found: readonly Contradiction[] }) {
             <IconAlertTriangle size={16} stroke={1.5} color="var(--hf-risk)" aria-hidden />
             <span className={shared.wide}>
               <RecordLink record={analysis} />{' '}
-              {t.continuity.contradiction[kind](minutesText(wanted), minutesText(promised), on?.title ?? '')}
+              {t.continuity.contradiction[kind](
+                formatDurationMinutes(wanted),
+                formatDurationMinutes(promised),
+                on?.title ?? '',
+              )}
             </span>
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

@@ -1,21 +1,21 @@
-import { amountText } from '@/lib/money';
+import { formatAmount } from '@/lib/money';
 import { mutationsFor } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import type { SectionProps } from '@/records/feature';
 import { Property } from '@/records/fields/Property';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
-import { type Grade, gradeAt, grades, type Onsets, regraded } from './impactGrades';
+import { type Grade, gradeAt, grades, type Onsets, withGrade } from './impactGrades';
 import classes from './impactGrid.module.css';
 
 const impactTypes = ['money', 'safety', 'law', 'reputation'] as const;
 const onsetNames = ['serious', 'unbearable'] as const;
-export const harmFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
+export const impactFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
 
 /** Edits how severe each type of impact is after each duration of an outage. */
-export function HarmGrid({ record, edits }: SectionProps) {
+export function ImpactGrid({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const horizons = choicesOf(useMeta(), record.kind, 'money_serious').map(({ key, label }) => ({
@@ -29,7 +29,7 @@ export function HarmGrid({ record, edits }: SectionProps) {
     unbearable: onset(`${impactType}_unbearable`),
   });
   const setGrade = (impactType: string, minutes: number, as: Grade) => {
-    const next = regraded(
+    const next = withGrade(
       onsetsOf(impactType),
       horizons.map((horizon) => horizon.minutes),
       minutes,
@@ -64,10 +64,10 @@ export function HarmGrid({ record, edits }: SectionProps) {
     );
   };
   const loss = (minutes: number) =>
-    typeof hourly?.value === 'number' ? amountText(Math.round((hourly.value * minutes) / 60), language) : '–';
+    typeof hourly?.value === 'number' ? formatAmount(Math.round((hourly.value * minutes) / 60), language) : '–';
   return (
     <Section title={t.continuity.harm} hint={t.continuity.harmHint}>
-      <FigureTable
+      <MetricTable
         label={t.continuity.harm}
         columns={[
           { label: t.continuity.after },
@@ -80,7 +80,7 @@ export function HarmGrid({ record, edits }: SectionProps) {
         }))}
       />
       {record.fields
-        .filter(({ name, conflicts }) => harmFields.includes(name) && conflicts.length > 0)
+        .filter(({ name, conflicts }) => impactFields.includes(name) && conflicts.length > 0)
         .map((field) => (
           <Property key={field.name} recordId={record.id} kind={record.kind} field={field} edits={edits} />
         ))}

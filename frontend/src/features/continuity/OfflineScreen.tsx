@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
@@ -15,11 +15,11 @@ import { CreateForm } from '@/records/form/CreateForm';
 import { Dialog } from '@/ui/Dialog';
 import { useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
 
 /** Helps a site keep working while it cannot reach any node: the sync status, the local plans and paper ticket numbers. */
-export function CutOffScreen() {
+export function OfflineScreen() {
   const t = useText();
   const query = useQuery(queries.sync());
   return (
@@ -37,7 +37,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const time = (at: string) => clockTime(new Date(at), now, language);
+  const time = (at: string) => formatClockTime(new Date(at), now, language);
   const describePeers = (connected: boolean) =>
     (status.peers ?? [])
       .filter((peer) => peer.connected === connected)
@@ -100,10 +100,7 @@ function PaperTicketNumbers() {
         <p>{keeper.you ? t.cutOff.you : t.cutOff.keeper((keeper.person ?? keeper.device).title)}</p>
       )}
       <Group gap="xs" mt="xs">
-        <Button
-          variant="default"
-          onClick={() => void savePaper(t, t.cutOff.numbers, continuityFiles.numbers(language))}
-        >
+        <Button variant="default" onClick={() => void savePdf(t, t.cutOff.numbers, continuityFiles.numbers(language))}>
           {t.cutOff.print}
         </Button>
         <Button

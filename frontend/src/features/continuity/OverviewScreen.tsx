@@ -4,21 +4,21 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
 import type { Unproven as UnprovenData } from '@/bridge/api.gen';
-import { clockTime, minutesText } from '@/lib/time';
+import { formatClockTime, formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
-import { MajorLines, ProposeButton } from '@/entities/continuity/MajorIncidentLines';
+import { MajorIncidentLines, ProposeMajorIncidentButton } from '@/entities/continuity/MajorIncidentLines';
 import { PlanList } from '@/entities/continuity/PlanList';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { mayCreate, useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Contradictions } from './ImpactAnalysis';
-import { FromRunbook } from './RunbookImport';
+import { RunbookImport } from './RunbookImport';
 
 /** The continuity overview: active events, the plans, major incident candidates and gaps in preparedness. */
 export function OverviewScreen() {
@@ -26,7 +26,7 @@ export function OverviewScreen() {
   const { contradictions = [], unproven = [], staleContacts = 0 } = useQuery(continuityQueries.readiness()).data ?? {};
   const actions = mayCreate(useKind('plan')) && (
     <>
-      <FromRunbook />
+      <RunbookImport />
       <Button variant="default" component={Link} to="/continuity/plans/new">
         {t.continuity.newPlan}
       </Button>
@@ -59,17 +59,17 @@ function ActiveEvents() {
       <ul className={shared.lines}>
         {events.map(({ event, real, start }) => (
           <li key={event.id}>
-            <Mark
+            <ToneBadge
               tone={real ? 'bad' : 'busy'}
               icon={IconUrgent}
               label={real ? t.continuity.real : t.continuity.exercise}
               filled
             />
             <RecordLink record={event} className={shared.wide ?? ''} />
-            <span className="muted">{t.continuity.since(clockTime(new Date(start), now, language))}</span>
+            <span className="muted">{t.continuity.since(formatClockTime(new Date(start), now, language))}</span>
           </li>
         ))}
-        <MajorLines majors={majors} />
+        <MajorIncidentLines majors={majors} />
       </ul>
     </Section>
   );
@@ -77,7 +77,7 @@ function ActiveEvents() {
 
 function MajorIncidentCandidates() {
   const t = useText();
-  const part = usePart(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
+  const part = useShowMore(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
   if (part.all === 0) return null;
   return (
     <Section title={t.majors.candidates}>
@@ -87,22 +87,22 @@ function MajorIncidentCandidates() {
             <span className="num muted">{numberOf(incident)}</span>
             <RecordLink record={incident} className={shared.wide ?? ''} />
             <span className="muted">{reasons.map((reason) => t.majors.reasons[reason]).join(', ')}</span>
-            <ProposeButton incident={incident.id} />
+            <ProposeMajorIncidentButton incident={incident.id} />
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }
 
 function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
   const t = useText();
-  const part = usePart(services, 20);
+  const part = useShowMore(services, 20);
   if (part.all === 0) return null;
   return (
     <Section title={t.continuity.never} hint={t.continuity.unprovenHint}>
-      <FigureTable
+      <MetricTable
         label={t.continuity.unprovenHint}
         columns={[
           { label: t.continuity.service },
@@ -114,11 +114,11 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
           cells: [
             <RecordLink key="service" record={service} />,
             planned ? t.continuity.planned : t.continuity.unplanned,
-            minutesText(rto),
+            formatDurationMinutes(rto),
           ],
         }))}
       />
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

@@ -2,22 +2,22 @@ import { Button, FileButton, Menu } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
-import { savedText } from '@/lib/textEncoding';
+import { decodeTextFile } from '@/lib/textEncoding';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { useOpening } from '@/entities/continuity/useCreateAndOpen';
+import { useCreateAndOpen } from '@/entities/continuity/useCreateAndOpen';
 
 const maxFileBytes = 500_000;
 
 /** Creates a plan from a published runbook or an uploaded file. */
-export function FromRunbook() {
+export function RunbookImport() {
   const t = useText();
   const runbooks = useQuery(continuityQueries.runbooks()).data?.runbooks ?? [];
-  const createPlan = useOpening(continuityApi.fromRunbook);
+  const createPlan = useCreateAndOpen(continuityApi.fromRunbook);
   const resetFileInput = useRef<() => void>(null);
   const importFile = async (file: File | null) => {
     if (file === null) return;
-    const text = file.size > maxFileBytes ? null : savedText(new Uint8Array(await file.arrayBuffer()));
+    const text = file.size > maxFileBytes ? null : decodeTextFile(new Uint8Array(await file.arrayBuffer()));
     resetFileInput.current?.();
     if (text === null) toast({ tone: 'bad', sentence: t.continuity.noText });
     else createPlan({ title: file.name.replace(/\.\w+$/, ''), text });

@@ -1,17 +1,17 @@
 import { IconFirstAidKit, IconHourglass, IconLifebuoy, IconPhoneCall, IconPlugConnectedX } from '@tabler/icons-react';
-import { Ways } from '@/entities/continuity/ContinuityNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Analysis } from './ImpactAnalysis';
+import { ImpactAnalysis } from './ImpactAnalysis';
 import { ContactsScreen } from './ContactsScreen';
-import { CutOffScreen } from './OfflineScreen';
-import { harmFields } from './ImpactGrid';
+import { OfflineScreen } from './OfflineScreen';
+import { impactFields } from './ImpactGrid';
 import { OverviewScreen } from './OverviewScreen';
-import { PackScreen } from './EmergencyPackScreen';
+import { EmergencyPackScreen } from './EmergencyPackScreen';
 
 const analysisFields = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
 
-const analyses: ShownKind = {
+const analyses: KindConfig = {
   kind: 'bia',
   icon: IconHourglass,
   one: { en: 'Impact analysis', de: 'Folgenanalyse' },
@@ -21,22 +21,22 @@ const analyses: ShownKind = {
     en: 'Say for a service, an asset or a process what its outage does over time and how soon it has to be back.',
     de: 'Sagen Sie für einen Service, ein Asset oder einen Prozess, was sein Ausfall anrichtet und wie schnell er enden muss.',
   },
-  ...below('/continuity/analyses'),
+  ...standardRoutes('/continuity/analyses'),
   columns: ['number', 'title', 'service', 'rto_minutes', 'rpo_minutes', 'owner'],
   asks: ['title', ...analysisFields, 'least_service'],
   shows: analysisFields,
-  apart: harmFields,
-  head: Ways,
-  foremost: [Analysis],
+  apart: impactFields,
+  head: ContinuityNav,
+  foremost: [ImpactAnalysis],
 };
 
-const roles: ShownKind = {
+const roles: KindConfig = {
   kind: 'plan_role',
   icon: IconPhoneCall,
   one: { en: 'Emergency role', de: 'Notfallrolle' },
   many: { en: 'Emergency roles', de: 'Notfallrollen' },
   newOne: { en: 'New emergency role', de: 'Neue Notfallrolle' },
-  ...below('/continuity/contacts'),
+  ...standardRoutes('/continuity/contacts'),
   asks: ['title', 'held_by', 'role_deputy', 'called_by', 'hotline'],
   shows: ['hotline'],
 };
@@ -52,8 +52,8 @@ export const continuity: Feature = {
   ],
   screens: [
     { path: '/continuity', show: OverviewScreen },
-    { path: '/continuity/pack', show: PackScreen },
-    { path: '/continuity/cut-off', show: CutOffScreen },
+    { path: '/continuity/pack', show: EmergencyPackScreen },
+    { path: '/continuity/cut-off', show: OfflineScreen },
     ...recordScreens(analyses),
     ...recordScreens(roles, { list: ContactsScreen }),
   ],

@@ -13,7 +13,7 @@ export function gradeAt({ serious, unbearable }: Onsets, minutes: number): Grade
 }
 
 /** Returns the onsets after setting the grade at one horizon. Impact never decreases over time, so other horizons change as needed. */
-export function regraded(onsets: Onsets, horizons: readonly number[], minutes: number, grade: Grade): Onsets {
+export function withGrade(onsets: Onsets, horizons: readonly number[], minutes: number, grade: Grade): Onsets {
   const next = horizons.find((horizon) => horizon > minutes) ?? Infinity;
   const adjust = (onset: number, reached: boolean) => (reached ? Math.min(onset, minutes) : Math.max(onset, next));
   return {

@@ -1,9 +1,9 @@
 import { useLanguage, useText } from '@/state/language';
-import { AreaWays } from '@/ui/area';
+import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
 /** Navigates between contracts, licences, suppliers and renewals. */
-export function Ways() {
+export function ContractNav() {
   const t = useText();
   const language = useLanguage();
   const kinds = [useKind('contract'), useKind('licence'), useKind('supplier')];
@@ -11,5 +11,5 @@ export function Ways() {
     ...kinds.map(({ list, many }) => ({ to: list.to, label: many[language] })),
     { to: '/contracts/endings', label: t.contracts.endings },
   ];
-  return <AreaWays label={t.contracts.contractsWith} ways={links} />;
+  return <AreaNav label={t.contracts.contractsWith} ways={links} />;
 }

@@ -1,17 +1,17 @@
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { namedDay } from '@/lib/time';
+import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
 /** Compares the licences owned for a product with its installations, and lists who uses it. */
-export function Position({ record }: SectionProps) {
+export function LicencePosition({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.licencePosition(record.id));
@@ -19,7 +19,7 @@ export function Position({ record }: SectionProps) {
   const formatCount = (n: number) => n.toLocaleString(language);
   return (
     <Section title={t.contracts.position} hint={data.program}>
-      <Figures
+      <MetricSummary
         figures={[
           { label: t.contracts.owned, value: formatCount(data.owned) },
           { label: t.contracts.used, value: formatCount(data.used) },
@@ -42,7 +42,7 @@ export function Position({ record }: SectionProps) {
               </span>
               <span className="muted num">{[use.version, use.edition].filter(Boolean).join(' ')}</span>
               {use.lacking > 0 ? (
-                <Mark tone="bad" icon={IconAlertTriangle} label={t.contracts.noSeat(use.lacking)} />
+                <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.contracts.noSeat(use.lacking)} />
               ) : (
                 <span className="muted">{data.metric === 'core' ? t.contracts.seats(use.seats) : ''}</span>
               )}
@@ -60,7 +60,7 @@ export function Position({ record }: SectionProps) {
                 <RecordLink record={part.licence} className="ellipsis" />
                 <span className="muted">
                   {part.counts
-                    ? part.validUntil !== undefined && t.contracts.until(namedDay(part.validUntil, language))
+                    ? part.validUntil !== undefined && t.contracts.until(formatIsoDay(part.validUntil, language))
                     : t.contracts.over}
                 </span>
                 <span className="num">{t.contracts.seats(part.seats)}</span>

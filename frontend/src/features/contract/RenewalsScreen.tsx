@@ -4,26 +4,26 @@ import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { Ending, EndingList } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { amountText } from '@/lib/money';
-import { namedDay } from '@/lib/time';
+import { formatAmount } from '@/lib/money';
+import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
-import { type FigureRow, FigureTable } from '@/entities/reports/MetricTable';
-import { SaveFigures } from '@/entities/reports/ExportReport';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
+import { type MetricTableRow, MetricTable } from '@/entities/reports/MetricTable';
+import { ExportReport } from '@/entities/reports/ExportReport';
 import { RecordLink } from '@/records/links';
 import { PersonName } from '@/ui/badges';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './contract.module.css';
-import { Ways } from './ContractNav';
+import { ContractNav } from './ContractNav';
 
 const dayRanges = ['30', '90', '180', '365'];
 const defaultDays = '90';
 
 /** Lists the contracts, licences and warranties that expire soon, with their notice deadlines and costs. */
-export function EndingsScreen({ search, setSearch }: ScreenProps) {
+export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const requestedDays = search['days'];
   const days = dayRanges.find((span) => span === requestedDays) ?? defaultDays;
@@ -34,7 +34,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
   return (
     <Page
       title={c.endsSoon}
-      ways={<Ways />}
+      ways={<ContractNav />}
       count={query.data?.endings.length}
       actions={
         <div className={classes.tools}>
@@ -49,7 +49,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
               setSearch({ days: next ?? defaultDays });
             }}
           />
-          <SaveFigures
+          <ExportReport
             title={c.endsSoon}
             address={(format) =>
               api.expirationsExportUrl({
@@ -81,16 +81,16 @@ function RenewalsTable({ list }: { list: EndingList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
-  const row = (expiry: Ending): FigureRow => ({
+  const row = (expiry: Ending): MetricTableRow => ({
     key: `${expiry.what} ${expiry.record.id}`,
     cells: [
       expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.common.word(expiry.class),
       <RecordLink key="name" record={expiry.record} />,
-      namedDay(expiry.on, language),
-      expiry.noticeUntil === undefined ? '' : namedDay(expiry.noticeUntil, language),
+      formatIsoDay(expiry.on, language),
+      expiry.noticeUntil === undefined ? '' : formatIsoDay(expiry.noticeUntil, language),
       c.daysLeft(expiry.daysLeft),
       expiry.owner === null ? '' : <PersonName key="owner" name={expiry.owner.title ?? ''} />,
-      amountText(expiry.cost, language, list.currency),
+      formatAmount(expiry.cost, language, list.currency),
     ],
   });
   return (
@@ -98,13 +98,13 @@ function RenewalsTable({ list }: { list: EndingList }) {
       <p className={`muted ${classes.hint ?? ''}`}>
         {c.endingsHint(list.days)}. {c.costHint}
       </p>
-      <Figures
+      <MetricSummary
         figures={list.sums.map((sum) => ({
           label: `${c.sorts[sum.what]} (${sum.count.toLocaleString(language)})`,
-          value: amountText(sum.cost, language, list.currency),
+          value: formatAmount(sum.cost, language, list.currency),
         }))}
       />
-      <FigureTable
+      <MetricTable
         label={c.endsSoon}
         columns={[
           { label: c.what },

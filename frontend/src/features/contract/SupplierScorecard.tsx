@@ -2,20 +2,20 @@ import { useQuery } from '@tanstack/react-query';
 import type { ScoreView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue, Language } from '@/lib/i18n';
-import { amountText } from '@/lib/money';
-import { spanText } from '@/lib/time';
+import { formatAmount } from '@/lib/money';
+import { formatDuration } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { type Figure, Figures } from '@/entities/reports/MetricSummary';
+import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
 const secondsPerMinute = 60;
 
 /** Shows a supplier's contacts, its performance against the agreed targets, and its contracts. */
-export function Score({ record }: SectionProps) {
+export function SupplierScorecard({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.supplierScore(record.id));
@@ -36,7 +36,7 @@ export function Score({ record }: SectionProps) {
         </Section>
       )}
       <Section title={t.contracts.score}>
-        <Figures figures={scorecardMetrics(t, language, data)} />
+        <MetricSummary figures={scorecardMetrics(t, language, data)} />
         <h3 className={classes.sub}>{t.contracts.targets}</h3>
         {data.targets.length === 0 ? (
           <p className="faint">{t.contracts.noTargets}</p>
@@ -56,7 +56,7 @@ export function Score({ record }: SectionProps) {
       <Section
         title={t.contracts.contractsWith}
         hint={
-          data.yearly > 0 ? `${t.contracts.yearly}: ${amountText(data.yearly, language, data.currency)}` : undefined
+          data.yearly > 0 ? `${t.contracts.yearly}: ${formatAmount(data.yearly, language, data.currency)}` : undefined
         }
       >
         {data.contracts.length === 0 ? (
@@ -67,7 +67,7 @@ export function Score({ record }: SectionProps) {
               <li key={contract.id}>
                 <span className="num muted">{numberOf(contract)}</span>
                 <RecordLink record={contract} className="ellipsis" />
-                <StatusMark
+                <StatusBadge
                   status={contract.status ?? ''}
                   label={contract.statusLabel ?? ''}
                   phase={contract.statusPhase ?? ''}
@@ -81,15 +81,15 @@ export function Score({ record }: SectionProps) {
   );
 }
 
-function scorecardMetrics(t: Catalogue, language: Language, score: ScoreView): Figure[] {
+function scorecardMetrics(t: Catalogue, language: Language, score: ScoreView): MetricSummaryItem[] {
   const formatCount = (n: number) => n.toLocaleString(language);
-  const metrics: Figure[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];
+  const metrics: MetricSummaryItem[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];
   const measuredTargets = score.kept + score.broken;
   if (measuredTargets > 0)
     metrics.push({
       label: t.contracts.kept,
       value: t.contracts.keptOf(score.kept, measuredTargets),
-      hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${spanText(score.minutes * secondsPerMinute)}`,
+      hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${formatDuration(score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
   metrics.push({

@@ -1,14 +1,14 @@
 import { IconBuildingStore, IconFileText, IconKey } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
-import { EndingsScreen } from './RenewalsScreen';
-import { Position } from './LicencePosition';
-import { Score } from './SupplierScorecard';
-import { Terms } from './Terms';
-import { Ways } from './ContractNav';
+import { RenewalsScreen } from './RenewalsScreen';
+import { LicencePosition } from './LicencePosition';
+import { SupplierScorecard } from './SupplierScorecard';
+import { ContractTerms } from './ContractTerms';
+import { ContractNav } from './ContractNav';
 
-const contracts: ShownKind = {
+const contracts: KindConfig = {
   kind: 'contract',
   icon: IconFileText,
   one: { en: 'Contract', de: 'Vertrag' },
@@ -18,7 +18,7 @@ const contracts: ShownKind = {
     en: 'Holdfast reminds you in time of each contract that has to be cancelled or renewed.',
     de: 'Holdfast erinnert Sie rechtzeitig an jeden Vertrag, der zu kündigen oder zu verlängern ist.',
   },
-  ...below('/contracts'),
+  ...standardRoutes('/contracts'),
   inNewMenu: { en: 'What somebody has signed for', de: 'Was jemand unterschrieben hat' },
   asks: [
     'title',
@@ -36,13 +36,13 @@ const contracts: ShownKind = {
   initial: { notice_unit: 'months', price_period: 'year' },
   paired: ['notice', 'price'],
   columns: ['number', 'title', 'status', 'supplier', 'owner', 'end', 'notice_until', 'yearly_cost'],
-  head: Ways,
-  sections: [Terms, BillingHistory],
+  head: ContractNav,
+  sections: [ContractTerms, BillingHistory],
   apart: ['notice_until', 'yearly_cost', 'reminded', 'billing_history'],
   imported: true,
 };
 
-const licences: ShownKind = {
+const licences: KindConfig = {
   kind: 'licence',
   icon: IconKey,
   one: { en: 'Licence', de: 'Lizenz' },
@@ -52,7 +52,7 @@ const licences: ShownKind = {
     en: 'Write down how many seats you have bought, and see beside them how many are in use.',
     de: 'Halten Sie fest, wie viele Plätze Sie gekauft haben, und sehen Sie daneben, wie viele belegt sind.',
   },
-  ...below('/licences'),
+  ...standardRoutes('/licences'),
   inNewMenu: { en: 'Seats for a program', de: 'Plätze für ein Programm' },
   asks: [
     'title',
@@ -70,13 +70,13 @@ const licences: ShownKind = {
     'price',
   ],
   columns: ['number', 'title', 'program', 'seats', 'metric', 'valid_until', 'supplier', 'price'],
-  head: Ways,
-  sections: [Position, BillingHistory],
+  head: ContractNav,
+  sections: [LicencePosition, BillingHistory],
   apart: ['billing_history'],
   imported: true,
 };
 
-const suppliers: ShownKind = {
+const suppliers: KindConfig = {
   kind: 'supplier',
   icon: IconBuildingStore,
   one: { en: 'Supplier', de: 'Lieferant' },
@@ -86,11 +86,11 @@ const suppliers: ShownKind = {
     en: 'Whom to call when something from them fails, and what they have promised.',
     de: 'Wen man anruft, wenn etwas von dort ausfällt, und was zugesagt wurde.',
   },
-  ...below('/suppliers'),
+  ...standardRoutes('/suppliers'),
   inNewMenu: { en: 'From whom things come', de: 'Von wem etwas kommt' },
   columns: ['number', 'title', 'owner', 'phone', 'email', 'customer_number'],
-  head: Ways,
-  sections: [Score],
+  head: ContractNav,
+  sections: [SupplierScorecard],
   apart: ['contacts'],
   imported: true,
 };
@@ -99,7 +99,7 @@ export const contract: Feature = {
   kinds: [contracts, licences, suppliers],
   places: [{ to: '/contracts', label: contracts.many, icon: IconFileText, key: 'v' }],
   screens: [
-    { path: '/contracts/endings', show: EndingsScreen },
+    { path: '/contracts/endings', show: RenewalsScreen },
     ...recordScreens(contracts),
     ...recordScreens(licences),
     ...recordScreens(suppliers),

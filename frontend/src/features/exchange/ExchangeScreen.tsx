@@ -5,14 +5,14 @@ import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { ImportFormat } from '@/bridge/types';
 import { saveText } from '@/bridge/window';
-import { fileShare, fileSize } from '@/lib/fileSize';
+import { formatFileProgress, formatFileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { dayOf } from '@/lib/days';
 import { beginImport, currentImport, rememberImport, type ImportUpload, importUpload } from '@/state/imports';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
-import { useImportedKinds } from '@/records/kinds';
+import { useImportableKinds } from '@/records/kinds';
 import { Page, Section } from '@/ui/page';
 import classes from './exchange.module.css';
 import { ImportProgress } from './ImportProgress';
@@ -41,7 +41,7 @@ export function ExchangeScreen() {
 function ImportSection() {
   const job = useStore(currentImport);
   const upload = useStore(importUpload);
-  if (upload !== null) return <SendingLine now={upload} />;
+  if (upload !== null) return <UploadProgress now={upload} />;
   return job === '' ? (
     <ImportFileForm />
   ) : (
@@ -55,10 +55,10 @@ function ImportSection() {
   );
 }
 
-export function SendingLine({ now }: { now: ImportUpload }) {
+export function UploadProgress({ now }: { now: ImportUpload }) {
   const t = useText();
   const language = useLanguage();
-  const figures = t.exchange.share(...fileShare(now.sent, now.total, language));
+  const figures = t.exchange.share(...formatFileProgress(now.sent, now.total, language));
   return (
     <ProgressLine
       label={`${t.exchange.sending}: ${now.name}`}
@@ -66,7 +66,7 @@ export function SendingLine({ now }: { now: ImportUpload }) {
       total={now.total}
       figures={figures}
       rate={now.rate}
-      rateText={(bytes) => t.exchange.rateSize(fileSize(bytes, language))}
+      rateText={(bytes) => t.exchange.rateSize(formatFileSize(bytes, language))}
       hint={t.exchange.leaveStops}
       cancel={() => {
         now.stop.abort();
@@ -79,7 +79,7 @@ function ImportFileForm() {
   const t = useText();
   const language = useLanguage();
   const canImport = useMay('ticket.import');
-  const kinds = useImportedKinds();
+  const kinds = useImportableKinds();
   const [format, setFormat] = useState<ImportFormat>('auto');
   const [kind, setKind] = useState('incident');
   const [file, setFile] = useState<File | null>(null);
@@ -140,7 +140,7 @@ function ImportFileForm() {
             )}
           </FileButton>
           <span className={file === null ? 'faint' : undefined}>
-            {file === null ? t.exchange.noFile : `${file.name} · ${fileSize(file.size, language)}`}
+            {file === null ? t.exchange.noFile : `${file.name} · ${formatFileSize(file.size, language)}`}
           </span>
         </div>
         {submitted && file === null && (

@@ -5,8 +5,8 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import type { Import, ImportPlan } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
-import { KindsContext, plainKind } from '@/records/kinds';
-import { Stage } from './ImportProgress';
+import { KindsContext, genericKindConfig } from '@/records/kinds';
+import { ImportStage } from './ImportProgress';
 
 vi.mock('@tanstack/react-router', () => ({ useNavigate: () => vi.fn() }));
 
@@ -26,8 +26,8 @@ const plan: ImportPlan = {
 };
 const inBothLanguages = (text: string) => ({ en: text, de: text });
 const kinds = [
-  { ...plainKind('incident', 'Incident'), many: inBothLanguages('Incidents') },
-  { ...plainKind('person', 'Person'), many: inBothLanguages('People') },
+  { ...genericKindConfig('incident', 'Incident'), many: inBothLanguages('Incidents') },
+  { ...genericKindConfig('person', 'Person'), many: inBothLanguages('People') },
 ];
 const job = (part: Partial<Import>): Import => ({
   id: 'j',
@@ -56,7 +56,7 @@ function renderStage(part: Partial<Import>) {
     <MantineProvider>
       <QueryClientProvider client={client}>
         <KindsContext value={kinds}>
-          <Stage job={job(part)} again={again} run={run} />
+          <ImportStage job={job(part)} again={again} run={run} />
         </KindsContext>
       </QueryClientProvider>
     </MantineProvider>,

@@ -12,7 +12,7 @@ import { isBusy } from '@/state/imports';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Loaded } from '@/ui/states';
 import classes from './exchange.module.css';
 import { PlanView } from './PlanView';
@@ -62,7 +62,7 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
   return (
     <Loaded query={query} lines={3}>
       {(job) => (
-        <Stage
+        <ImportStage
           job={job}
           again={again}
           run={(request) => {
@@ -81,7 +81,7 @@ interface ImportStageProps {
 }
 
 /** Renders the view for the current state of an import job. */
-export function Stage({ job, again, run }: ImportStageProps) {
+export function ImportStage({ job, again, run }: ImportStageProps) {
   const t = useText();
   const cancel = () => {
     run(() => api.cancelImport(job.id));
@@ -117,7 +117,7 @@ export function Stage({ job, again, run }: ImportStageProps) {
     case 'cancelled':
       return (
         <div className={classes.form}>
-          <Mark tone="idle" icon={IconPlayerStop} label={job.name} />
+          <ToneBadge tone="idle" icon={IconPlayerStop} label={job.name} />
           <p role="status">{t.exchange.cancelled}</p>
           {job.result !== undefined && job.result !== null && (
             <PlanView done title={t.exchange.resultSoFar} plan={job.result} />
@@ -129,7 +129,7 @@ export function Stage({ job, again, run }: ImportStageProps) {
       return (
         <div className={classes.form}>
           <div role="alert" className={classes.failed}>
-            <Mark tone="bad" icon={IconAlertTriangle} label={`${t.exchange.failed}: ${job.name}`} />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={`${t.exchange.failed}: ${job.name}`} />
             <p>
               {t.errors.said(job.problem?.code ?? '', job.problem?.detail ?? '')}{' '}
               <span className="faint mono">{job.problem?.code}</span>
@@ -151,7 +151,7 @@ function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
   return (
     <div className={classes.form}>
       <div role="status">
-        <Mark tone="good" icon={IconCircleCheck} label={`${t.exchange.done}: ${job.name}`} />
+        <ToneBadge tone="good" icon={IconCircleCheck} label={`${t.exchange.done}: ${job.name}`} />
       </div>
       {job.result !== undefined && job.result !== null && (
         <PlanView done title={t.exchange.resultTitle} plan={job.result} />

@@ -1,7 +1,7 @@
 import { Select } from '@mantine/core';
 import type { ImportTable } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
-import { useImportedKinds } from '@/records/kinds';
+import { useImportableKinds } from '@/records/kinds';
 
 interface Props {
   table: ImportTable;
@@ -14,7 +14,7 @@ interface Props {
 export function KindQuestion({ table, likely, choose }: Props) {
   const t = useText();
   const language = useLanguage();
-  const kinds = useImportedKinds().map((kind) => ({ value: kind.kind, label: kind.many[language] }));
+  const kinds = useImportableKinds().map((kind) => ({ value: kind.kind, label: kind.many[language] }));
   const data = [
     { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((option) => option.value === name)) },
     { group: t.exchange.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },

@@ -1,6 +1,6 @@
 import type { ImportDifference, ImportPlan } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import classes from './exchange.module.css';
@@ -14,7 +14,7 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
   const omittedCount = (plan.differenceCount ?? 0) - differences.length;
   const formatValue = ({ type }: ImportDifference, value: string) => {
     if (value === '') return '–';
-    if (type === 'instant') return dateOrTime(new Date(value), language);
+    if (type === 'instant') return formatDateOrTime(new Date(value), language);
     if (type === 'flag') return value === 'true' ? t.common.yes : t.common.no;
     return type === 'choice' ? t.common.word(value) : value;
   };

@@ -1,5 +1,5 @@
 import type { ImportPlan } from '@/bridge/api.gen';
-import { fieldSaid } from '@/lib/i18n';
+import { translateFieldName } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useAllKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
@@ -80,7 +80,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {missingFields.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {t.exchange.without(fieldSaid(t, field))}
+                <span className="num">{formatCount(n)}</span> {t.exchange.without(translateFieldName(t, field))}
               </li>
             ))}
           </ul>
@@ -92,7 +92,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>
-                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {fieldSaid(t, field)}
+                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {translateFieldName(t, field)}
               </li>
             ))}
           </ul>
@@ -104,7 +104,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {kept.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{formatCount(n)}</span> {fieldSaid(t, field)}
+                <span className="num">{formatCount(n)}</span> {translateFieldName(t, field)}
               </li>
             ))}
           </ul>

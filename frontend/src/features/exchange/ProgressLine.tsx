@@ -1,5 +1,5 @@
 import { Button, Progress } from '@mantine/core';
-import { spanText } from '@/lib/time';
+import { formatDuration } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './exchange.module.css';
 
@@ -23,7 +23,7 @@ export function ProgressLine({ label, done, total, figures, rate, rateText, hint
   const known = total > 0;
   const progressText =
     figures ?? (known ? t.exchange.progress(Math.min(done, total), total) : done > 0 ? t.exchange.rows(done) : '');
-  const remainingText = known && rate > 0 && done < total ? t.exchange.left(spanText((total - done) / rate)) : '';
+  const remainingText = known && rate > 0 && done < total ? t.exchange.left(formatDuration((total - done) / rate)) : '';
   const speed = rate > 0 ? (rateText ?? t.exchange.rate)(rate) : '';
   return (
     <div className={classes.form}>

@@ -5,12 +5,12 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import type { ImportTable } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
-import { KindsContext, plainKind } from '@/records/kinds';
+import { KindsContext, genericKindConfig } from '@/records/kinds';
 import { TableLayout } from './TableLayout';
 
 const kinds = [
-  { ...plainKind('incident', 'Incident'), imported: true },
-  { ...plainKind('request', 'Request'), imported: true },
+  { ...genericKindConfig('incident', 'Incident'), imported: true },
+  { ...genericKindConfig('request', 'Request'), imported: true },
 ];
 
 const table: ImportTable = {

@@ -5,7 +5,7 @@ import type { ImportCorrections } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
-import { useImportedKinds } from '@/records/kinds';
+import { useImportableKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';
 
@@ -29,7 +29,7 @@ interface Props {
 export function TableLayout({ table, correct, onTouched }: Props) {
   const t = useText();
   const language = useLanguage();
-  const kinds = useImportedKinds();
+  const kinds = useImportableKinds();
   const [columns, setColumns] = useState<Record<string, string>>({});
   const [words, setWords] = useState<Record<string, Record<string, string>>>({});
   const [answers, setAnswers] = useState<Record<string, string>>({});
@@ -243,7 +243,7 @@ function ValueMappings({
   const t = useText();
   const language = useLanguage();
   const meta = useMeta();
-  const kinds = useImportedKinds();
+  const kinds = useImportableKinds();
   const fields = meta?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
   const choicesOf = (field: string) =>
     field === ticketKind

@@ -5,7 +5,7 @@ import type { Values } from '@/bridge/types';
 import { useLanguage, useText } from '@/state/language';
 import { CreateForm } from '@/records/form/CreateForm';
 import { Dialog } from '@/ui/Dialog';
-import { mayCreate, newOf, useKind, usePathOf } from '@/records/kinds';
+import { mayCreate, newRecordLabel, useKind, useRecordPath } from '@/records/kinds';
 
 interface AddRecordButtonProps {
   of: string;
@@ -20,12 +20,12 @@ interface AddRecordButtonProps {
 }
 
 /** A button that opens a form for creating a record related to the one on screen. */
-export function Adding({ of, to, opens = false, required = ['title'], ...form }: AddRecordButtonProps) {
+export function AddRecordButton({ of, to, opens = false, required = ['title'], ...form }: AddRecordButtonProps) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(of);
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const [opened, setOpened] = useState(false);
   const close = () => {
     setOpened(false);
@@ -40,10 +40,10 @@ export function Adding({ of, to, opens = false, required = ['title'], ...form }:
           setOpened(true);
         }}
       >
-        {newOf(t, language, kind)}
+        {newRecordLabel(t, language, kind)}
       </Button>
       {opened && (
-        <Dialog opened onClose={close} title={newOf(t, language, kind)} size="lg">
+        <Dialog opened onClose={close} title={newRecordLabel(t, language, kind)} size="lg">
           <CreateForm
             {...form}
             kind={of}

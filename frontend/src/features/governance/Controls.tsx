@@ -2,39 +2,41 @@ import { IconShieldCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ControlView } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
-import { dayText } from '@/lib/time';
+import { formatDate } from '@/lib/time';
 import { dayOf } from '@/lib/days';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
-import { Light } from '@/entities/reports/StatusLight';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
+import { StatusLight } from '@/entities/reports/StatusLight';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ListButton } from '@/records/page/ListButton';
 import { NewButton } from '@/records/page/NewButton';
 import { Empty, Loaded } from '@/ui/states';
-import { Adding } from './AddRecordButton';
-import { Numbered, RecordLines } from './RecordLines';
-import { Ways } from './GovernanceNav';
+import { AddRecordButton } from './AddRecordButton';
+import { NumberedRecordLink, RecordLines } from './RecordLines';
+import { GovernanceNav } from './GovernanceNav';
 
 type Control = ControlView;
 
-export function Lit({ is }: { is: Control['light'] }) {
+export function ControlStatusLight({ is }: { is: Control['light'] }) {
   const t = useText();
-  return <Light is={is} label={t.governance.lights[is]} />;
+  return <StatusLight is={is} label={t.governance.lights[is]} />;
 }
 
 function ControlList({ controls }: { controls: readonly Control[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = usePart(controls, 50);
+  const part = useShowMore(controls, 50);
   const describe = ({ owner, level, aim, lastHeld, light }: Control) => [
     owner,
     level + aim !== '' && t.governance.level(level || '–', aim || '–'),
-    light === 'red' && lastHeld !== undefined && `${t.governance.lastHeld}: ${dayText(new Date(lastHeld), language)}`,
+    light === 'red' &&
+      lastHeld !== undefined &&
+      `${t.governance.lastHeld}: ${formatDate(new Date(lastHeld), language)}`,
   ];
   return (
     <>
@@ -42,29 +44,29 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
         {part.shown.map((control) => (
           <li key={control.record.id}>
             <div className={shared.wide}>
-              <Numbered record={control.record} />
+              <NumberedRecordLink record={control.record} />
               <div className="muted">
                 {[...describe(control), ...control.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
               </div>
             </div>
-            <Lit is={control.light} />
+            <ControlStatusLight is={control.light} />
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </>
   );
 }
 
 /** Lists all controls with their effectiveness. */
-export function StandingScreen() {
+export function ControlsScreen() {
   const t = useText();
   const language = useLanguage();
   const query = useQuery(governanceQueries.controls(language));
   return (
     <AreaPage
       title={t.fields.controls}
-      ways={<Ways />}
+      ways={<GovernanceNav />}
       actions={
         <>
           <ListButton of="control" label={t.governance.asList} />
@@ -86,7 +88,7 @@ export function StandingScreen() {
 }
 
 /** Shows the status of the controls that a record refers to. */
-export function ItsControls({ record }: SectionProps) {
+export function RelatedControls({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const controls = useQuery(governanceQueries.controls(language, record.id)).data?.controls ?? [];
@@ -98,7 +100,7 @@ export function ItsControls({ record }: SectionProps) {
 }
 
 /** Shows a control's status and the evidence for it, and offers to add evidence. */
-export function Evidence({ record }: SectionProps) {
+export function ControlEvidence({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const control = useQuery(governanceQueries.control(record.id, language)).data;
@@ -108,17 +110,20 @@ export function Evidence({ record }: SectionProps) {
   const required = ['title', 'test_result', 'tested_on'];
   return (
     <>
-      <Figures
+      <MetricSummary
         figures={[
-          { label: t.fields.status, value: <Lit is={light} /> },
-          { label: t.governance.lastHeld, value: lastHeld === undefined ? '–' : dayText(new Date(lastHeld), language) },
+          { label: t.fields.status, value: <ControlStatusLight is={light} /> },
+          {
+            label: t.governance.lastHeld,
+            value: lastHeld === undefined ? '–' : formatDate(new Date(lastHeld), language),
+          },
         ]}
       />
       {serves.length > 0 && <p className={shared.said}>{serves.join('\n')}</p>}
       <Section
         title={t.governance.evidence}
         action={
-          <Adding
+          <AddRecordButton
             of="evidence"
             to={record.id}
             opens
@@ -138,11 +143,11 @@ export function Evidence({ record }: SectionProps) {
                 <div className="muted">{proof.text}</div>
                 {proof.records?.map((other) => (
                   <div key={other.id}>
-                    <Numbered record={other} />
+                    <NumberedRecordLink record={other} />
                   </div>
                 ))}
               </div>
-              <Lit is={proof.light} />
+              <ControlStatusLight is={proof.light} />
             </li>
           ))}
         </ul>

@@ -4,18 +4,18 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { CoveredEntry } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { ScreenProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Loaded } from '@/ui/states';
-import { Adding } from './AddRecordButton';
-import { Lit } from './Controls';
+import { AddRecordButton } from './AddRecordButton';
+import { ControlStatusLight } from './Controls';
 import classes from './governance.module.css';
-import { Numbered } from './RecordLines';
-import { Ways } from './GovernanceNav';
+import { NumberedRecordLink } from './RecordLines';
+import { GovernanceNav } from './GovernanceNav';
 
 function KindLink({ of }: { of: string }) {
   const language = useLanguage();
@@ -43,15 +43,15 @@ function CoverageRow({ entry, tier }: { entry: CoveredEntry; tier: string }) {
         </div>
         {controls.map(({ record, owner, level, aim, light: controlLight }) => (
           <div key={record.id} className={classes.serving}>
-            <Numbered record={record} />
+            <NumberedRecordLink record={record} />
             <span>{owner}</span>
             <span>{t.governance.level(level || '–', aim || '–')}</span>
-            {controlLight !== light && <Lit is={controlLight} />}
+            {controlLight !== light && <ControlStatusLight is={controlLight} />}
           </div>
         ))}
       </div>
-      <Lit is={light} />
-      <Adding
+      <ControlStatusLight is={light} />
+      <AddRecordButton
         of="control"
         to={number}
         opens
@@ -66,11 +66,11 @@ function CoverageRow({ entry, tier }: { entry: CoveredEntry; tier: string }) {
 export function CoverageScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const name = wordOf(search['framework']) || 'cobit';
+  const name = firstParam(search['framework']) || 'cobit';
   const query = useQuery({ ...governanceQueries.coverage(name, language), placeholderData: keepPreviousData });
   const [filterText, setFilterText] = useState('');
   return (
-    <AreaPage title={t.governance.coverage} ways={<Ways />}>
+    <AreaPage title={t.governance.coverage} ways={<GovernanceNav />}>
       <Loaded query={query}>
         {({ frameworks, entries, tiers }) => (
           <>

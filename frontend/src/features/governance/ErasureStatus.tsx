@@ -12,7 +12,7 @@ interface ErasureStatusProps {
 }
 
 /** A button that erases data after confirmation, or a notice if the user lacks the permission. */
-export function Removing({ may, sentence, disabled, remove }: ErasureStatusProps) {
+export function ErasureStatus({ may, sentence, disabled, remove }: ErasureStatusProps) {
   const t = useText();
   if (!may) return <span className="muted">{t.governance.mayNotRemove}</span>;
   return (
@@ -28,7 +28,7 @@ export function Removing({ may, sentence, disabled, remove }: ErasureStatusProps
 }
 
 /** Reports how many items were erased and whether the erasure has been committed. */
-export function Receipt({ removed }: { removed: number }) {
+export function ErasureReceipt({ removed }: { removed: number }) {
   const t = useText();
   const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
   const committed = data?.waiting === 0 && isFetchedAfterMount;

@@ -1,5 +1,5 @@
 import { useLanguage, useText } from '@/state/language';
-import { AreaWays } from '@/ui/area';
+import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
 export const paths = {
@@ -9,7 +9,7 @@ export const paths = {
   privacy: '/governance/privacy',
 };
 
-export function Ways() {
+export function GovernanceNav() {
   const t = useText();
   const language = useLanguage();
   const kinds = [
@@ -22,7 +22,7 @@ export function Ways() {
   ];
   const risks = useKind('risk');
   return (
-    <AreaWays
+    <AreaNav
       label={t.governance.title}
       ways={[
         { to: paths.heatMap, label: risks.many[language] },

@@ -3,21 +3,21 @@ import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
 import type { Exposure } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { ScreenProps } from '@/records/feature';
-import { Proposed } from '@/entities/reports/SuggestedRecords';
+import { SuggestedRecords } from '@/entities/reports/SuggestedRecords';
 import { useKind } from '@/records/kinds';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ListButton } from '@/records/page/ListButton';
 import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
-import { Band } from './RiskBand';
+import { RiskBand } from './RiskBand';
 import classes from './governance.module.css';
-import { Numbered } from './RecordLines';
-import { Ways } from './GovernanceNav';
+import { NumberedRecordLink } from './RecordLines';
+import { GovernanceNav } from './GovernanceNav';
 
 const cellKey = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${String(impact)}`;
 
@@ -27,18 +27,18 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const language = useLanguage();
   const kind = useKind('risk');
   const query = useQuery(governanceQueries.heatMap());
-  const when = wordOf(search['when']) === 'before' ? 'before' : 'now';
-  const cell = wordOf(search['cell']);
+  const when = firstParam(search['when']) === 'before' ? 'before' : 'now';
+  const cell = firstParam(search['cell']);
   const risksInCell = (key: string) =>
     (query.data?.risks ?? []).filter((risk) => key === '' || cellKey(risk[when]) === key);
-  const part = usePart(risksInCell(cell), 30);
+  const part = useShowMore(risksInCell(cell), 30);
   return (
     <AreaPage
       title={kind.many[language]}
       ways={
         <>
-          <Ways />
-          <Proposed kind="risk" route="/risks/proposals" />
+          <GovernanceNav />
+          <SuggestedRecords kind="risk" route="/risks/proposals" />
         </>
       }
       actions={
@@ -113,16 +113,16 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
                 {part.shown.map((risk) => (
                   <li key={risk.record.id}>
                     <div className={shared.wide}>
-                      <Numbered record={risk.record} />
+                      <NumberedRecordLink record={risk.record} />
                       <div className="muted">
                         {[t.common.word(risk.record.statusLabel ?? ''), risk.owner].filter(Boolean).join(' · ')}
                       </div>
                     </div>
-                    <Band of={risk[when]} />
+                    <RiskBand of={risk[when]} />
                   </li>
                 ))}
               </ul>
-              <MorePart part={part} />
+              <ShowMore part={part} />
             </div>
           </div>
         )}

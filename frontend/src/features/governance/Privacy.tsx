@@ -5,7 +5,7 @@ import type { PersonalData, PersonalPlace } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
@@ -13,13 +13,13 @@ import shared from '@/ui/area.module.css';
 import { saveAttachment } from '@/records/attachments/saveAttachment';
 import type { ScreenProps } from '@/records/feature';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { savePaper } from '@/records/pdf/savePdf';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { savePdf } from '@/records/pdf/savePdf';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { ListButton } from '@/records/page/ListButton';
 import classes from './governance.module.css';
-import { Numbered } from './RecordLines';
-import { Receipt, Removing } from './ErasureStatus';
-import { Ways } from './GovernanceNav';
+import { NumberedRecordLink } from './RecordLines';
+import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
+import { GovernanceNav } from './GovernanceNav';
 
 type Occurrence = PersonalPlace;
 
@@ -41,7 +41,7 @@ function OccurrenceText({ place: { record, field, item, text } }: { place: Occur
 function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
   const t = useText();
   const [selected, setSelected] = useState<readonly Occurrence[]>([]);
-  const part = usePart(found.places, 50);
+  const part = useShowMore(found.places, 50);
   const removable = found.places.filter((place) => place.removable);
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((place) => place.how !== 'unread');
@@ -74,7 +74,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
             setSelected(event.currentTarget.checked ? certain : []);
           }}
         />
-        <Removing
+        <ErasureStatus
           may={found.mayRemove}
           sentence={t.governance.removeAsk(selected.length)}
           disabled={selected.length === 0 || isPending}
@@ -97,7 +97,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
               }}
             />
             <div className={shared.wide}>
-              <Numbered record={place.record} />
+              <NumberedRecordLink record={place.record} />
               <div className={classes.passage}>
                 <span className="muted">{fieldLabel(t, place.field, place.label)}:</span>{' '}
                 <OccurrenceText place={place} />
@@ -110,7 +110,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </>
   );
 }
@@ -119,7 +119,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
 export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const person = wordOf(search['person']);
+  const person = firstParam(search['person']);
   const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useState('');
   const [removed, setRemoved] = useState<number>();
@@ -141,7 +141,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   return (
     <AreaPage
       title={t.governance.privacy}
-      ways={<Ways />}
+      ways={<GovernanceNav />}
       actions={['processing', 'data_breach', 'retention_rule'].map((kind) => (
         <ListButton key={kind} of={kind} />
       ))}
@@ -163,7 +163,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           display={name}
           onChange={(value) => {
             reset();
-            setSearch({ person: wordOf(value) });
+            setSearch({ person: firstParam(value) });
           }}
         />
         <TextInput
@@ -183,12 +183,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           <Button
             variant="default"
             onClick={() =>
-              void savePaper(
-                t,
-                name ?? t.governance.person,
-                governanceFiles.person(person, extraTerms, language),
-                'html',
-              )
+              void savePdf(t, name ?? t.governance.person, governanceFiles.person(person, extraTerms, language), 'html')
             }
           >
             {t.governance.giveOut}
@@ -202,7 +197,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
       )}
       {removed !== undefined && (
         <div className={classes.told}>
-          <Receipt removed={removed} />
+          <ErasureReceipt removed={removed} />
         </div>
       )}
       {found !== undefined && (

@@ -2,11 +2,11 @@ import type { LinkedView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { RecordLink } from '@/records/links';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
 type Linked = LinkedView;
 
-export function Numbered({ record }: { record: Linked }) {
+export function NumberedRecordLink({ record }: { record: Linked }) {
   return (
     <RecordLink record={record}>
       {record.number} {record.title}
@@ -16,20 +16,20 @@ export function Numbered({ record }: { record: Linked }) {
 
 export function RecordLines({ records }: { records: readonly Linked[] }) {
   const t = useText();
-  const part = usePart(records, 10);
+  const part = useShowMore(records, 10);
   return (
     <>
       <ul className={shared.lines}>
         {part.shown.map((record) => (
           <li key={record.id}>
             <div className={shared.wide}>
-              <Numbered record={record} />
+              <NumberedRecordLink record={record} />
             </div>
             <span className="muted">{t.common.word(record.statusLabel ?? '')}</span>
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </>
   );
 }

@@ -2,7 +2,7 @@ import type { Exposure } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './governance.module.css';
 
-export function Band({ of: { score, band } }: { of: Exposure }) {
+export function RiskBand({ of: { score, band } }: { of: Exposure }) {
   const t = useText();
   return (
     <span className={classes.band} data-band={band}>

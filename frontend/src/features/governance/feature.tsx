@@ -15,23 +15,23 @@ import {
   IconUserCheck,
   IconZoomCheck,
 } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { ListButton } from '@/records/page/ListButton';
 import { recordScreens } from '@/records/page/screens';
-import { Alternatives } from './Alternatives';
-import { Audit } from './Audit';
-import { Evidence, ItsControls, StandingScreen } from './Controls';
+import { RiskAlternatives } from './RiskAlternatives';
+import { AuditDetails } from './AuditDetails';
+import { ControlEvidence, RelatedControls, ControlsScreen } from './Controls';
 import { CoverageScreen } from './Coverage';
-import { Deadline } from './Deadline';
+import { BreachDeadline } from './BreachDeadline';
 import { HeatMapScreen } from './HeatMap';
-import { Holders } from './Holders';
-import { Policy } from './Policy';
+import { AccessHolders } from './AccessHolders';
+import { PolicyVersions } from './PolicyVersions';
 import { PrivacyScreen } from './Privacy';
-import { Retention } from './Retention';
-import { Review } from './Review';
-import { paths, Ways } from './GovernanceNav';
+import { RetentionRulePanel } from './RetentionRulePanel';
+import { AccessReview } from './AccessReview';
+import { paths, GovernanceNav } from './GovernanceNav';
 
-const risks: ShownKind = {
+const risks: KindConfig = {
   kind: 'risk',
   icon: IconFlame,
   one: { en: 'Risk', de: 'Risiko' },
@@ -41,17 +41,17 @@ const risks: ShownKind = {
     en: 'A risk is what could go wrong, with what could be done about it.',
     de: 'Ein Risiko ist, was schiefgehen könnte, mit dem, was sich dagegen tun ließe.',
   },
-  ...below('/governance/risks'),
+  ...standardRoutes('/governance/risks'),
   asks: ['title', 'likelihood', 'risk_impact', 'owner', 'service', 'risk_loss', 'risk_rate'],
   columns: ['number', 'title', 'status', 'likelihood', 'risk_impact', 'owner'],
   filters: ['owner', 'service'],
   shows: ['cause', 'risk_event', 'risk_effect', 'risk_loss', 'risk_rate', 'controls', 'review_on'],
   apart: ['chosen_alternative'],
-  foremost: [Alternatives, ItsControls],
+  foremost: [RiskAlternatives, RelatedControls],
   imported: true,
 };
 
-const alternatives: ShownKind = {
+const alternatives: KindConfig = {
   kind: 'risk_alternative',
   icon: IconArrowsSplit,
   one: { en: 'Alternative', de: 'Alternative' },
@@ -61,12 +61,12 @@ const alternatives: ShownKind = {
     en: 'Alternatives are added and compared on the page of their risk.',
     de: 'Alternativen werden auf der Seite ihres Risikos ergänzt und verglichen.',
   },
-  ...below('/governance/alternatives'),
+  ...standardRoutes('/governance/alternatives'),
   columns: ['title', 'of_risk', 'alternative_cost'],
   shows: ['alternative_cost', 'risk_loss', 'risk_rate'],
 };
 
-const controls: ShownKind = {
+const controls: KindConfig = {
   kind: 'control',
   icon: IconShieldCheck,
   one: { en: 'Control', de: 'Kontrolle' },
@@ -76,17 +76,17 @@ const controls: ShownKind = {
     en: 'A control is what you do to keep a risk small or to meet a requirement.',
     de: 'Eine Kontrolle ist, was Sie tun, um ein Risiko klein zu halten oder eine Anforderung zu erfüllen.',
   },
-  ...below('/governance/controls'),
+  ...standardRoutes('/governance/controls'),
   asks: ['title', 'owner', 'serves', 'indicator', 'test_months', 'maturity', 'maturity_aim'],
   columns: ['number', 'title', 'serves', 'maturity', 'owner'],
   filters: ['owner', 'maturity'],
   shows: ['serves', 'indicator', 'test_method', 'test_months', 'maturity_aim', 'lowers', 'lowers_steps'],
   apart: ['noted_result'],
-  foremost: [Evidence],
+  foremost: [ControlEvidence],
   imported: true,
 };
 
-const evidence: ShownKind = {
+const evidence: KindConfig = {
   kind: 'evidence',
   icon: IconFileCheck,
   one: { en: 'Evidence', de: 'Nachweis' },
@@ -96,12 +96,12 @@ const evidence: ShownKind = {
     en: 'Evidence is added on the page of its control.',
     de: 'Nachweise werden auf der Seite ihrer Kontrolle ergänzt.',
   },
-  ...below('/governance/evidence'),
+  ...standardRoutes('/governance/evidence'),
   columns: ['title', 'of_control', 'test_result', 'tested_on'],
   shows: ['valid_until'],
 };
 
-const accesses: ShownKind = {
+const accesses: KindConfig = {
   kind: 'access',
   icon: IconKey,
   one: { en: 'Access', de: 'Zugriff' },
@@ -111,7 +111,7 @@ const accesses: ShownKind = {
     en: 'Who has which right. Name the rights under Access rights first; then they can be requested here.',
     de: 'Wer welches Recht hat. Legen Sie zuerst Zugriffsrechte an; dann lassen sie sich hier beantragen.',
   },
-  ...below('/governance/accesses'),
+  ...standardRoutes('/governance/accesses'),
   asks: ['access_holder', 'of_right', 'valid_until', 'description'],
   columns: ['number', 'title', 'status', 'valid_until'],
   filters: ['status', 'access_holder', 'of_right'],
@@ -120,7 +120,7 @@ const accesses: ShownKind = {
   imported: true,
 };
 
-const rights: ShownKind = {
+const rights: KindConfig = {
   kind: 'access_right',
   icon: IconLockAccess,
   one: { en: 'Access right', de: 'Zugriffsrecht' },
@@ -130,15 +130,15 @@ const rights: ShownKind = {
     en: 'A right in a service or on an asset. Its owner approves and reviews; its team grants and takes away.',
     de: 'Ein Recht in einem Service oder an einem Asset. Wer es verantwortet, genehmigt und prüft; sein Team erteilt und entzieht.',
   },
-  ...below('/governance/rights'),
+  ...standardRoutes('/governance/rights'),
   asks: ['title', 'service', 'of_asset', 'owner', 'team', 'excludes'],
   columns: ['title', 'service', 'of_asset', 'owner'],
   shows: ['team', 'excludes'],
-  foremost: [Holders],
+  foremost: [AccessHolders],
   imported: true,
 };
 
-const reviews: ShownKind = {
+const reviews: KindConfig = {
   kind: 'access_review',
   icon: IconUserCheck,
   one: { en: 'Access review', de: 'Zugriffsprüfung' },
@@ -148,13 +148,13 @@ const reviews: ShownKind = {
     en: 'A review asks the owners of rights who still needs them, for one service or for all.',
     de: 'Eine Prüfung fragt die Verantwortlichen, wer ihre Rechte noch braucht, für einen Service oder für alle.',
   },
-  ...below('/governance/reviews'),
+  ...standardRoutes('/governance/reviews'),
   asks: ['title', 'due_on', 'owner', 'service'],
   columns: ['title', 'status', 'due_on', 'owner'],
-  foremost: [Review],
+  foremost: [AccessReview],
 };
 
-const audits: ShownKind = {
+const audits: KindConfig = {
   kind: 'audit',
   icon: IconZoomCheck,
   one: { en: 'Audit', de: 'Audit' },
@@ -164,16 +164,16 @@ const audits: ShownKind = {
     en: 'An audit names a period and controls, draws samples, and gives the auditor one file.',
     de: 'Ein Audit nennt Zeitraum und Kontrollen, zieht Stichproben und gibt der Prüfstelle eine Datei.',
   },
-  ...below('/governance/audits'),
+  ...standardRoutes('/governance/audits'),
   asks: ['title', 'audited_from', 'audited_until', 'owner', 'auditor', 'controls', 'sample_lists', 'sample_seed'],
   initial: { sample_lists: ['change', 'access'] },
   columns: ['number', 'title', 'status', 'audited_until', 'owner'],
   shows: ['controls', 'sample_lists', 'sample_size', 'sample_seed'],
-  foremost: [Audit, ItsControls],
+  foremost: [AuditDetails, RelatedControls],
   beside: () => <ListButton of="finding" />,
 };
 
-const findings: ShownKind = {
+const findings: KindConfig = {
   kind: 'finding',
   icon: IconFlag,
   one: { en: 'Finding', de: 'Feststellung' },
@@ -183,12 +183,12 @@ const findings: ShownKind = {
     en: 'What an audit found. It closes once its tasks are done.',
     de: 'Was ein Audit ergab. Sie wird geschlossen, wenn ihre Aufgaben erledigt sind.',
   },
-  ...below('/governance/findings'),
+  ...standardRoutes('/governance/findings'),
   columns: ['number', 'title', 'status', 'finding_grade', 'due_on', 'owner'],
   shows: ['due_on'],
 };
 
-const policies: ShownKind = {
+const policies: KindConfig = {
   kind: 'policy',
   icon: IconFileCertificate,
   one: { en: 'Policy', de: 'Richtlinie' },
@@ -198,14 +198,14 @@ const policies: ShownKind = {
     en: 'A policy is published in versions, and its readers confirm each one.',
     de: 'Eine Richtlinie erscheint in Fassungen, und jede wird als gelesen bestätigt.',
   },
-  ...below('/governance/policies'),
+  ...standardRoutes('/governance/policies'),
   asks: ['title', 'policy_text', 'owner', 'review_on', 'must_read_teams', 'must_read'],
   columns: ['number', 'title', 'review_on', 'owner'],
   shows: ['policy_text', 'must_read_teams', 'must_read', 'review_on'],
-  foremost: [Policy],
+  foremost: [PolicyVersions],
 };
 
-const obligations: ShownKind = {
+const obligations: KindConfig = {
   kind: 'obligation',
   icon: IconGavel,
   one: { en: 'Obligation', de: 'Pflicht' },
@@ -215,15 +215,15 @@ const obligations: ShownKind = {
     en: 'What a law or a contract demands, with the controls and policies that serve it.',
     de: 'Was Gesetz oder Vertrag verlangen, mit den Kontrollen und Richtlinien, die dem dienen.',
   },
-  ...below('/governance/obligations'),
+  ...standardRoutes('/governance/obligations'),
   asks: ['title', 'obligation_basis', 'clause', 'owner', 'review_on', 'controls', 'policies'],
   columns: ['title', 'clause', 'controls', 'review_on', 'owner'],
   shows: ['controls', 'policies', 'review_on'],
-  foremost: [ItsControls],
+  foremost: [RelatedControls],
   imported: true,
 };
 
-const processing: ShownKind = {
+const processing: KindConfig = {
   kind: 'processing',
   icon: IconDatabase,
   one: { en: 'Processing activity', de: 'Verarbeitung' },
@@ -233,7 +233,7 @@ const processing: ShownKind = {
     en: 'The register of what is done with personal data, and why.',
     de: 'Das Verzeichnis dessen, was mit personenbezogenen Daten geschieht, und wozu.',
   },
-  ...below('/governance/processing'),
+  ...standardRoutes('/governance/processing'),
   asks: [
     'title',
     'processing_purpose',
@@ -245,11 +245,11 @@ const processing: ShownKind = {
     'owner',
   ],
   columns: ['title', 'processing_purpose', 'legal_basis', 'owner'],
-  foremost: [ItsControls],
+  foremost: [RelatedControls],
   imported: true,
 };
 
-const breaches: ShownKind = {
+const breaches: KindConfig = {
   kind: 'data_breach',
   icon: IconShieldExclamation,
   one: { en: 'Data breach', de: 'Datenpanne' },
@@ -259,15 +259,15 @@ const breaches: ShownKind = {
     en: 'An incident with personal data. The authority is to be told within 72 hours.',
     de: 'Ein Vorfall mit personenbezogenen Daten. Die Behörde ist binnen 72 Stunden zu informieren.',
   },
-  ...below('/governance/breaches'),
+  ...standardRoutes('/governance/breaches'),
   asks: ['title', 'aware_at', 'of_incident', 'data_subjects', 'data_categories', 'description'],
   columns: ['number', 'title', 'status', 'report_by', 'owner'],
   shows: ['people_told_at'],
   apart: ['report_by'],
-  foremost: [Deadline],
+  foremost: [BreachDeadline],
 };
 
-const retention: ShownKind = {
+const retention: KindConfig = {
   kind: 'retention_rule',
   icon: IconEraser,
   one: { en: 'Retention rule', de: 'Löschregel' },
@@ -277,11 +277,11 @@ const retention: ShownKind = {
     en: 'How long closed records keep their texts and files. Nothing goes without a dry run.',
     de: 'Wie lange geschlossene Einträge ihre Texte und Dateien behalten. Nichts geht ohne Probelauf.',
   },
-  ...below('/governance/retention'),
+  ...standardRoutes('/governance/retention'),
   asks: ['title', 'retained_list', 'retained_months', 'owner', 'review_on'],
   initial: { retained_list: 'incident' },
   columns: ['title', 'retained_list', 'retained_months'],
-  foremost: [Retention],
+  foremost: [RetentionRulePanel],
 };
 
 const kinds = [
@@ -299,7 +299,7 @@ const kinds = [
   processing,
   breaches,
   retention,
-].map((kind) => ({ ...kind, head: Ways }));
+].map((kind) => ({ ...kind, head: GovernanceNav }));
 
 export const governance: Feature = {
   kinds,
@@ -315,7 +315,7 @@ export const governance: Feature = {
   ],
   screens: [
     { path: paths.heatMap, show: HeatMapScreen },
-    { path: paths.standing, show: StandingScreen },
+    { path: paths.standing, show: ControlsScreen },
     { path: paths.coverage, show: CoverageScreen },
     { path: paths.privacy, show: PrivacyScreen },
     ...kinds.flatMap((kind) => recordScreens(kind)),

@@ -22,7 +22,13 @@ async function waitUntilCommitted(signal: AbortSignal): Promise<void> {
  * Applies a retention rule in batches. Each batch is committed before the next starts, because this device's other edits would otherwise
  * queue behind all of them. It never erases more records than the first dry run counted, and it stops when a batch makes no progress.
  */
-export async function inRounds({ rule, language, first, signal, onRound }: RetentionRunOptions): Promise<void> {
+export async function applyRetentionInBatches({
+  rule,
+  language,
+  first,
+  signal,
+  onRound,
+}: RetentionRunOptions): Promise<void> {
   for (let run = first, budget = first.total; !signal.aborted && budget > 0 && run.total > 0;) {
     const records = run.records.slice(0, budget).map(({ id }) => id);
     const { removed } = await governanceApi.runRetentionRule(rule, records, language);

@@ -1,12 +1,12 @@
 import { useText } from '@/state/language';
-import type { Gathered } from './nodeGroups';
-import type { Plan } from './layout';
+import type { CondensedGraph } from './nodeGroups';
+import type { GraphLayout } from './layout';
 
 const edgeColour = (isCycle: boolean) => (isCycle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)');
 const arrowheadId = (isCycle: boolean) => (isCycle ? 'impact-circle' : 'impact-arrow');
 
 /** Draws the edges of the dependency map. Each label reads in the direction of its arrow: "server hosts machine". */
-export function Arrows({ lines, plan }: { lines: Gathered['lines']; plan: Plan }) {
+export function Edges({ lines, plan }: { lines: CondensedGraph['lines']; plan: GraphLayout }) {
   const t = useText();
   const meanings: Record<string, string> = t.links.meanings;
   return (

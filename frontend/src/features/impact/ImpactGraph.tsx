@@ -1,16 +1,16 @@
 import { type Ref, useMemo } from 'react';
 import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
-import { fitted } from '@/lib/textWidth';
+import { truncateToWidth } from '@/lib/textWidth';
 import { useLanguage, useText } from '@/state/language';
-import { toneOfWork } from '@/records/dependencies/OpenWorkBadge';
+import { openWorkTone } from '@/records/dependencies/OpenWorkBadge';
 import { useKind } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
-import { Picture } from '@/records/RecordIcon';
+import { RecordIcon } from '@/records/RecordIcon';
 import { fontText } from '@/ui/tokens';
-import { Arrows } from './Edges';
-import { gathered, type Shown } from './nodeGroups';
+import { Edges } from './Edges';
+import { condenseGraph, type GraphBox } from './nodeGroups';
 import classes from './impact.module.css';
-import { laidOut, turn } from './layout';
+import { layOutGraph, backEdgeOffset } from './layout';
 
 /** The number of boxes beyond which the graph is no longer readable. */
 const maxBoxes = 60;
@@ -21,7 +21,7 @@ const [maxTitleWidth, maxSubtitleWidth, maxWorkWidth] = [176, 170, 184];
 /** The smallest scale at which the graph is drawn to fit beside the sidebar. Below that it scrolls. */
 const minScale = 0.85;
 
-const heightOf = ({ nodes: [node], hidden }: Shown) =>
+const heightOf = ({ nodes: [node], hidden }: GraphBox) =>
   boxHeight + (node.workCount > 0 ? lineHeight : 0) + (hidden > 0 ? lineHeight : 0);
 
 interface ImpactGraphProps {
@@ -34,11 +34,11 @@ interface ImpactGraphProps {
 }
 
 /** Draws the dependency map as SVG. Colours are CSS variables, so that the export can replace them with print colours. */
-export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactGraphProps) {
+export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraphProps) {
   const { boxes, lines, plan } = useMemo(() => {
-    const { boxes, lines } = gathered(graph, maxBoxes, opened);
+    const { boxes, lines } = condenseGraph(graph, maxBoxes, opened);
     const isFirmById = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
-    const plan = laidOut(
+    const plan = layOutGraph(
       boxes.map((box) => ({ id: box.id, height: heightOf(box) })),
       lines.map((line) => ({
         from: line.from,
@@ -59,11 +59,11 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactGra
       className={classes.picture}
       width={width}
       style={{ minWidth: width * minScale }}
-      viewBox={`${String(-turn - 2)} -2 ${String(width)} ${String(plan.height + 4)}`}
+      viewBox={`${String(-backEdgeOffset - 2)} -2 ${String(width)} ${String(plan.height + 4)}`}
       fontFamily={fontText}
       fontSize={13}
     >
-      <Arrows lines={lines} plan={plan} />
+      <Edges lines={lines} plan={plan} />
       {boxes.map((box) => {
         const place = plan.places.get(box.id);
         return (
@@ -92,7 +92,7 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactGra
 function BoxFrame({ node, height }: { node: ImpactNode; height: number }) {
   const stroke =
     node.workCount > 0
-      ? `var(--hf-${toneOfWork(node)})`
+      ? `var(--hf-${openWorkTone(node)})`
       : node.steps === 0
         ? 'var(--hf-accent)'
         : 'var(--hf-lineStrong)';
@@ -110,7 +110,7 @@ function BoxFrame({ node, height }: { node: ImpactNode; height: number }) {
 }
 
 /** Returns a function that names a node's type: its asset class, or else its kind. */
-export function useSort(): (node: ImpactNode) => string {
+export function useNodeTypeLabel(): (node: ImpactNode) => string {
   const t = useText();
   const language = useLanguage();
   const assets = useKind('asset');
@@ -125,16 +125,17 @@ export function useSort(): (node: ImpactNode) => string {
 
 function NodeTypeIcon({ node }: { node: ImpactNode }) {
   const { icon, kind } = node.record;
-  return <Picture name={icon} kind={kind} x={10} y={26} size={14} color="var(--hf-muted)" stroke={1.75} />;
+  return <RecordIcon name={icon} kind={kind} x={10} y={26} size={14} color="var(--hf-muted)" stroke={1.75} />;
 }
 
-function RecordBox({ box }: { box: Shown }) {
+function RecordBox({ box }: { box: GraphBox }) {
   const t = useText();
-  const typeLabel = useSort();
+  const typeLabel = useNodeTypeLabel();
   const [node] = box.nodes;
   const [first] = node.work;
   const fullSubtitle = [typeLabel(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
-  const subtitle = fitted(fullSubtitle, maxSubtitleWidth, 12) === fullSubtitle ? fullSubtitle : typeLabel(node);
+  const subtitle =
+    truncateToWidth(fullSubtitle, maxSubtitleWidth, 12) === fullSubtitle ? fullSubtitle : typeLabel(node);
   const more = node.workCount > 1 ? ` + ${String(node.workCount - 1)}` : '';
   return (
     <>
@@ -142,11 +143,11 @@ function RecordBox({ box }: { box: Shown }) {
         <title>{[node.record.title, fullSubtitle, node.loose ? t.impact.loose : ''].filter(Boolean).join('\n')}</title>
         <BoxFrame node={node} height={heightOf(box)} />
         <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-          {fitted(node.record.title, maxTitleWidth)}
+          {truncateToWidth(node.record.title, maxTitleWidth)}
         </text>
         <NodeTypeIcon node={node} />
         <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-          {fitted(subtitle, maxSubtitleWidth, 12)}
+          {truncateToWidth(subtitle, maxSubtitleWidth, 12)}
         </text>
       </RecordLink>
       {first !== undefined && (
@@ -158,10 +159,10 @@ function RecordBox({ box }: { box: Shown }) {
             width={sizes.boxWidth - 8}
             height={lineHeight}
             rx={4}
-            fill={`var(--hf-${toneOfWork(node)}Soft)`}
+            fill={`var(--hf-${openWorkTone(node)}Soft)`}
           />
-          <text x={10} y={boxHeight + 10} fill={`var(--hf-${toneOfWork(node)})`} fontSize={12}>
-            {fitted(`${numberOf(first)}${more} ${first.title}`, maxWorkWidth, 12)}
+          <text x={10} y={boxHeight + 10} fill={`var(--hf-${openWorkTone(node)})`} fontSize={12}>
+            {truncateToWidth(`${numberOf(first)}${more} ${first.title}`, maxWorkWidth, 12)}
           </text>
         </RecordLink>
       )}
@@ -175,9 +176,9 @@ function RecordBox({ box }: { box: Shown }) {
 }
 
 /** A box for several records of one type with the same dependencies. Activating it shows them individually. */
-function GroupBox({ box, open }: { box: Shown; open: () => void }) {
+function GroupBox({ box, open }: { box: GraphBox; open: () => void }) {
   const t = useText();
-  const typeLabel = useSort();
+  const typeLabel = useNodeTypeLabel();
   const [node] = box.nodes;
   const names = box.nodes.map((member) => member.record.title);
   return (
@@ -196,11 +197,11 @@ function GroupBox({ box, open }: { box: Shown; open: () => void }) {
       <title>{t.impact.spread(box.nodes.length)}</title>
       <BoxFrame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {fitted(t.impact.gathered(box.nodes.length, typeLabel(node)), maxTitleWidth)}
+        {truncateToWidth(t.impact.gathered(box.nodes.length, typeLabel(node)), maxTitleWidth)}
       </text>
       <NodeTypeIcon node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-        {fitted(names.join(', '), maxSubtitleWidth, 12)}
+        {truncateToWidth(names.join(', '), maxSubtitleWidth, 12)}
       </text>
     </g>
   );

@@ -1,11 +1,11 @@
 import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { WorkMark } from '@/records/dependencies/OpenWorkBadge';
+import { OpenWorkBadge } from '@/records/dependencies/OpenWorkBadge';
 import { numberOf, RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
-import { Picture } from '@/records/RecordIcon';
+import { ToneBadge } from '@/ui/badges';
+import { RecordIcon } from '@/records/RecordIcon';
 import { IconRefreshAlert } from '@tabler/icons-react';
-import { useSort } from './ImpactGraph';
+import { useNodeTypeLabel } from './ImpactGraph';
 import classes from './impact.module.css';
 
 interface TreeNode {
@@ -17,7 +17,7 @@ interface TreeNode {
 }
 
 /** Converts the graph to a tree in which each record is expanded only once. */
-export function treeOf(graph: ImpactView): TreeNode[] {
+export function buildTree(graph: ImpactView): TreeNode[] {
   const nodes = new Map(graph.nodes.map((node) => [node.record.id, node]));
   const visited = new Set<string>();
   const childrenOf = (id: string): TreeNode[] => {
@@ -40,7 +40,7 @@ export function treeOf(graph: ImpactView): TreeNode[] {
 export function ImpactList({ graph, label }: { graph: ImpactView; label: string }) {
   return (
     <div className={classes.list}>
-      <TreeList leaves={treeOf(graph)} label={label} />
+      <TreeList leaves={buildTree(graph)} label={label} />
     </div>
   );
 }
@@ -60,22 +60,22 @@ function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: stri
 
 function TreeRow({ leaf: { node, as, again } }: { leaf: TreeNode }) {
   const t = useText();
-  const typeLabel = useSort();
+  const typeLabel = useNodeTypeLabel();
   const meanings = t.links.meanings as Record<string, string>;
   return (
     <div className={classes.leaf}>
       {as !== '' && <span className="faint">{meanings[as] ?? as.replaceAll('_', ' ')}</span>}
-      <Picture name={node.record.icon} kind={node.record.kind} size={15} />
+      <RecordIcon name={node.record.icon} kind={node.record.kind} size={15} />
       <RecordLink record={node.record} />
       <span className="muted">
         {typeLabel(node)} · <span className="num">{numberOf(node.record)}</span>
       </span>
       {node.loose && <span className="faint">{t.impact.loose}</span>}
       {again === 'above' && <span className="faint">({t.impact.above})</span>}
-      {again === 'circle' && <Mark tone="risk" icon={IconRefreshAlert} label={t.impact.circle} />}
+      {again === 'circle' && <ToneBadge tone="risk" icon={IconRefreshAlert} label={t.impact.circle} />}
       {again === null && node.workCount > 0 && (
         <span className={classes.work}>
-          <WorkMark node={node} />
+          <OpenWorkBadge node={node} />
           {node.work.map((ticket) => (
             <RecordLink key={ticket.id} record={ticket}>
               {`${numberOf(ticket)} ${ticket.title}`.trim()}

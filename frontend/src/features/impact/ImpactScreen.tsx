@@ -5,7 +5,7 @@ import { useRef, useState } from 'react';
 import type { ImpactView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { saveText } from '@/bridge/window';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import type { ScreenProps } from '@/records/feature';
@@ -13,9 +13,9 @@ import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { ImpactList } from './ImpactList';
-import { ImpactPicture } from './ImpactGraph';
+import { ImpactGraph } from './ImpactGraph';
 import classes from './impact.module.css';
-import { onPaper } from './svgExport';
+import { toStandaloneSvg } from './svgExport';
 
 const depths = ['1', '2', '3', '5', '20'] as const;
 const defaultDepth = '5';
@@ -24,10 +24,10 @@ const defaultDepth = '5';
 export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
   const t = useText();
   const id = params['id'] ?? '';
-  const direction = wordOf(search['show']) === 'needs' ? 'needs' : 'breaks';
-  const requestedDepth = wordOf(search['depth']);
+  const direction = firstParam(search['show']) === 'needs' ? 'needs' : 'breaks';
+  const requestedDepth = firstParam(search['depth']);
   const depth = depths.find((option) => option === requestedDepth) ?? defaultDepth;
-  const asList = wordOf(search['as']) === 'list';
+  const asList = firstParam(search['as']) === 'list';
   const query = useQuery(queries.impact(id, { direction, depth: Number(depth) }));
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
   const drawing = useRef<SVGSVGElement>(null);
@@ -45,7 +45,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
         kind: t.impact.pictureFile,
         extensions: ['svg'],
       };
-      const savedPath = await saveText(saveOptions, onPaper(drawing.current), 'image/svg+xml');
+      const savedPath = await saveText(saveOptions, toStandaloneSvg(drawing.current), 'image/svg+xml');
       if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
     } catch (error) {
       toastError(error);
@@ -123,7 +123,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
               ) : (
                 // No tab stop is needed: moving the focus through the links inside scrolls the graph.
                 <div className={classes.canvas}>
-                  <ImpactPicture
+                  <ImpactGraph
                     graph={graph}
                     label={label}
                     drawing={drawing}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ImpactNode, ImpactView } from '@/bridge/api.gen';
-import { gathered } from './nodeGroups';
-import { laidOut, type Line } from './layout';
+import { condenseGraph } from './nodeGroups';
+import { layOutGraph, type Line } from './layout';
 
 const sizes = { boxWidth: 200, gap: 60, between: 12 };
 const node = (id: string, steps: number, more: Partial<ImpactNode> = {}): ImpactNode => ({
@@ -31,7 +31,7 @@ const graphOf = (nodes: ImpactNode[], edges: ImpactView['edges']): ImpactView =>
 it('places dependants to the right, without overlapping boxes', () => {
   const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
   const line = (from: string, to: string, free = false): Line => ({ from, to, free });
-  const plan = laidOut(
+  const plan = layOutGraph(
     ids.map((id) => ({ id, height: 44 })),
     [
       line('a', 'b'),
@@ -56,7 +56,7 @@ it('places dependants to the right, without overlapping boxes', () => {
 });
 
 it('terminates on an unmarked cycle', () => {
-  const plan = laidOut(
+  const plan = layOutGraph(
     [
       { id: 'a', height: 44 },
       { id: 'b', height: 44 },
@@ -72,7 +72,7 @@ it('terminates on an unmarked cycle', () => {
 
 it('routes the back edge of a cycle below the boxes', () => {
   const boxes = ['a', 'b'].map((id) => ({ id, height: 44 }));
-  const plan = laidOut(
+  const plan = layOutGraph(
     boxes,
     [
       { from: 'a', to: 'b', free: false },
@@ -87,7 +87,7 @@ it('routes the back edge of a cycle below the boxes', () => {
 
 it('does not group a graph that is within the limit', () => {
   const graph = graphOf([node('root', 0), node('a', 1), node('b', 1), node('c', 1)], [edge('root', 'a')]);
-  expect(gathered(graph, 60, new Set()).boxes).toHaveLength(4);
+  expect(condenseGraph(graph, 60, new Set()).boxes).toHaveLength(4);
 });
 
 it('groups similar records, except those with open work', () => {
@@ -98,11 +98,11 @@ it('groups similar records, except those with open work', () => {
     nodes,
     nodes.slice(1).map((child) => edge('root', child.record.id)),
   );
-  const { boxes, lines } = gathered(graph, 60, new Set());
+  const { boxes, lines } = condenseGraph(graph, 60, new Set());
   expect(boxes.map((box) => box.nodes.length)).toEqual([1, 90, 1]);
   expect(lines).toHaveLength(2);
   const groupId = boxes[1]?.id ?? '';
-  expect(gathered(graph, 60, new Set([groupId])).boxes.length).toBeGreaterThan(60);
+  expect(condenseGraph(graph, 60, new Set([groupId])).boxes.length).toBeGreaterThan(60);
 });
 
 it('counts omitted records on the box that they depend on', () => {
@@ -111,7 +111,7 @@ it('counts omitted records on the box that they depend on', () => {
     chain,
     chain.slice(1).map((child, i) => edge(`n${String(i)}`, child.record.id)),
   );
-  const { boxes } = gathered(graph, 60, new Set());
+  const { boxes } = condenseGraph(graph, 60, new Set());
   expect(boxes).toHaveLength(60);
   expect(boxes.map((box) => box.hidden).filter((hidden) => hidden > 0)).toEqual([1]);
 });

@@ -12,7 +12,7 @@ export interface Line {
   free: boolean;
 }
 
-export interface Plan {
+export interface GraphLayout {
   width: number;
   height: number;
   /** The top left corner of each box. */
@@ -47,10 +47,10 @@ const dummyHeight = 10;
 /** The spacing of the back edges, which run below all boxes. */
 const laneHeight = 22;
 /** How far beside a box a back edge turns, and how far below the box's centre it attaches. */
-export const turn = 16;
+export const backEdgeOffset = 16;
 
 /** Computes the positions of the boxes and the paths and label positions of the lines, in pixels. */
-export function laidOut(boxes: readonly Box[], lines: readonly Line[], sizes: Sizes): Plan {
+export function layOutGraph(boxes: readonly Box[], lines: readonly Line[], sizes: Sizes): GraphLayout {
   const columnOf = assignColumns(boxes, lines);
   const vertices = new Map<string, Vertex>();
   const columns: Vertex[][] = [];
@@ -93,7 +93,7 @@ export function laidOut(boxes: readonly Box[], lines: readonly Line[], sizes: Si
 const labelHeight = 12;
 
 /** Moves labels down so that they do not overlap where lines cross. */
-function separateLabels(labels: Plan['labels']): Plan['labels'] {
+function separateLabels(labels: GraphLayout['labels']): GraphLayout['labels'] {
   const freeFrom = new Map<number, number>();
   for (const label of [...labels].sort((a, b) => a.y - b.y)) {
     label.y = Math.max(label.y, freeFrom.get(label.x) ?? 0);
@@ -229,8 +229,8 @@ function svgPath(route: readonly Vertex[], leftOf: (column: number) => number, b
   const [start, end] = [leftOf(first.column) + boxWidth, leftOf(last.column)];
   if (last.column <= first.column) {
     // A backward or sideways line runs between the columns and below all boxes, where it crosses none.
-    const down = `M ${formatCoordinates(start, first.y + turn)} H ${formatCoordinates(start + turn)} V ${formatCoordinates(lane)}`;
-    return `${down} H ${formatCoordinates(end - turn)} V ${formatCoordinates(last.y + turn)} H ${formatCoordinates(end)}`;
+    const down = `M ${formatCoordinates(start, first.y + backEdgeOffset)} H ${formatCoordinates(start + backEdgeOffset)} V ${formatCoordinates(lane)}`;
+    return `${down} H ${formatCoordinates(end - backEdgeOffset)} V ${formatCoordinates(last.y + backEdgeOffset)} H ${formatCoordinates(end)}`;
   }
   let path = `M ${formatCoordinates(start, first.y)}`;
   let [x, y] = [start, first.y];

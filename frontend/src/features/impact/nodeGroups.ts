@@ -1,7 +1,7 @@
 import type { ImpactEdge, ImpactNode, ImpactView } from '@/bridge/api.gen';
 
 /** One box in the dependency map. */
-export interface Shown {
+export interface GraphBox {
   id: string;
   /** One record, or a group of records of one type with the same dependencies. */
   nodes: readonly [ImpactNode, ...ImpactNode[]];
@@ -9,8 +9,8 @@ export interface Shown {
   hidden: number;
 }
 
-export interface Gathered {
-  boxes: Shown[];
+export interface CondensedGraph {
+  boxes: GraphBox[];
   lines: Pick<ImpactEdge, 'from' | 'to' | 'as' | 'label' | 'loose' | 'circle'>[];
 }
 
@@ -21,16 +21,16 @@ const minGroupSize = 3;
  * Reduces a graph to about `max` boxes. It first merges similar leaf nodes into groups, largest first, and then replaces the farthest
  * remaining nodes with a count. Groups in `opened` stay expanded and raise the limit.
  */
-export function gathered(graph: ImpactView, max: number, opened: ReadonlySet<string>): Gathered {
+export function condenseGraph(graph: ImpactView, max: number, opened: ReadonlySet<string>): CondensedGraph {
   const groups = findGroups(graph).sort((a, b) => b.nodes.length - a.nodes.length);
-  const groupByNodeId = new Map<string, Shown>();
+  const groupByNodeId = new Map<string, GraphBox>();
   let count = graph.nodes.length;
   for (const group of groups) {
     if (count <= max || opened.has(group.id)) continue;
     for (const node of group.nodes) groupByNodeId.set(node.record.id, group);
     count -= group.nodes.length - 1;
   }
-  const boxes: Shown[] = [];
+  const boxes: GraphBox[] = [];
   for (const node of graph.nodes) {
     const group = groupByNodeId.get(node.record.id);
     if (group === undefined) boxes.push({ id: node.record.id, nodes: [node], hidden: 0 });
@@ -42,7 +42,7 @@ export function gathered(graph: ImpactView, max: number, opened: ReadonlySet<str
 }
 
 /** Finds groups of leaf nodes with the same type and the same incoming edges. Nodes with open work are never grouped. */
-function findGroups({ nodes, edges }: ImpactView): Shown[] {
+function findGroups({ nodes, edges }: ImpactView): GraphBox[] {
   const nonLeaves = new Set(edges.map((edge) => edge.from));
   const incoming = new Map<string, string[]>();
   for (const edge of edges) incoming.set(edge.to, [...(incoming.get(edge.to) ?? []), `${edge.from} ${edge.as}`]);
@@ -62,16 +62,16 @@ function findGroups({ nodes, edges }: ImpactView): Shown[] {
 
 /** Keeps the first `max` boxes and the lines between them, and counts each omitted record on a box that leads to it. */
 function truncateGraph(
-  boxes: readonly Shown[],
+  boxes: readonly GraphBox[],
   max: number,
   boxOf: (id: string) => string,
   edges: readonly ImpactEdge[],
-): Gathered {
+): CondensedGraph {
   const visible = boxes.slice(0, max).map((box) => ({ ...box }));
   const byId = new Map(visible.map((box) => [box.id, box]));
   const drawn = new Set<string>();
   const counted = new Set<string>();
-  const lines: Gathered['lines'] = [];
+  const lines: CondensedGraph['lines'] = [];
   for (const edge of edges) {
     const [from, to] = [boxOf(edge.from), boxOf(edge.to)];
     const source = byId.get(from);

@@ -10,11 +10,11 @@ import classes from './jobs.module.css';
 const mapSearchUrl = 'https://www.openstreetmap.org/search?query=';
 
 /** Formats a job's location and address on one line. */
-export const whereabouts = ({ place, address }: Pick<JobView, 'place' | 'address'>): string =>
+export const formatLocation = ({ place, address }: Pick<JobView, 'place' | 'address'>): string =>
   [place, address.replace(/\s*\n\s*/g, ', ')].filter(Boolean).join(' · ');
 
 /** Buttons that call the job's contact and show its address on a map. */
-export function Reach({ job, short = false }: { job: JobView; /** Shows only the icons. */ short?: boolean }) {
+export function ContactActions({ job, short = false }: { job: JobView; /** Shows only the icons. */ short?: boolean }) {
   const t = useText();
   const { contact, address } = job;
   const phone = contact?.phone ?? '';

@@ -6,15 +6,15 @@ import { api } from '@/bridge/api';
 import type { JobVisits } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { clockTime, parseInstant } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { attachFile, cancelUpload, uploads } from '@/state/uploads';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
-import { drawnName, type Pad, SignaturePad } from '@/ui/inputs/SignaturePad';
-import { minutesText } from '@/records/visits/steps';
+import { renderTypedSignature, type SignaturePadHandle, SignaturePad } from '@/ui/inputs/SignaturePad';
+import { formatMinutes } from '@/records/visits/steps';
 import classes from './jobs.module.css';
 
 interface SignDialogProps {
@@ -36,7 +36,7 @@ export function SignDialog({ visits, opened, close }: SignDialogProps) {
 function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const pad = useRef<Pad>(null);
+  const pad = useRef<SignaturePadHandle>(null);
   // Takes a snapshot, so that a colleague's edit that arrives while the customer reads is not part of what they sign.
   const [visits] = useState(liveVisits);
   const [signer, setSigner] = useState(visits.job.contact?.name ?? '');
@@ -44,7 +44,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
   const sign = async () => {
     setBusy(true);
     const name = signer.trim();
-    const picture = (await pad.current?.picture()) ?? (await drawnName(name));
+    const picture = (await pad.current?.picture()) ?? (await renderTypedSignature(name));
     const file = new File([picture], `${t.visits.signature} ${name}.png`, { type: 'image/png' });
     const { id } = visits.job;
     if (await attachFile(client, id, file, file.name, { signer: name, signed: visits.statement })) {
@@ -99,7 +99,7 @@ function WorkSummary({ visits }: { visits: JobVisits }) {
   const now = useNow();
   const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
-    return instant === null ? '–' : clockTime(instant, now, language);
+    return instant === null ? '–' : formatClockTime(instant, now, language);
   };
   return (
     <ul className={classes.times}>
@@ -110,7 +110,7 @@ function WorkSummary({ visits }: { visits: JobVisits }) {
             <span className="num">
               {formatTime(visit.arrived)} – {formatTime(visit.left)}
             </span>
-            <span>{minutesText(visit.work)}</span>
+            <span>{formatMinutes(visit.work)}</span>
           </div>
           {visit.done !== '' && <p className={classes.resolution}>{visit.done}</p>}
         </li>
@@ -135,7 +135,7 @@ export function Signatures({ visits }: { visits: JobVisits }) {
         <img src={api.attachmentUrl(visits.job.id, signature.item)} alt={t.visits.signedBy(signature.signer)} />
       )}
       <figcaption className="muted">
-        {t.visits.signedBy(signature.signer)} · <Ago at={signature.at} />
+        {t.visits.signedBy(signature.signer)} · <RelativeTime at={signature.at} />
       </figcaption>
       {!signature.holds && (
         <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>

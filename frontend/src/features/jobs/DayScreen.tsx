@@ -11,8 +11,8 @@ import { Page, Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './jobs.module.css';
-import { Reach, whereabouts } from './ContactActions';
-import { isLate, standing, whenText } from './jobTime';
+import { ContactActions, formatLocation } from './ContactActions';
+import { isLate, formatVisitProgress, formatJobTime } from './jobTime';
 
 /** Lists a technician's jobs for today by time and location, laid out for a small touch screen. */
 export function DayScreen() {
@@ -63,26 +63,26 @@ function JobRow({ job }: { job: JobView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const progress = standing(t, job.visit, now, language);
+  const progress = formatVisitProgress(t, job.visit, now, language);
   return (
     <li className={classes.job} data-running={progress !== '' && job.visit?.left === null}>
       <Link to={`/jobs/${job.id}`} className={classes.open ?? ''}>
         <span className={`${classes.when ?? ''} ${isLate(job, now) ? (classes.late ?? '') : ''}`}>
-          {whenText(t, job, now, language)}
+          {formatJobTime(t, job, now, language)}
           {isLate(job, now) && ` · ${t.visits.late}`}
         </span>
         <span className={classes.title}>
           {job.title}
           {job.pending && <PendingDot />}
         </span>
-        <span className="muted">{[whereabouts(job), job.contact?.name].filter(Boolean).join(' · ')}</span>
+        <span className="muted">{[formatLocation(job), job.contact?.name].filter(Boolean).join(' · ')}</span>
         <span className="faint num">
           {job.about === undefined ? numberOf(job) : `${numberOf(job.about)} ${job.about.title}`}
         </span>
         {progress !== '' && <span className={classes.stands}>{progress}</span>}
       </Link>
       <span className={classes.signs}>
-        <Reach job={job} short />
+        <ContactActions job={job} short />
       </span>
     </li>
   );

@@ -6,7 +6,7 @@ import { StateButtons } from '@/records/workflow/StateButtons';
 import classes from './jobs.module.css';
 
 /** Offers the workflow transitions of the job's ticket or task, so that the technician can complete it. */
-export function Finish({ record }: { record: RecordDetail }) {
+export function FinishJob({ record }: { record: RecordDetail }) {
   const t = useText();
   const edits = useRecordEdits(record.id);
   const status = record.fields.find((field) => field.rule === 'state');

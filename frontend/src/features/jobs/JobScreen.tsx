@@ -10,23 +10,23 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Html } from '@/records/Html';
 import { numberOf, RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
-import { readerOf } from '@/records/pdf/readerLocale';
-import { savePaper } from '@/records/pdf/savePdf';
+import { buildReaderLocale } from '@/records/pdf/readerLocale';
+import { savePdf } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
-import { isUnderWay, nextStep } from '@/records/visits/steps';
+import { isVisitInProgress, nextStep } from '@/records/visits/steps';
 import { useVisitStep } from '@/records/visits/useVisit';
-import { Finish } from './FinishJob';
+import { FinishJob } from './FinishJob';
 import classes from './jobs.module.css';
-import { OwnVisit } from './MyVisit';
+import { MyVisit } from './MyVisit';
 import { Photos } from './Photos';
-import { Reach } from './ContactActions';
+import { ContactActions } from './ContactActions';
 import { Signatures, SignDialog } from './CustomerSignature';
-import { Times } from './VisitTimes';
-import { standing, whenText } from './jobTime';
+import { VisitTimes } from './VisitTimes';
+import { formatVisitProgress, formatJobTime } from './jobTime';
 
 /** Shows a job for a technician on site: the contact, location and devices, and the times, parts, photos and signatures. */
 export function JobScreen({ id }: { id: string }) {
@@ -49,7 +49,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
   const back = () => void navigate({ to: '/jobs' });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
   const recordStep = useVisitStep({ id: job.id, title: job.title, site: detail?.site }, job.visit);
-  const isOnSite = isUnderWay(job.visit) && job.visit?.arrived !== null;
+  const isOnSite = isVisitInProgress(job.visit) && job.visit?.arrived !== null;
   // Ends the visit first, because the customer must see the end time that they sign for.
   const sign = async () => {
     if (isOnSite) await recordStep('left_at');
@@ -58,7 +58,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
   };
   const saveReport = () => {
     const name = `${numberOf(job)} ${job.title}`;
-    void savePaper(t, name, api.visitReportUrl(job.id, readerOf(t, language)));
+    void savePdf(t, name, api.visitReportUrl(job.id, buildReaderLocale(t, language)));
   };
   const description = detail?.html['description'] ?? '';
   return (
@@ -79,7 +79,9 @@ function JobPage({ visits }: { visits: JobVisits }) {
     >
       <div className={classes.sheet}>
         <p className="muted">
-          {[whenText(t, job, now, language), standing(t, job.visit, now, language)].filter(Boolean).join(' · ')}
+          {[formatJobTime(t, job, now, language), formatVisitProgress(t, job.visit, now, language)]
+            .filter(Boolean)
+            .join(' · ')}
         </p>
         <VisitStepButtons visits={visits} take={recordStep} />
         <Section title={t.visits.contact}>
@@ -87,7 +89,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
             {job.contact !== null && <b>{job.contact.name}</b>}
             {job.place !== '' && <span>{job.place}</span>}
             {job.place === '' && job.address === '' && <span className="faint">{t.visits.noPlace}</span>}
-            <Reach job={job} />
+            <ContactActions job={job} />
           </div>
         </Section>
         {description !== '' && <Html html={description} />}
@@ -104,8 +106,8 @@ function JobPage({ visits }: { visits: JobVisits }) {
         {visits.devices.map((device) => (
           <Device key={device.device.id} one={device} />
         ))}
-        <Times visits={visits} />
-        <OwnVisit visit={job.visit} />
+        <VisitTimes visits={visits} />
+        <MyVisit visit={job.visit} />
         <Photos id={job.id} />
         <Signatures visits={visits} />
         <div className={classes.ways}>
@@ -129,7 +131,7 @@ function JobPage({ visits }: { visits: JobVisits }) {
             {t.visits.report}
           </Button>
         </div>
-        {detail !== undefined && <Finish record={detail} />}
+        {detail !== undefined && <FinishJob record={detail} />}
         <SignDialog
           visits={signing ?? visits}
           opened={signing !== null}
@@ -147,7 +149,7 @@ function VisitStepButtons({ visits, take }: { visits: JobVisits; take: ReturnTyp
   const t = useText();
   const { job } = visits;
   const next = nextStep(job.visit);
-  const begun = isUnderWay(job.visit);
+  const begun = isVisitInProgress(job.visit);
   useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void take(next) }]);
   return (
     <div className={classes.steps}>
@@ -181,7 +183,7 @@ function Device({ one }: { one: DeviceAtJob }) {
         ) : (
           <div>
             <span className="muted">
-              {t.visits.lastTime} (<Ago at={one.at} />
+              {t.visits.lastTime} (<RelativeTime at={one.at} />
               ):{' '}
             </span>
             <RecordLink record={one.last} />

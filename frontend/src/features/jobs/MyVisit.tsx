@@ -15,7 +15,7 @@ import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
 /** Edits the work notes and the parts used on the current user's visit. */
-export function OwnVisit({ visit }: { visit: VisitView | null }) {
+export function MyVisit({ visit }: { visit: VisitView | null }) {
   const t = useText();
   const { data } = useQuery({ ...queries.detail(visit?.id ?? ''), enabled: visit !== null });
   if (visit === null)

@@ -4,21 +4,21 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { JobVisits, VisitView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { clockTime, parseInstant } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { Property } from '@/records/fields/Property';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
-import { minutesText } from '@/records/visits/steps';
+import { formatMinutes } from '@/records/visits/steps';
 import classes from './jobs.module.css';
 
 /** Lists each visit's times, with total travel and work time. The pencil button opens a form to correct them. */
-export function Times({ visits }: { visits: JobVisits }) {
+export function VisitTimes({ visits }: { visits: JobVisits }) {
   const t = useText();
   const sums = [[t.visits.travel, visits.travel] as const, [t.visits.work, visits.work] as const].flatMap(
-    ([name, minutes]) => (minutes === 0 ? [] : [`${name} ${minutesText(minutes)}`]),
+    ([name, minutes]) => (minutes === 0 ? [] : [`${name} ${formatMinutes(minutes)}`]),
   );
   return (
     <Section title={t.visits.times} hint={sums.join(' · ')}>
@@ -42,7 +42,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
   const [open, setOpen] = useState(false);
   const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
-    return instant === null ? '–' : clockTime(instant, now, language);
+    return instant === null ? '–' : formatClockTime(instant, now, language);
   };
   const who = visit.technician?.title ?? '';
   return (

@@ -1,14 +1,14 @@
 import { IconRoute } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { below, type Feature, type ShownKind } from '@/records/feature';
-import { PlaceCount } from '@/ui/NavCount';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
+import { NavCount } from '@/ui/NavCount';
 import { recordScreens } from '@/records/page/screens';
 import { DayScreen } from './DayScreen';
 import { JobScreen } from './JobScreen';
 
 /** Visits are recorded in the field, and their list serves as the timesheet. */
-const visits: ShownKind = {
+const visits: KindConfig = {
   kind: 'visit',
   icon: IconRoute,
   one: { en: 'Visit', de: 'Einsatz' },
@@ -18,7 +18,7 @@ const visits: ShownKind = {
     en: 'A visit is written down on the way, from a ticket or a task under “Today’s jobs”.',
     de: 'Ein Einsatz wird unterwegs festgehalten, von einem Ticket oder einer Aufgabe unter „Einsätze heute“ aus.',
   },
-  ...below('/visits'),
+  ...standardRoutes('/visits'),
   columns: ['title', 'technician', 'set_off_at', 'arrived_at', 'left_at', 'travel_minutes', 'work_minutes', 'parts'],
 };
 
@@ -41,5 +41,5 @@ export const jobs: Feature = {
 };
 
 function JobsToday() {
-  return <PlaceCount of={useQuery(queries.jobs()).data?.today.length} />;
+  return <NavCount of={useQuery(queries.jobs()).data?.today.length} />;
 }

@@ -1,12 +1,12 @@
 import type { JobView, VisitView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
-import { clockTime, parseInstant } from '@/lib/time';
+import { formatClockTime, parseInstant } from '@/lib/time';
 
 /** Formats a job's time: "at 14:00" for an appointment, or "by 17:00" for a deadline. */
-export function whenText(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now: Date, language: string): string {
+export function formatJobTime(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now: Date, language: string): string {
   const [start, due] = [parseInstant(job.start), parseInstant(job.due)];
-  if (start !== null) return t.visits.from(clockTime(start, now, language));
-  if (due !== null) return t.visits.until(clockTime(due, now, language));
+  if (start !== null) return t.visits.from(formatClockTime(start, now, language));
+  if (due !== null) return t.visits.until(formatClockTime(due, now, language));
   return t.visits.anyTime;
 }
 
@@ -16,10 +16,10 @@ export function isLate(job: Pick<JobView, 'start' | 'due' | 'visit'>, now: Date)
 }
 
 /** Describes a visit's progress: travelling, on site or finished. Returns an empty string if there is no visit. */
-export function standing(t: Catalogue, visit: VisitView | null, now: Date, language: string): string {
+export function formatVisitProgress(t: Catalogue, visit: VisitView | null, now: Date, language: string): string {
   const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
-    return instant === null ? '' : clockTime(instant, now, language);
+    return instant === null ? '' : formatClockTime(instant, now, language);
   };
   if (visit === null) return '';
   if (visit.left !== null) return t.visits.finished(formatTime(visit.left));

@@ -8,8 +8,8 @@ import { useLanguage, useText } from '@/state/language';
 import { Attachments } from '@/records/attachments/Attachments';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
-import { Versions } from '@/records/fields/Versions';
-import { newOf, useKind } from '@/records/kinds';
+import { CompareVersionsButton } from '@/records/fields/Versions';
+import { newRecordLabel, useKind } from '@/records/kinds';
 import { Page } from '@/ui/page';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
@@ -17,7 +17,7 @@ import { StateButtons } from '@/records/workflow/StateButtons';
 import { Loaded } from '@/ui/states';
 import { Feedback } from './Feedback';
 import { ReviewDue } from './ReviewDue';
-import { reviewIn } from './reviews';
+import { nextReviewDate } from './reviews';
 
 export function ArticleScreen({ id }: { id: string }) {
   const query = useQuery(queries.article(id));
@@ -68,7 +68,7 @@ function ArticlePage({ article }: { article: ArticleView }) {
               noHeading
             />
           )}
-          {body !== undefined && <Versions id={article.id} field="body" label={article.title} />}
+          {body !== undefined && <CompareVersionsButton id={article.id} field="body" label={article.title} />}
           <Attachments id={article.id} />
           <Feedback article={article} />
         </>
@@ -82,7 +82,7 @@ const firstReviewMonths = 12;
 
 export function NewArticleScreen() {
   const t = useText();
-  const title = newOf(t, useLanguage(), useKind('article'));
+  const title = newRecordLabel(t, useLanguage(), useKind('article'));
   const navigate = useNavigate();
   const now = useNow();
   const me = useQuery(queries.me()).data?.person;
@@ -94,7 +94,7 @@ export function NewArticleScreen() {
         required={['title']}
         missing={t.knowledge.titleMissing}
         submitLabel={t.knowledge.create}
-        initial={{ review_on: reviewIn(firstReviewMonths, now), ...(me ? { owner: me.id } : {}) }}
+        initial={{ review_on: nextReviewDate(firstReviewMonths, now), ...(me ? { owner: me.id } : {}) }}
         names={me ? { owner: me.title } : {}}
         wideText
         onCreated={(record) => void navigate({ to: '/knowledge/$id', params: { id: record.id } })}

@@ -6,7 +6,7 @@ import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 
@@ -129,7 +129,7 @@ function FeedbackComments({ remarks, edits }: { remarks: readonly RemarkView[]; 
             <div>
               <p>{remark.text}</p>
               <span className="muted">
-                {remark.by?.title} · <Ago at={remark.at} />
+                {remark.by?.title} · <RelativeTime at={remark.at} />
               </span>
               {remark.answered ? (
                 <p className="muted">

@@ -7,7 +7,7 @@ import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
-import { reviewIn } from './reviews';
+import { nextReviewDate } from './reviews';
 
 const intervalMonths = [3, 6, 12];
 
@@ -20,7 +20,7 @@ export function ReviewDue({ article }: { article: ArticleView }) {
   const field = fieldNamed(article, 'review_on');
   if (!article.reviewDue || field === undefined || !canEdit) return null;
   const scheduleReview = (months: number) => {
-    const value = reviewIn(months, now);
+    const value = nextReviewDate(months, now);
     void edits.save('edit', [{ op: 'set', field: 'review_on', value, seen: field.seen }]).then((stored) => {
       if (stored) toast({ tone: 'good', sentence: t.knowledgeCare.reviewed });
     });

@@ -1,15 +1,15 @@
 import { IconBook2 } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { ArticleScreen, NewArticleScreen } from './ArticleScreen';
 
-const articles: ShownKind = {
+const articles: KindConfig = {
   kind: 'article',
   icon: IconBook2,
   one: { en: 'Article', de: 'Artikel' },
   many: { en: 'Articles', de: 'Artikel' },
   newOne: { en: 'New article', de: 'Neuer Artikel' },
-  ...below('/knowledge'),
+  ...standardRoutes('/knowledge'),
   inNewMenu: true,
   columns: ['number', 'title', 'category', 'status', 'changedAt'],
   start: { view: 'all', sort: '-changedAt' },

@@ -1,5 +1,5 @@
 import { dayOf } from '@/lib/days';
-import { monthsFrom } from '@/lib/time';
+import { addMonths } from '@/lib/time';
 
 /** Returns the review date that is the given number of months from now. */
-export const reviewIn = (months: number, now: Date): string => dayOf(monthsFrom(now, months));
+export const nextReviewDate = (months: number, now: Date): string => dayOf(addMonths(now, months));

@@ -6,26 +6,26 @@ import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
-import { MajorDue } from '@/entities/continuity/MajorIncidentLines';
+import { MajorIncidentDue } from '@/entities/continuity/MajorIncidentLines';
 import { PlanList } from '@/entities/continuity/PlanList';
 import type { SectionProps } from '@/records/feature';
 import { RefInput } from '@/records/fields/RefInput';
 import { numberOf, RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
-import { Told, UpdateForm } from './Updates';
+import { UpdateLog, UpdateForm } from './Updates';
 
 const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
   statusPhase === 'open' || statusPhase === 'paused';
 
 /** The panel for leading a major incident: its transitions, status updates, related incidents and continuity plans. */
-export function Command({ record, edits }: SectionProps) {
+export function CommandPanel({ record, edits }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.major(record.id));
-  const part = usePart(data?.reports ?? [], 10);
+  const part = useShowMore(data?.reports ?? [], 10);
   const status = fieldNamed(record, 'status');
   if (data === undefined || status === undefined) return null;
   const active = status.value === 'active';
@@ -40,8 +40,8 @@ export function Command({ record, edits }: SectionProps) {
           edits={edits}
           label={(_, name) => t.common.word(name)}
         />
-        <MajorDue of={data} />
-        {!active && data.public && <Mark tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
+        <MajorIncidentDue of={data} />
+        {!active && data.public && <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
         {isResolved && <span className="muted">{t.majors.actions}</span>}
         {data.others.filter(isOpen).map((other) => (
           <div key={other.id}>
@@ -62,7 +62,7 @@ export function Command({ record, edits }: SectionProps) {
             </li>
           ))}
         </ul>
-        <MorePart part={part} />
+        <ShowMore part={part} />
         <RefInput
           key={part.all}
           label={t.majors.addReport}
@@ -76,7 +76,7 @@ export function Command({ record, edits }: SectionProps) {
           }}
         />
       </Section>
-      <Told updates={data.updates} />
+      <UpdateLog updates={data.updates} />
       {active && (
         <Section title={t.majors.plans}>
           <PlanList here major={record.id} />

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
 import type { MajorUpdate } from '@/bridge/api.gen';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
@@ -88,7 +88,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
 }
 
 /** Lists the published updates with their recipients, newest first. */
-export function Told({ updates }: { updates: readonly MajorUpdate[] }) {
+export function UpdateLog({ updates }: { updates: readonly MajorUpdate[] }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -99,7 +99,7 @@ export function Told({ updates }: { updates: readonly MajorUpdate[] }) {
         {[...updates].reverse().map((update, i) => (
           <li key={i}>
             <time className="num muted" dateTime={update.at}>
-              {clockTime(new Date(update.at), now, language)}
+              {formatClockTime(new Date(update.at), now, language)}
             </time>
             <div className={shared.wide}>
               <span className="muted">

@@ -1,10 +1,10 @@
 import { IconSpeakerphone } from '@tabler/icons-react';
-import { Ways } from '@/entities/continuity/ContinuityNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Command } from './CommandPanel';
+import { CommandPanel } from './CommandPanel';
 
-const majors: ShownKind = {
+const majors: KindConfig = {
   kind: 'major_incident',
   icon: IconSpeakerphone,
   one: { en: 'Major incident', de: 'Schwere Störung' },
@@ -14,12 +14,12 @@ const majors: ShownKind = {
     en: 'An incident that hits many gets a lead, regular updates and a review. Rules propose them, and so can you.',
     de: 'Eine Störung, die viele trifft, bekommt eine Leitung, regelmäßige Meldungen und eine Rückschau. Regeln schlagen sie vor, und Sie können es auch.',
   },
-  ...below('/continuity/majors'),
+  ...standardRoutes('/continuity/majors'),
   columns: ['number', 'title', 'status', 'major_lead'],
   asks: ['title', 'of_incident'],
   shows: ['update_minutes'],
-  head: Ways,
-  foremost: [Command],
+  head: ContinuityNav,
+  foremost: [CommandPanel],
 };
 
 export const major: Feature = {

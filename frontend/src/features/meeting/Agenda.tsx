@@ -7,9 +7,9 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import classes from './meeting.module.css';
-import { namesOf, Topic } from './AgendaItem';
+import { joinNames, AgendaEntry } from './AgendaItem';
 
 const parts = ['decide', 'review', 'discussed', 'preapproved'] as const;
 const itemsPerPage = 30;
@@ -38,7 +38,7 @@ export function Agenda({ record }: SectionProps) {
             )
           }
         >
-          <div>{present.length === 0 ? t.meetings.nobody : namesOf(present)}</div>
+          <div>{present.length === 0 ? t.meetings.nobody : joinNames(present)}</div>
           {inSession && <div className="muted">{t.meetings.attendHint}</div>}
         </Section>
       )}
@@ -68,16 +68,16 @@ interface AgendaSectionProps {
 }
 
 function AgendaSection({ title, items, ...meetingProps }: AgendaSectionProps) {
-  const part = usePart(items, itemsPerPage);
+  const part = useShowMore(items, itemsPerPage);
   if (items.length === 0) return null;
   return (
     <Section title={title} hint={items.length}>
       <ul className={classes.topics}>
         {part.shown.map((item) => (
-          <Topic key={item.change.id} item={item} {...meetingProps} />
+          <AgendaEntry key={item.change.id} item={item} {...meetingProps} />
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

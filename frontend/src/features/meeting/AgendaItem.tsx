@@ -2,20 +2,20 @@ import { TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { AgendaItem, Ref } from '@/bridge/api.gen';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { briefWords } from '@/records/approval/changeSummary';
+import { formatChangeSummary } from '@/records/approval/changeSummary';
 import { Vote } from '@/records/approval/Vote';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './meeting.module.css';
 
-export const namesOf = (people: readonly Ref[]): string =>
+export const joinNames = (people: readonly Ref[]): string =>
   [...new Set(people.map((person) => person.title))].join(', ');
 
 /** A change on the agenda, with its minutes and its approval status. */
-export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
+export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
   const t = useText();
   const language = useLanguage();
   const { change, approval, speakFor } = item;
@@ -27,9 +27,9 @@ export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting:
     .map((voter) => voter.person);
   const proxyVoters = speakFor.filter((member) => pendingVoters.some((person) => person.id === member.id));
   const facts = [
-    briefWords(t, language, item),
-    item.reviewBy !== undefined && t.changes.reviewBy(dateOrTime(new Date(item.reviewBy), language)),
-    waiting && t.meetings.waitsFor(namesOf(pendingVoters)),
+    formatChangeSummary(t, language, item),
+    item.reviewBy !== undefined && t.changes.reviewBy(formatDateOrTime(new Date(item.reviewBy), language)),
+    waiting && t.meetings.waitsFor(joinNames(pendingVoters)),
     approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
   ];
   return (
@@ -47,7 +47,7 @@ export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting:
       {inSession && waiting && (approval.may || proxyVoters.length > 0) && (
         <div className={classes.answer}>
           <Vote id={change.id} about={change.title} approval={approval} meeting={meeting} />
-          {proxyVoters.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(proxyVoters))}</span>}
+          {proxyVoters.length > 0 && <span className="muted">{t.meetings.speakFor(joinNames(proxyVoters))}</span>}
         </div>
       )}
       {inSession && waiting && !approval.may && proxyVoters.length === 0 && (

@@ -1,10 +1,10 @@
 import { IconGavel } from '@tabler/icons-react';
-import { Ways } from '@/entities/change/ChangeNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ChangeNav } from '@/entities/change/ChangeNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { Agenda } from './Agenda';
 
-const meetings: ShownKind = {
+const meetings: KindConfig = {
   kind: 'meeting',
   icon: IconGavel,
   one: { en: 'Board meeting', de: 'Beiratssitzung' },
@@ -14,11 +14,11 @@ const meetings: ShownKind = {
     en: 'Here the change advisory board decides together. The agenda fills itself with the changes that wait.',
     de: 'Hier entscheidet der Änderungsbeirat gemeinsam. Die Tagesordnung füllt sich mit den Änderungen, die warten.',
   },
-  ...below('/meetings'),
+  ...standardRoutes('/meetings'),
   columns: ['number', 'title', 'status', 'start', 'chair'],
   asks: ['title', 'start', 'chair', 'least_risk', 'agenda_services'],
   foremost: [Agenda],
-  head: Ways,
+  head: ChangeNav,
   amongOthers: true,
 };
 

@@ -4,20 +4,20 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { SiteLook } from '@/bridge/api.gen';
 import { monitoringQueries } from '@/bridge/monitoring';
-import { dayText } from '@/lib/time';
+import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
-import { DayLine } from './ResponseTimeChart';
-import { Ways } from './MonitoringNav';
+import { ResponseTimeChart } from './ResponseTimeChart';
+import { MonitoringNav } from './MonitoringNav';
 
 /** Lists all checks with their latest results, failing ones first. */
 export function ChecksScreen() {
@@ -25,14 +25,14 @@ export function ChecksScreen() {
   const language = useLanguage();
   const kind = useKind('check');
   const query = useQuery(monitoringQueries.checks());
-  const part = usePart(query.data?.checks ?? [], 50);
+  const part = useShowMore(query.data?.checks ?? [], 50);
   const actions = mayCreate(kind) && (
     <Button component={Link} to="/monitoring/checks/new">
       {t.monitoring.newCheck}
     </Button>
   );
   return (
-    <AreaPage title={kind.many[language]} actions={actions} ways={<Ways />}>
+    <AreaPage title={kind.many[language]} actions={actions} ways={<MonitoringNav />}>
       <Loaded query={query}>
         {() =>
           part.all === 0 ? (
@@ -52,7 +52,7 @@ export function ChecksScreen() {
                   </li>
                 ))}
               </ul>
-              <MorePart part={part} />
+              <ShowMore part={part} />
             </Section>
           )
         }
@@ -62,7 +62,7 @@ export function ChecksScreen() {
 }
 
 /** Shows the latest results of one check. */
-export function Found({ record }: SectionProps) {
+export function CheckResults({ record }: SectionProps) {
   const t = useText();
   const found = useQuery(monitoringQueries.checks()).data?.checks.find(({ check }) => check.id === record.id);
   if (found === undefined) return null;
@@ -88,15 +88,15 @@ function SiteResults({ sites }: { sites: readonly SiteLook[] }) {
     <div key={site}>
       <Group gap="sm">
         <span className="num muted">{site}</span>
-        <DayLine hours={hours} />
-        <Mark {...outcomeBadges[outcome]} label={t.monitoring.outcomes[outcome]} />
+        <ResponseTimeChart hours={hours} />
+        <ToneBadge {...outcomeBadges[outcome]} label={t.monitoring.outcomes[outcome]} />
         <span className="muted">
-          <Ago at={at} />
+          <RelativeTime at={at} />
         </span>
       </Group>
       <div className="muted">
         {why === '' ? `${took.toLocaleString(language)} ms` : t.errors.said('', why)}
-        {certificate !== undefined && ` · ${t.monitoring.certificate(dayText(new Date(certificate), language))}`}
+        {certificate !== undefined && ` · ${t.monitoring.certificate(formatDate(new Date(certificate), language))}`}
       </div>
     </div>
   ));

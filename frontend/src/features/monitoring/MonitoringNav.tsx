@@ -1,8 +1,8 @@
 import { useLanguage, useText } from '@/state/language';
-import { AreaWays } from '@/ui/area';
+import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
-export function Ways() {
+export function MonitoringNav() {
   const t = useText();
   const language = useLanguage();
   const kinds = [
@@ -14,7 +14,7 @@ export function Ways() {
     useKind('rota_cover'),
   ];
   return (
-    <AreaWays
+    <AreaNav
       label={t.monitoring.title}
       ways={kinds.map(({ list, many }) => ({ to: list.to, label: many[language] }))}
     />

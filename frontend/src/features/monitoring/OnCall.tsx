@@ -2,18 +2,18 @@ import { IconPhoneCall } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
 import type { ShiftView } from '@/bridge/api.gen';
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import type { SectionProps } from '@/records/feature';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { NewButton } from '@/records/page/NewButton';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Empty, Loaded } from '@/ui/states';
-import { Ways } from './MonitoringNav';
+import { MonitoringNav } from './MonitoringNav';
 
 /** Shows each rota's escalation chain and shifts, and any gaps or overlaps. */
 export function OnCallScreen() {
@@ -22,7 +22,7 @@ export function OnCallScreen() {
   return (
     <AreaPage
       title={messages.onCall}
-      ways={<Ways />}
+      ways={<MonitoringNav />}
       actions={
         <>
           <NewButton of="rota_cover" />
@@ -66,7 +66,7 @@ export function OnCallScreen() {
   );
 }
 
-export function Shifts({ record }: SectionProps) {
+export function RotaShifts({ record }: SectionProps) {
   const messages = useText().notifications;
   const schedule = useQuery(connectionQueries.onCall()).data?.rotas.find(({ rota }) => rota.id === record.id);
   if (schedule === undefined) return null;
@@ -83,10 +83,10 @@ const hourMs = 3_600_000;
 function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = usePart(shifts, 7);
+  const part = useShowMore(shifts, 7);
   return (
     <>
-      <FigureTable
+      <MetricTable
         label={`${of}: ${t.notifications.shifts}`}
         columns={[
           { label: t.fields.start },
@@ -97,14 +97,14 @@ function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }
         rows={part.shown.map(({ person, start, end }) => ({
           key: start + end,
           cells: [
-            exactTime(new Date(start), language),
-            exactTime(new Date(end), language),
+            formatDateTime(new Date(start), language),
+            formatDateTime(new Date(end), language),
             person?.title ?? '–',
             ((Date.parse(end) - Date.parse(start)) / hourMs).toLocaleString(language, { maximumFractionDigits: 1 }),
           ],
         }))}
       />
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </>
   );
 }

@@ -7,7 +7,7 @@ const height = 20;
  * Charts a check's slowest response time per hour over a day, with a bar for each hour that had a failure. Values are in milliseconds; a
  * negative one is a failure.
  */
-export function DayLine({ hours }: { hours: readonly number[] }) {
+export function ResponseTimeChart({ hours }: { hours: readonly number[] }) {
   const t = useText();
   const slowest = Math.max(0, ...hours);
   const width = hours.length * hourWidth;

@@ -3,7 +3,7 @@ import { IconArrowDown, IconArrowUp } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
@@ -72,7 +72,7 @@ export function RotationOrder({ record }: SectionProps) {
         </Button>
       )}
       {rota.changesAt !== undefined && (
-        <p role="status">{messages.changesAt(exactTime(new Date(rota.changesAt), language))}</p>
+        <p role="status">{messages.changesAt(formatDateTime(new Date(rota.changesAt), language))}</p>
       )}
     </Section>
   );

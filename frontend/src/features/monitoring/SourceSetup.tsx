@@ -11,7 +11,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
 
 /** Shows the URL and creates the token that a monitoring tool needs to send alerts. */
-export function Connecting({ record }: SectionProps) {
+export function SourceSetup({ record }: SectionProps) {
   const t = useText();
   const messages = t.monitoring;
   const createToken = useMutation({ mutationFn: () => createSourceToken(record.id), onError: toastError, gcTime: 0 });

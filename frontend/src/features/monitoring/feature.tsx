@@ -1,15 +1,15 @@
 import { IconActivityHeartbeat, IconFilter, IconRadar, IconWebhook } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { ChecksScreen, Found } from './Checks';
-import { Connecting } from './SourceSetup';
-import { Ways } from './MonitoringNav';
+import { ChecksScreen, CheckResults } from './Checks';
+import { SourceSetup } from './SourceSetup';
+import { MonitoringNav } from './MonitoringNav';
 import { OnCallScreen } from './OnCall';
 import { covers, rotas } from './rotas';
 
 const classificationFields = ['severity', 'service', 'alert_asset', 'team'];
 
-const alerts: ShownKind = {
+const alerts: KindConfig = {
   kind: 'alert',
   icon: IconActivityHeartbeat,
   one: { en: 'Alert', de: 'Alarm' },
@@ -23,16 +23,16 @@ const alerts: ShownKind = {
   columns: ['title', 'status', 'severity', 'start', 'of_incident', 'silenced_by'],
   filters: ['severity', 'service', 'team'],
   apart: ['alert_series', 'alert_group', 'handling'],
-  head: Ways,
+  head: MonitoringNav,
 };
 
-const checks: ShownKind = {
+const checks: KindConfig = {
   kind: 'check',
   icon: IconRadar,
   one: { en: 'Check', de: 'Prüfung' },
   many: { en: 'Checks', de: 'Prüfungen' },
   newOne: { en: 'New check', de: 'Neue Prüfung' },
-  ...below('/monitoring/checks'),
+  ...standardRoutes('/monitoring/checks'),
   asks: [
     'title',
     'check_method',
@@ -44,11 +44,11 @@ const checks: ShownKind = {
     ...classificationFields,
   ],
   initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'warning' },
-  foremost: [Found],
+  foremost: [CheckResults],
 };
 
 /** Check histories have no pages of their own. They are shown with their check. */
-const histories: ShownKind = {
+const histories: KindConfig = {
   kind: 'check_history',
   icon: IconRadar,
   one: { en: 'Check history', de: 'Prüfverlauf' },
@@ -57,7 +57,7 @@ const histories: ShownKind = {
   page: checks.list.to,
 };
 
-const sources: ShownKind = {
+const sources: KindConfig = {
   kind: 'alert_source',
   icon: IconWebhook,
   one: { en: 'Alert source', de: 'Alarmquelle' },
@@ -67,15 +67,15 @@ const sources: ShownKind = {
     en: 'Each tool that sends alerts gets a source, with an address and a token of its own.',
     de: 'Jedes Werkzeug, das Alarme sendet, bekommt eine Quelle mit eigener Adresse und eigenem Token.',
   },
-  ...below('/monitoring/sources'),
+  ...standardRoutes('/monitoring/sources'),
   columns: ['title', 'team', 'token_until'],
   asks: ['title', 'team'],
   shows: ['token_until'],
-  head: Ways,
-  foremost: [Connecting],
+  head: MonitoringNav,
+  foremost: [SourceSetup],
 };
 
-const rules: ShownKind = {
+const rules: KindConfig = {
   kind: 'alert_rule',
   icon: IconFilter,
   one: { en: 'Alert rule', de: 'Alarmregel' },
@@ -85,11 +85,11 @@ const rules: ShownKind = {
     en: 'Alerts find their asset and service by name. A rule says it where the names differ, and can set severity and team.',
     de: 'Alarme finden Asset und Service am Namen. Eine Regel hilft, wo die Namen abweichen, und kann Schwere und Team setzen.',
   },
-  ...below('/monitoring/rules'),
+  ...standardRoutes('/monitoring/rules'),
   columns: ['title', ...classificationFields],
   asks: ['title', 'rule_when', ...classificationFields],
   shows: ['rule_when'],
-  head: Ways,
+  head: MonitoringNav,
 };
 
 export const monitoring: Feature = {

@@ -1,26 +1,26 @@
 import { IconPhoneCall, IconReplace } from '@tabler/icons-react';
 import { siteZone } from '@/lib/zone';
-import { below, type ShownKind } from '@/records/feature';
-import { Shifts } from './OnCall';
+import { standardRoutes, type KindConfig } from '@/records/feature';
+import { RotaShifts } from './OnCall';
 import { RotationOrder } from './RotationOrder';
-import { Ways } from './MonitoringNav';
+import { MonitoringNav } from './MonitoringNav';
 
-export const rotas: ShownKind = {
+export const rotas: KindConfig = {
   kind: 'rota',
   icon: IconPhoneCall,
   one: { en: 'Rota', de: 'Bereitschaft' },
   many: { en: 'On call', de: 'Bereitschaft' },
   newOne: { en: 'New rota', de: 'Neue Bereitschaft' },
-  ...below('/monitoring/on-call'),
+  ...standardRoutes('/monitoring/on-call'),
   asks: ['title', 'members', 'first_hand_over', 'turn_days', 'daily_hours', 'zone', 'team', 'escalate_minutes'],
   get initial() {
     return { turn_days: 7, daily_hours: 24, zone: siteZone(), escalate_minutes: 15, call_priority: 1 }; // the site's zone is not known yet when this module loads
   },
   shows: ['called_last'],
-  foremost: [RotationOrder, Shifts],
+  foremost: [RotationOrder, RotaShifts],
 };
 
-export const covers: ShownKind = {
+export const covers: KindConfig = {
   kind: 'rota_cover',
   icon: IconReplace,
   one: { en: 'Cover', de: 'Vertretung' },
@@ -30,8 +30,8 @@ export const covers: ShownKind = {
     en: 'With a cover, somebody takes over the shifts of a rota for a time.',
     de: 'Mit einer Vertretung übernimmt jemand für eine Zeit die Schichten einer Bereitschaft.',
   },
-  ...below('/monitoring/covers'),
+  ...standardRoutes('/monitoring/covers'),
   asks: ['title', 'of_rota', 'person', 'start', 'end'],
   columns: ['title', 'of_rota', 'person', 'start', 'end'],
-  head: Ways,
+  head: MonitoringNav,
 };

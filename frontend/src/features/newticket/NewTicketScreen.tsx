@@ -17,22 +17,22 @@ import { useMeta } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { useTypeAhead } from '@/state/typeAhead';
-import { isAskedWith } from '@/records/fields/fieldConditions';
+import { isFieldApplicable } from '@/records/fields/fieldConditions';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { type FieldSpec, specOf } from '@/records/fields/spec';
+import { type FieldSpec, resolveFieldSpec } from '@/records/fields/spec';
 import { pushIrreversible } from '@/state/undo';
 import { attachFile } from '@/state/uploads';
-import type { Incoming } from '@/records/attachments/useDroppedFiles';
-import { WaitingFiles } from '@/records/attachments/PendingFiles';
-import { fieldLeftOpen, useSubmission } from '@/records/fields/useSubmission';
+import type { NamedFile } from '@/records/attachments/useDroppedFiles';
+import { PendingFiles } from '@/records/attachments/PendingFiles';
+import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { CallerField } from './RequesterField';
+import { RequesterField } from './RequesterField';
 import classes from './newticket.module.css';
-import { Similar } from './SimilarRecords';
+import { SimilarRecords } from './SimilarRecords';
 
 interface Draft {
   /** The new ticket's id. It is generated once, so that a retry after an error creates no duplicate. */
@@ -150,7 +150,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(`new-${kind}`, emptyDraft, isDraft);
   const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
-  const [files, setFiles] = useState<Incoming[]>([]);
+  const [files, setFiles] = useState<NamedFile[]>([]);
   const serviceRecord = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
   const requesterRecord = useQuery({ ...queries.basicRecord(caller), enabled: caller !== '' }).data;
   const values: Values = {
@@ -166,8 +166,8 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
     ...draft.names,
   };
   const specs = fields
-    .filter((field) => isAskedWith(field.shownWhen, values))
-    .map((field) => specOf(t, meta, kind, field));
+    .filter((field) => isFieldApplicable(field.shownWhen, values))
+    .map((field) => resolveFieldSpec(t, meta, kind, field));
   const missing = specs.filter(
     (spec) =>
       spec.required && isMissing(values[spec.name]) && (spec.name !== 'caller' || isMissing(values['caller_name'])),
@@ -221,7 +221,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
       missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
     const inputToFocus =
       firstMissing === undefined
-        ? fieldLeftOpen()
+        ? findUnresolvedField()
         : document.querySelector<HTMLElement>(`[data-field="${firstMissing.name}"]`);
     if (firstMissing !== undefined || inputToFocus !== null) {
       inputToFocus?.focus();
@@ -367,11 +367,11 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
           minRows={4}
         />
       )}
-      <WaitingFiles files={files} onChange={setFiles} />
+      <PendingFiles files={files} onChange={setFiles} />
       <div className={classes.grid}>
         {otherSpecs.map((spec) =>
           spec.name === 'caller' ? (
-            <CallerField
+            <RequesterField
               key={spec.name}
               spec={spec}
               values={values}
@@ -435,7 +435,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
             }}
           />
         )}
-        <Similar title={text('title')} kind={kind} />
+        <SimilarRecords title={text('title')} kind={kind} />
       </div>
     </form>
   );

@@ -8,7 +8,7 @@ import { FieldInput } from '@/records/fields/FieldInput';
 import type { FieldSpec } from '@/records/fields/spec';
 
 /** The chosen requester: an existing person, a person to create with the ticket, or a free-text name. */
-export interface CallerChoice {
+export interface RequesterChoice {
   caller: FieldValue;
   caller_name: FieldValue;
   display: string;
@@ -21,17 +21,17 @@ interface RequesterFieldProps {
   display: string | undefined;
   newcomer: NewPerson | null;
   error: string | undefined;
-  onChange: (choice: CallerChoice) => void;
+  onChange: (choice: RequesterChoice) => void;
 }
 
 /** The placeholder value of the field while the requester is a free-text name. */
 const freeTextValue = 'as written';
 
-export function CallerField({ spec, values, display, newcomer, error, onChange }: RequesterFieldProps) {
+export function RequesterField({ spec, values, display, newcomer, error, onChange }: RequesterFieldProps) {
   const t = useText();
   const mayAdd = useMay('person.edit');
   const name = typeof values['caller_name'] === 'string' ? values['caller_name'] : '';
-  const choose = (part: Partial<CallerChoice>) => {
+  const choose = (part: Partial<RequesterChoice>) => {
     onChange({ caller: null, caller_name: null, display: '', newcomer: null, ...part });
   };
   const add = (typed: string) => {

@@ -10,7 +10,7 @@ const maxHits = 4;
 const debounceMs = 250;
 
 /** Suggests tickets and articles that resemble the title being typed, to avoid duplicates. */
-export function Similar({ title, kind }: { title: string; kind: string }) {
+export function SimilarRecords({ title, kind }: { title: string; kind: string }) {
   const t = useText();
   const [q] = useDebouncedValue(title.trim(), debounceMs);
   const { data } = useQuery({ ...queries.search(q, '', 12), enabled: q.length >= minQueryLength });

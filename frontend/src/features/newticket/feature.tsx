@@ -1,4 +1,4 @@
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { NewTicketScreen } from './NewTicketScreen';
 
@@ -7,10 +7,10 @@ export const newTicket: Feature = { screens: [{ path: '/tickets/new', show: NewT
 function NewTicket({ search, setSearch }: ScreenProps) {
   return (
     <NewTicketScreen
-      kind={wordOf(search['kind']) === 'request' ? 'request' : 'incident'}
-      title={wordOf(search['title'])}
-      service={wordOf(search['service'])}
-      caller={wordOf(search['caller'])}
+      kind={firstParam(search['kind']) === 'request' ? 'request' : 'incident'}
+      title={firstParam(search['title'])}
+      service={firstParam(search['service'])}
+      caller={firstParam(search['caller'])}
       onKind={(next) => {
         setSearch(next === 'request' ? { kind: next } : {});
       }}

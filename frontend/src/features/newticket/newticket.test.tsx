@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { meta, problem, program, record, show } from '@test/world';
+import { meta, errorResponse, mockApi, makeRecord, renderWithProviders } from '@test/world';
 import { NewTicketScreen } from './NewTicketScreen';
 
 const form = {
@@ -35,8 +35,8 @@ afterEach(() => {
 
 describe('a new ticket', () => {
   it('focuses the title and reports missing required fields', async () => {
-    const requests = program(responses());
-    await show(newTicketScreen());
+    const requests = mockApi(responses());
+    await renderWithProviders(newTicketScreen());
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     expect(title).toHaveFocus();
     await userEvent.type(title, 'VPN{Control>}{Enter}{/Control}');
@@ -46,13 +46,13 @@ describe('a new ticket', () => {
 
   it('keeps its id across retries and opens once created', async () => {
     let fail = true;
-    const requests = program(
+    const requests = mockApi(
       responses({
         'POST /records/incident': () =>
-          fail ? problem(507, 'disk_full', 'The disk is full.') : record([], { id: 'made' }),
+          fail ? errorResponse(507, 'disk_full', 'The disk is full.') : makeRecord([], { id: 'made' }),
       }),
     );
-    const { address } = await show(newTicketScreen());
+    const { address } = await renderWithProviders(newTicketScreen());
     await userEvent.click(await screen.findByRole('combobox', { name: 'Template' }));
     await userEvent.click(await screen.findByRole('option', { name: 'VPN trouble' }));
     await userEvent.click(screen.getByRole('button', { name: 'Create ticket' }));
@@ -73,8 +73,8 @@ describe('a new ticket', () => {
   });
 
   it('is created only once on a double click', async () => {
-    const requests = program(responses({ 'POST /records/incident': () => record([], { id: 'made' }) }));
-    const { address } = await show(newTicketScreen());
+    const requests = mockApi(responses({ 'POST /records/incident': () => makeRecord([], { id: 'made' }) }));
+    const { address } = await renderWithProviders(newTicketScreen());
     await userEvent.click(await screen.findByRole('combobox', { name: 'Template' }));
     await userEvent.click(await screen.findByRole('option', { name: 'VPN trouble' }));
     await userEvent.dblClick(screen.getByRole('button', { name: 'Create ticket' }));
@@ -85,11 +85,11 @@ describe('a new ticket', () => {
   });
 
   it('is restored as a draft after leaving the page', async () => {
-    program(responses());
-    const firstVisit = await show(newTicketScreen());
+    mockApi(responses());
+    const firstVisit = await renderWithProviders(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'half');
     firstVisit.unmount();
-    await show(newTicketScreen());
+    await renderWithProviders(newTicketScreen());
     expect(await screen.findByRole('textbox', { name: /What happened\?/ })).toHaveValue('half');
     expect(screen.getByText('Your draft is back.')).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'Start over' }));
@@ -97,11 +97,11 @@ describe('a new ticket', () => {
   });
 
   it('is set aside when a new title is typed, and can be resumed', async () => {
-    program(responses());
-    const firstVisit = await show(newTicketScreen());
+    mockApi(responses());
+    const firstVisit = await renderWithProviders(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'Printer jams');
     firstVisit.unmount();
-    await show(newTicketScreen());
+    await renderWithProviders(newTicketScreen());
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     await userEvent.keyboard('VPN drops');
     expect(title).toHaveValue('VPN drops');
@@ -112,7 +112,7 @@ describe('a new ticket', () => {
   });
 
   it('suggests similar tickets', async () => {
-    program(
+    mockApi(
       responses({
         'GET /search': {
           hits: [
@@ -130,7 +130,7 @@ describe('a new ticket', () => {
         },
       }),
     );
-    await show(newTicketScreen());
+    await renderWithProviders(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'vpn down');
     expect(await screen.findByRole('link', { name: 'VPN is down' })).toBeVisible();
   });
@@ -140,10 +140,10 @@ describe('a new ticket', () => {
       ...form,
       fields: form.fields.map((field) => (field.name === 'impact' ? { ...field, default: '3' } : field)),
     };
-    const requests = program(
-      responses({ 'GET /tickets/form': formWithDefault, 'POST /records/incident': record([], { id: 'made' }) }),
+    const requests = mockApi(
+      responses({ 'GET /tickets/form': formWithDefault, 'POST /records/incident': makeRecord([], { id: 'made' }) }),
     );
-    await show(newTicketScreen());
+    await renderWithProviders(newTicketScreen());
     expect(await screen.findByRole('combobox', { name: 'Impact' })).toHaveValue('Low');
     await userEvent.type(
       screen.getByRole('textbox', { name: /What happened\?/ }),
@@ -166,16 +166,16 @@ describe('a new ticket', () => {
   };
 
   it("creates a new requester's person record before the ticket", async () => {
-    const requests = program(
+    const requests = mockApi(
       responses({
         'GET /tickets/form': formWithRequester,
         'GET /people': { rows: [], total: 0, next: null, facets: {} },
         'GET /me': { person: null, may: { 'person.edit': true }, site: 'LYO' },
-        'POST /records/person': record([]),
-        'POST /records/incident': record([], { id: 'made' }),
+        'POST /records/person': makeRecord([]),
+        'POST /records/incident': makeRecord([], { id: 'made' }),
       }),
     );
-    const { address } = await show(newTicketScreen());
+    const { address } = await renderWithProviders(newTicketScreen());
     await fillForm();
     await userEvent.click(await screen.findByRole('option', { name: 'Add “Nora New” to People' }));
     expect(requests.some((request) => request.method === 'POST')).toBe(false);
@@ -192,15 +192,15 @@ describe('a new ticket', () => {
   });
 
   it('stores the requester as free text if the user may not add people', async () => {
-    const requests = program(
+    const requests = mockApi(
       responses({
         'GET /tickets/form': formWithRequester,
         'GET /people': { rows: [], total: 0, next: null, facets: {} },
         'GET /me': { person: null, may: { 'person.edit': false }, site: 'LYO' },
-        'POST /records/incident': record([], { id: 'made' }),
+        'POST /records/incident': makeRecord([], { id: 'made' }),
       }),
     );
-    const { address } = await show(newTicketScreen());
+    const { address } = await renderWithProviders(newTicketScreen());
     await fillForm();
     await screen.findByRole('option', { name: 'Keep “Nora New” as written' });
     await userEvent.tab();

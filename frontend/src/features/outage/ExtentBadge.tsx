@@ -1,6 +1,6 @@
 import { IconAlertTriangle, IconCheck, IconCircleX, IconTool } from '@tabler/icons-react';
 import { useText } from '@/state/language';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 
 const extentBadges = {
   works: { tone: 'good', icon: IconCheck },
@@ -9,7 +9,7 @@ const extentBadges = {
   down: { tone: 'bad', icon: IconCircleX },
 } as const;
 
-export function ExtentMark({ extent }: { extent: keyof typeof extentBadges }) {
+export function ExtentBadge({ extent }: { extent: keyof typeof extentBadges }) {
   const t = useText();
-  return <Mark {...extentBadges[extent]} label={t.serviceStatus.extents[extent]} />;
+  return <ToneBadge {...extentBadges[extent]} label={t.serviceStatus.extents[extent]} />;
 }

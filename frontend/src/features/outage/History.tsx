@@ -1,11 +1,11 @@
 import type { OutageView, ServiceStatus } from '@/bridge/api.gen';
-import { exactTime, minutesText } from '@/lib/time';
+import { formatDateTime, formatDurationMinutes } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
-import { ExtentMark } from './ExtentBadge';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
+import { ExtentBadge } from './ExtentBadge';
 
 /** Lists each service's current status, availability, number of outages, downtime and MTTR. */
 export function Availability({ services }: { services: readonly ServiceStatus[] }) {
@@ -14,7 +14,7 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
   const language = useLanguage();
   if (services.length === 0) return <span className="muted">{messages.noServices}</span>;
   return (
-    <FigureTable
+    <MetricTable
       label={messages.availability}
       columns={[
         { label: t.continuity.service },
@@ -28,10 +28,10 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
         key: service.id,
         cells: [
           <RecordLink key="service" record={service} />,
-          <ExtentMark key="extent" extent={extent} />,
+          <ExtentBadge key="extent" extent={extent} />,
           availability === undefined ? '–' : `${availability.toLocaleString(language, { minimumFractionDigits: 3 })} %`,
           failures,
-          ...[down, mttr].map((minutes) => (failures === 0 ? '–' : minutesText(minutes))),
+          ...[down, mttr].map((minutes) => (failures === 0 ? '–' : formatDurationMinutes(minutes))),
         ],
       }))}
     />
@@ -41,11 +41,11 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
 export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = usePart(outages, 20);
+  const part = useShowMore(outages, 20);
   if (outages.length === 0) return null;
   return (
     <Section title={t.serviceStatus.past}>
-      <FigureTable
+      <MetricTable
         label={t.serviceStatus.past}
         columns={[
           { label: t.fields.title },
@@ -60,12 +60,12 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
             <RecordLink key="outage" record={outage} />,
             services.map(({ title }) => title).join(', '),
             t.serviceStatus.extents[extent],
-            exactTime(new Date(start), language),
-            minutesText(Math.round((Date.parse(end) - Date.parse(start)) / 60_000)),
+            formatDateTime(new Date(start), language),
+            formatDurationMinutes(Math.round((Date.parse(end) - Date.parse(start)) / 60_000)),
           ],
         }))}
       />
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

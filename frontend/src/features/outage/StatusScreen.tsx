@@ -6,22 +6,22 @@ import { useState } from 'react';
 import { continuityFiles, continuityQueries } from '@/bridge/continuity';
 import type { OutageView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
-import { Figures } from '@/entities/reports/MetricSummary';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
 import { Html } from '@/records/Html';
 import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
-import { ExtentMark } from './ExtentBadge';
+import { ExtentBadge } from './ExtentBadge';
 import { Availability, PastOutages } from './History';
 
 const dayRanges = ['30', '90', '365'];
@@ -38,11 +38,11 @@ export function StatusScreen() {
     <>
       <Button
         variant="default"
-        onClick={() => void savePaper(t, 'status', continuityFiles.statusPage(language, Number(days)), 'html')}
+        onClick={() => void savePdf(t, 'status', continuityFiles.statusPage(language, Number(days)), 'html')}
       >
         {messages.page}
       </Button>
-      <Button variant="default" onClick={() => void savePaper(t, 'status', continuityFiles.statusPdf(language))}>
+      <Button variant="default" onClick={() => void savePdf(t, 'status', continuityFiles.statusPdf(language))}>
         {messages.paper}
       </Button>
       {canReport && (
@@ -58,7 +58,7 @@ export function StatusScreen() {
         {({ current, coming, past, services, text }) => (
           <>
             <Section title={messages.now}>
-              {current.length === 0 && <Mark tone="good" icon={IconCheck} label={messages.allWell} />}
+              {current.length === 0 && <ToneBadge tone="good" icon={IconCheck} label={messages.allWell} />}
               <ul className={shared.lines}>
                 {current.map((outage) => (
                   <OutageItem
@@ -127,19 +127,19 @@ function OutageItem({ one, lasts, may }: { one: OutageView; lasts: boolean; may:
   const end = record && fieldNamed(record, 'end');
   const timeMetric = (label: string, at: string | undefined) => ({
     label,
-    value: at === undefined ? messages.unknown : clockTime(new Date(at), now, language),
+    value: at === undefined ? messages.unknown : formatClockTime(new Date(at), now, language),
     bad: at !== undefined && new Date(at) < now,
   });
   return (
     <li>
       <Stack gap={4} className={shared.wide}>
         <Group gap="xs">
-          <ExtentMark extent={one.extent} />
+          <ExtentBadge extent={one.extent} />
           <RecordLink record={one.outage} />
         </Group>
         <span className="muted">{one.services.map(({ title }) => title).join(', ')}</span>
         <Html html={one.html} />
-        <Figures
+        <MetricSummary
           figures={[
             { ...timeMetric(lasts ? messages.since : t.fields.start, one.start), bad: false },
             timeMetric(messages.until, one.expected),

@@ -1,17 +1,17 @@
 import { IconHeartRateMonitor } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { StatusScreen } from './StatusScreen';
 
 const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 
-const outages: ShownKind = {
+const outages: KindConfig = {
   kind: 'outage',
   icon: IconHeartRateMonitor,
   one: { en: 'Outage', de: 'Ausfall' },
   many: { en: 'Outages', de: 'Ausfälle' },
   newOne: { en: 'New outage', de: 'Neuer Ausfall' },
-  ...below('/continuity/status'),
+  ...standardRoutes('/continuity/status'),
   asks: ['title', 'services', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
   shows: timeFields,

@@ -1,19 +1,19 @@
 import { Tabs } from '@mantine/core';
 import { useNavigate, useRouterState } from '@tanstack/react-router';
-import { parseSearch, wordOf } from '@/lib/search';
+import { parseSearch, firstParam } from '@/lib/search';
 import { useText } from '@/state/language';
-import { kindIn, peopleKinds } from './peopleKinds';
+import { parsePeopleKind, peopleKinds } from './peopleKinds';
 
 /** Switches between the lists of people, teams and sites, which share one navigation entry. */
 export function PeopleTabs() {
   const t = useText();
   const navigate = useNavigate();
-  const kindParam = useRouterState({ select: ({ location }) => wordOf(parseSearch(location.searchStr)['kind']) });
+  const kindParam = useRouterState({ select: ({ location }) => firstParam(parseSearch(location.searchStr)['kind']) });
   return (
     <Tabs
-      value={kindIn(kindParam)}
+      value={parsePeopleKind(kindParam)}
       onChange={(next) => {
-        const kind = kindIn(next ?? '');
+        const kind = parsePeopleKind(next ?? '');
         void navigate({ to: '/people', search: kind === 'person' ? {} : { kind } });
       }}
     >

@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { FieldView, RecordView } from '@/bridge/api.gen';
 import type { Mutation, Values } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
-import { siteCodeFor } from '@/lib/siteCode';
+import { suggestSiteCode } from '@/lib/siteCode';
 import { browserZone } from '@/lib/zone';
 import { asList } from '@/state/mutations';
 import type { RecordEdits } from '@/state/edits';
@@ -12,8 +12,8 @@ import { useLanguage, useText } from '@/state/language';
 import { choicesOf, useMay, useMeta } from '@/state/metadata';
 import { CreateForm } from '@/records/form/CreateForm';
 import { LongText } from '@/records/fields/LongText';
-import { Holdings } from '@/entities/handover/AssignedAssets';
-import { newOf, useKind } from '@/records/kinds';
+import { AssignedAssets } from '@/entities/handover/AssignedAssets';
+import { newRecordLabel, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { Page } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
@@ -21,7 +21,7 @@ import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
-import { TheirTickets } from './RelatedTickets';
+import { RelatedTickets } from './RelatedTickets';
 
 const fieldsShownElsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_wishes'];
 /** Fields that Holdfast sets and users only clear. They are hidden while empty. */
@@ -61,8 +61,8 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {description !== undefined && (
             <LongText recordId={record.id} field={description} edits={edits} placeholder={t.ticket.noDescription} />
           )}
-          {kind === 'person' && <Holdings person={record} />}
-          {kind !== 'site' && <TheirTickets kind={kind} id={record.id} />}
+          {kind === 'person' && <AssignedAssets person={record} />}
+          {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
           {roles !== undefined && <Roles field={roles} edits={edits} />}
         </>
       )}
@@ -71,7 +71,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
 }
 
 /** Returns the mutation that grants or revokes a role. */
-export function roleChange(field: Pick<FieldView, 'seen'>, role: string, grant: boolean): Mutation {
+export function roleMutation(field: Pick<FieldView, 'seen'>, role: string, grant: boolean): Mutation {
   return grant
     ? { op: 'add', field: 'roles', value: role }
     : { op: 'remove', field: 'roles', value: role, seen: field.seen };
@@ -102,7 +102,7 @@ export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEd
           {...(role.hint === undefined || role.hint === '' ? {} : { description: t.common.word(role.hint) })}
           checked={grantedRoles.includes(role.key)}
           disabled={!canEdit || field.readOnly === true}
-          onChange={(e) => void edits.save('edit', [roleChange(field, role.key, e.currentTarget.checked)])}
+          onChange={(e) => void edits.save('edit', [roleMutation(field, role.key, e.currentTarget.checked)])}
         />
       ))}
     </section>
@@ -115,12 +115,14 @@ const createFields: Record<PeopleKind, readonly string[]> = {
   site: ['title', 'code', 'zone', 'address'],
 };
 
-const proposeSiteCode = ({ title }: Values): Values => ({ code: siteCodeFor(typeof title === 'string' ? title : '') });
+const proposeSiteCode = ({ title }: Values): Values => ({
+  code: suggestSiteCode(typeof title === 'string' ? title : ''),
+});
 
 export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
   const t = useText();
   const navigate = useNavigate();
-  const title = newOf(t, useLanguage(), useKind(kind));
+  const title = newRecordLabel(t, useLanguage(), useKind(kind));
   const submit = { person: t.people.createPerson, team: t.people.createTeam, site: t.people.createSite }[kind];
   return (
     <Page title={title} narrow>

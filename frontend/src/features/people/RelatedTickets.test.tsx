@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { show } from '@test/world';
-import { TheirTickets } from './RelatedTickets';
+import { renderWithProviders } from '@test/world';
+import { RelatedTickets } from './RelatedTickets';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -38,7 +38,7 @@ it("lists a person's requested and assigned tickets separately", async () => {
       ),
     );
   });
-  await show(<TheirTickets kind="person" id="p" />);
+  await renderWithProviders(<RelatedTickets kind="person" id="p" />);
   const requested = within(await screen.findByRole('region', { name: 'Called about' }));
   expect(requested.getByRole('link', { name: 'New ticket' })).toHaveAttribute('href', '/tickets/new?caller=p');
   expect(await requested.findByText('VPN drops')).toBeVisible();

@@ -2,7 +2,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
-import { TicketsOf } from '@/entities/ticket/FilteredTickets';
+import { FilteredTickets } from '@/entities/ticket/FilteredTickets';
 
 /** Links to a new ticket with this person as the requester, and makes the new-ticket shortcut do the same. */
 function NewTicketLink({ caller }: { caller: string }) {
@@ -26,21 +26,28 @@ function NewTicketLink({ caller }: { caller: string }) {
 }
 
 /** Lists the tickets that a person requested or is assigned to, or a team's open tickets. */
-export function TheirTickets({ kind, id }: { kind: 'person' | 'team'; id: string }) {
+export function RelatedTickets({ kind, id }: { kind: 'person' | 'team'; id: string }) {
   const t = useText();
   const canCreate = useMay('ticket.create');
   if (kind === 'team')
-    return <TicketsOf title={t.people.tickets} nothing={t.people.noTickets} view="open" filter={{ team: [id] }} />;
+    return (
+      <FilteredTickets title={t.people.tickets} nothing={t.people.noTickets} view="open" filter={{ team: [id] }} />
+    );
   return (
     <>
-      <TicketsOf
+      <FilteredTickets
         title={t.people.called}
         nothing={t.people.calledNothing}
         view="all"
         filter={{ caller: [id] }}
         beside={canCreate ? <NewTicketLink caller={id} /> : undefined}
       />
-      <TicketsOf title={t.people.worksOn} nothing={t.people.worksOnNothing} view="open" filter={{ assignee: [id] }} />
+      <FilteredTickets
+        title={t.people.worksOn}
+        nothing={t.people.worksOnNothing}
+        view="open"
+        filter={{ assignee: [id] }}
+      />
     </>
   );
 }

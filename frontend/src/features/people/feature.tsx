@@ -1,16 +1,16 @@
 import { IconBuilding, IconUser, IconUsers, type Icon } from '@tabler/icons-react';
-import type { Words } from '@/lib/i18n';
-import { wordOf } from '@/lib/search';
-import type { Feature, RowProps, ScreenProps, ShownKind } from '@/records/feature';
+import type { LocalisedText } from '@/lib/i18n';
+import { firstParam } from '@/lib/search';
+import type { Feature, RowProps, ScreenProps, KindConfig } from '@/records/feature';
 import { Initials } from '@/ui/badges';
-import { ListOf } from '@/records/page/screens';
-import { kindIn, type PeopleKind } from './peopleKinds';
+import { KindList } from '@/records/page/screens';
+import { parsePeopleKind, type PeopleKind } from './peopleKinds';
 import { PeopleTabs } from './PeopleTabs';
 import { NewPersonScreen, PersonScreen } from './PersonScreen';
 
 const peopleLabel = { en: 'People', de: 'Personen' };
 
-const definePeopleKind = (kind: PeopleKind, icon: Icon, one: Words, many: Words) =>
+const definePeopleKind = (kind: PeopleKind, icon: Icon, one: LocalisedText, many: LocalisedText) =>
   ({
     kind,
     icon,
@@ -21,7 +21,7 @@ const definePeopleKind = (kind: PeopleKind, icon: Icon, one: Words, many: Words)
     form: { to: `/people/${kind}/new` },
     start: { view: 'all', sort: 'title' },
     head: PeopleTabs,
-  }) satisfies ShownKind;
+  }) satisfies KindConfig;
 
 export const people: Feature = {
   kinds: [
@@ -60,10 +60,10 @@ export const people: Feature = {
   places: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],
   screens: [
     { path: '/people', show: PeopleList },
-    { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={kindIn(params['kind'])} /> },
+    { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={parsePeopleKind(params['kind'])} /> },
     {
       path: '/people/$kind/$id',
-      show: ({ params }) => <PersonScreen kind={kindIn(params['kind'])} id={params['id'] ?? ''} />,
+      show: ({ params }) => <PersonScreen kind={parsePeopleKind(params['kind'])} id={params['id'] ?? ''} />,
     },
   ],
 };
@@ -73,6 +73,6 @@ function Avatar({ row }: RowProps) {
 }
 
 function PeopleList(props: ScreenProps) {
-  const kind = kindIn(wordOf(props.search['kind']));
-  return <ListOf key={kind} kind={kind} {...props} />;
+  const kind = parsePeopleKind(firstParam(props.search['kind']));
+  return <KindList key={kind} kind={kind} {...props} />;
 }

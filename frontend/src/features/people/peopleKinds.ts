@@ -1,6 +1,6 @@
 export type PeopleKind = 'person' | 'team' | 'site';
 export const peopleKinds: readonly PeopleKind[] = ['person', 'team', 'site'];
 
-export function kindIn(text: string | undefined): PeopleKind {
+export function parsePeopleKind(text: string | undefined): PeopleKind {
   return peopleKinds.find((kind) => kind === text) ?? 'person';
 }

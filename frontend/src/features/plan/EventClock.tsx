@@ -1,13 +1,13 @@
 import { IconMinus, IconUrgent } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import type { EventView } from '@/bridge/api.gen';
-import { clockTime, minutesText } from '@/lib/time';
+import { formatClockTime, formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { Figures } from '@/entities/reports/MetricSummary';
-import { Mark } from '@/ui/badges';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
+import { ToneBadge } from '@/ui/badges';
 import { isOpen } from './GanttChart';
-import { objectiveFigure } from './Objectives';
+import { rtoMetric } from './Objectives';
 import classes from './plan.module.css';
 
 /** Returns the instant that is the given number of minutes after the event's start. */
@@ -22,34 +22,36 @@ export function EventClock({ event }: { event: EventView }) {
   const isRunning = event.ended === undefined;
   const late = event.steps
     .filter((step) => step.late > 0 && isOpen(step))
-    .map((step) => `${step.people[0]?.title ?? t.plans.nobody} (${step.title}, ${minutesText(step.late)})`);
-  const time = (minutes: number) => clockTime(afterStart(event, minutes), now, language);
+    .map((step) => `${step.people[0]?.title ?? t.plans.nobody} (${step.title}, ${formatDurationMinutes(step.late)})`);
+  const time = (minutes: number) => formatClockTime(afterStart(event, minutes), now, language);
   if (event.records.every(({ status }) => status === 'cancelled'))
     return (
       <div className={classes.clock}>
-        <Mark tone="idle" icon={IconMinus} label={t.plans.calledOff} filled />
+        <ToneBadge tone="idle" icon={IconMinus} label={t.plans.calledOff} filled />
       </div>
     );
   return (
     <section className={classes.clock} aria-label={t.plans.clock}>
-      <Mark
+      <ToneBadge
         tone={event.real ? 'bad' : 'busy'}
         icon={IconUrgent}
         label={event.real ? t.continuity.real : t.continuity.exercise}
         filled
       />
-      <Figures
+      <MetricSummary
         figures={[
           ...(isRunning
             ? [{ label: t.plans.elapsed, value: <Elapsed since={Date.parse(event.start)} />, hint: time(0) }]
             : []),
           {
             label: isRunning ? t.plans.forecast : t.plans.backAfter,
-            value: minutesText(event.recovery),
+            value: formatDurationMinutes(event.recovery),
             hint: time(event.recovery),
           },
-          objectiveFigure(t, event),
-          ...(event.dataLost === undefined ? [] : [{ label: t.plans.dataLost, value: minutesText(event.dataLost) }]),
+          rtoMetric(t, event),
+          ...(event.dataLost === undefined
+            ? []
+            : [{ label: t.plans.dataLost, value: formatDurationMinutes(event.dataLost) }]),
         ]}
       />
       {isRunning && (

@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { EventView } from '@/bridge/api.gen';
 import { continuityQueries } from '@/bridge/continuity';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -12,19 +12,19 @@ import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { Afterwards } from './EventReview';
-import { Chart } from './GanttChart';
+import { EventReview } from './EventReview';
+import { GanttChart } from './GanttChart';
 import { afterStart, EventClock } from './EventClock';
-import { ServicesBack } from './Objectives';
+import { ServiceRecoveryTable } from './Objectives';
 import classes from './plan.module.css';
-import { StepCard, StepMarks } from './StepCard';
+import { StepCard, StepBadges } from './StepCard';
 import { Timeline } from './Timeline';
 
 /** A briefing of this many characters or more starts collapsed, so that it does not push the first step off the screen. */
 const maxOpenBriefingLength = 400;
 
 /** Shows an exercise or a real emergency: the clock, the user's own steps, all steps and the timeline. */
-export function EventCourse({ record }: SectionProps) {
+export function EventProgress({ record }: SectionProps) {
   const t = useText();
   const now = useNow();
   const query = useQuery(continuityQueries.event(record.id));
@@ -47,20 +47,20 @@ export function EventCourse({ record }: SectionProps) {
           {event.ended === undefined ? (
             <MySteps id={record.id} event={event} />
           ) : (
-            <Afterwards id={record.id} event={event} />
+            <EventReview id={record.id} event={event} />
           )}
           <Section title={t.plans.steps}>
-            <Chart
+            <GanttChart
               course={event}
               now={event.ended === undefined ? (now.getTime() - Date.parse(event.start)) / 60_000 : undefined}
-              marks={(step) => <StepMarks step={step} />}
+              marks={(step) => <StepBadges step={step} />}
               below={(step) => step.key === opened && <StepCard event={record.id} step={step} />}
               onChoose={({ key }) => {
                 setOpened(key === opened ? '' : key);
               }}
             />
           </Section>
-          <ServicesBack services={event.services} dataLost={event.dataLost} />
+          <ServiceRecoveryTable services={event.services} dataLost={event.dataLost} />
           <Timeline id={record.id} event={event} />
         </div>
       )}
@@ -101,7 +101,8 @@ function MySteps({ id, event }: { id: string; event: EventView }) {
       {event.open > 0 && currentSteps.length === 0 && (
         <div>
           {t.plans.nothingYours}{' '}
-          {next !== undefined && t.plans.nextYours(next.title, clockTime(afterStart(event, next.begin), now, language))}
+          {next !== undefined &&
+            t.plans.nextYours(next.title, formatClockTime(afterStart(event, next.begin), now, language))}
         </div>
       )}
     </Section>

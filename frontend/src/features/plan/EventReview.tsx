@@ -5,16 +5,16 @@ import type { CourseStep, EventView } from '@/bridge/api.gen';
 import { continuityFiles } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { minutesText } from '@/lib/time';
+import { formatDurationMinutes } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 
 /** Lists the steps that were late in a finished event and offers to create an improvement task for each. */
-export function Afterwards({ id, event }: { id: string; event: EventView }) {
+export function EventReview({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const late = event.steps.filter((step) => step.late > 0);
@@ -26,7 +26,7 @@ export function Afterwards({ id, event }: { id: string; event: EventView }) {
     <Section
       title={t.plans.wasLate}
       action={
-        <Button size="compact-sm" onClick={() => void savePaper(t, name, continuityFiles.report(id, language))}>
+        <Button size="compact-sm" onClick={() => void savePdf(t, name, continuityFiles.report(id, language))}>
           {t.plans.report}
         </Button>
       }
@@ -46,8 +46,8 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Cou
   const title = t.plans.improvement(step.title);
   const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
   const reason = [
-    t.plans.lateBy(minutesText(step.late)),
-    step.begin > step.ready && t.plans.layWaiting(minutesText(step.begin - step.ready)),
+    t.plans.lateBy(formatDurationMinutes(step.late)),
+    step.begin > step.ready && t.plans.layWaiting(formatDurationMinutes(step.begin - step.ready)),
     ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)

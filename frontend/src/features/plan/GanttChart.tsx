@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { CourseStep } from '@/bridge/api.gen';
-import { minutesText } from '@/lib/time';
+import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './plan.module.css';
 
@@ -17,19 +17,19 @@ interface GanttChartProps {
 const maxRtoRatio = 2;
 
 /** Draws the steps as bars on a time axis. Everything that the bars show is also given as text. */
-export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: GanttChartProps) {
+export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose }: GanttChartProps) {
   const t = useText();
   const end = Math.max(1, ...steps.map((step) => step.end));
   const span = rto <= end * maxRtoRatio ? Math.max(end, rto) : end;
   const toPercent = (minutes: number) => `${String((100 * Math.min(Math.max(minutes, 0), span)) / span)}%`;
   const facts = (step: CourseStep) => [
     step.people.map((person) => person.title).join(', ') || step.role?.role.title,
-    minutesText(step.standing === 'done' ? step.end - step.begin : step.minutes),
+    formatDurationMinutes(step.standing === 'done' ? step.end - step.begin : step.minutes),
     step.after.length > 0 && t.plans.after(step.after.join(', ')),
     step.answers.length > 0 && [t.plans.decision, step.given.join(' / ')].filter(Boolean).join(': '),
     step.onlyIf.length > 0 && t.plans.onlyIf(step.onlyIf.join(', ')),
     step.from,
-    isOpen(step) && (step.slack === 0 ? t.plans.critical : t.plans.slack(minutesText(step.slack))),
+    isOpen(step) && (step.slack === 0 ? t.plans.critical : t.plans.slack(formatDurationMinutes(step.slack))),
   ];
   if (steps.length === 0) return null;
   return (
@@ -37,7 +37,7 @@ export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: G
       <div className={classes.axis} aria-hidden>
         <span className={classes.facts}>
           <span>0</span>
-          <span>{minutesText(span)}</span>
+          <span>{formatDurationMinutes(span)}</span>
         </span>
       </div>
       <ol className={classes.chart}>
@@ -58,7 +58,10 @@ export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: G
                   {facts(step).filter(Boolean).join(' · ')}
                 </span>
               </span>
-              <span className={classes.track} title={`${minutesText(step.begin)} – ${minutesText(step.end)}`}>
+              <span
+                className={classes.track}
+                title={`${formatDurationMinutes(step.begin)} – ${formatDurationMinutes(step.end)}`}
+              >
                 <span
                   className={classes.bar}
                   data-critical={step.slack === 0}

@@ -3,23 +3,23 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityQueries } from '@/bridge/continuity';
-import { minutesText } from '@/lib/time';
+import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import shared from '@/ui/area.module.css';
-import { StartButtons } from '@/entities/continuity/StartButtons';
+import { ActivatePlanButtons } from '@/entities/continuity/StartButtons';
 import type { SectionProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
 import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { Chart } from './GanttChart';
-import { objectiveFigure, ServicesBack } from './Objectives';
+import { GanttChart } from './GanttChart';
+import { rtoMetric, ServiceRecoveryTable } from './Objectives';
 import { StepDialog } from './StepDialog';
 
 /** Shows a plan's projected schedule and its validation findings, with buttons to edit its steps and start it. */
-export function PlanCourse({ record }: SectionProps) {
+export function PlanOverview({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.plan(record.id));
   const canAddStep = useKind('plan_step').detail?.may.create === true;
@@ -34,8 +34,10 @@ export function PlanCourse({ record }: SectionProps) {
     <div>
       {data.steps.length > 0 && (
         <Group justify="space-between" align="start" mb="xs">
-          <Figures figures={[{ label: t.plans.back, value: minutesText(data.recovery) }, objectiveFigure(t, data)]} />
-          <StartButtons plan={record.id} keyboard />
+          <MetricSummary
+            figures={[{ label: t.plans.back, value: formatDurationMinutes(data.recovery) }, rtoMetric(t, data)]}
+          />
+          <ActivatePlanButtons plan={record.id} keyboard />
         </Group>
       )}
       <Section
@@ -52,7 +54,7 @@ export function PlanCourse({ record }: SectionProps) {
           {data.findings.map(({ sentence, blocks, about }, i) => (
             <li key={i}>
               <span className={shared.wide}>
-                <Mark
+                <ToneBadge
                   tone={blocks ? 'bad' : 'risk'}
                   icon={IconAlertTriangle}
                   label={t.errors.said('', sentence)}
@@ -76,7 +78,7 @@ export function PlanCourse({ record }: SectionProps) {
             </li>
           ))}
         </ul>
-        <Chart
+        <GanttChart
           course={data}
           onChoose={(step) => {
             setEditing({ step: step.own });
@@ -100,7 +102,7 @@ export function PlanCourse({ record }: SectionProps) {
           </Button>
         ))}
       </Section>
-      <ServicesBack services={data.services} />
+      <ServiceRecoveryTable services={data.services} />
       {editing !== null && (
         <StepDialog
           plan={record.id}

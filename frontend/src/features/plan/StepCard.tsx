@@ -14,16 +14,16 @@ import { useState } from 'react';
 import type { CourseStep, NewTick } from '@/bridge/api.gen';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
 import { newId } from '@/lib/ids';
-import { fromLocalInput, minutesText, toLocalInput } from '@/lib/time';
+import { fromLocalInput, formatDurationMinutes, toLocalInput } from '@/lib/time';
 import { useDraftText } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { Reached } from '@/entities/continuity/ContactLine';
+import { ContactLine } from '@/entities/continuity/ContactLine';
 import { RefInput } from '@/records/fields/RefInput';
 import { Html } from '@/records/Html';
-import { Mark } from '@/ui/badges';
-import { isRepeated } from '@/records/workflow/useTransitions';
+import { ToneBadge } from '@/ui/badges';
+import { isRepeatedClick } from '@/records/workflow/useTransitions';
 import { isOpen } from './GanttChart';
 import classes from './plan.module.css';
 
@@ -80,8 +80,8 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
         {step.number}. {step.title}
       </h3>
       <Group gap="xs">
-        <StepMarks step={step} />
-        <span className="muted">{minutesText(step.minutes)}</span>
+        <StepBadges step={step} />
+        <span className="muted">{formatDurationMinutes(step.minutes)}</span>
       </Group>
       <Instructions step={step} />
       <Group gap="xs">
@@ -93,7 +93,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
             }
             rightSection={stepAction.keys !== '' && <Kbd aria-hidden>{stepAction.keys}</Kbd>}
             onClick={(click) => {
-              if (!isRepeated(click)) stepAction.run();
+              if (!isRepeatedClick(click)) stepAction.run();
             }}
           >
             {stepAction.label}
@@ -173,8 +173,9 @@ function Instructions({ step }: { step: CourseStep }) {
       {[...(step.role === undefined ? [] : [step.role]), ...step.contacts].map(
         ({ role, holder, deputy, hotline }, i) => (
           <div key={i} className="muted">
-            {role.title}: <Reached reach={holder} /> {hotline} {deputy !== undefined && `· ${t.continuity.deputy}: `}
-            <Reached reach={deputy} />
+            {role.title}: <ContactLine reach={holder} /> {hotline}{' '}
+            {deputy !== undefined && `· ${t.continuity.deputy}: `}
+            <ContactLine reach={deputy} />
           </div>
         ),
       )}
@@ -191,14 +192,16 @@ const statusBadges = {
 } as const;
 
 /** Shows a step's status and any warnings: late, passed to the deputy, or decided differently by several people. */
-export function StepMarks({ step }: { step: CourseStep }) {
+export function StepBadges({ step }: { step: CourseStep }) {
   const t = useText();
   return (
     <>
-      <Mark {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
-      {step.late > 0 && <Mark tone="bad" icon={IconClock} label={t.plans.lateBy(minutesText(step.late))} />}
-      {step.toDeputy && <Mark tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
-      {step.given.length > 1 && <Mark tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}
+      <ToneBadge {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
+      {step.late > 0 && (
+        <ToneBadge tone="bad" icon={IconClock} label={t.plans.lateBy(formatDurationMinutes(step.late))} />
+      )}
+      {step.toDeputy && <ToneBadge tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
+      {step.given.length > 1 && <ToneBadge tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}
     </>
   );
 }

@@ -13,10 +13,10 @@ import { describeError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { useTitles } from '@/records/fields/RefInput';
-import { emptyValue, specOf } from '@/records/fields/spec';
-import { fieldLeftOpen, useSubmission } from '@/records/fields/useSubmission';
+import { emptyValue, resolveFieldSpec } from '@/records/fields/spec';
+import { findUnresolvedField, useSubmission } from '@/records/fields/useSubmission';
 import { useKind } from '@/records/kinds';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { isEmpty } from '@/records/page/groupFields';
 import { useStepDraft } from './useStepDraft';
 
@@ -88,7 +88,7 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
     const offered = choices[name];
     if (field === undefined || offered?.length === 0) return null;
     const spec = {
-      ...specOf(t, meta, 'plan_step', field),
+      ...resolveFieldSpec(t, meta, 'plan_step', field),
       ...(offered && { type: 'choice' as const, choices: offered }),
     };
     return (
@@ -106,7 +106,7 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
     );
   };
   const submission = useSubmission(async () => {
-    const inputToFocus = fieldLeftOpen();
+    const inputToFocus = findUnresolvedField();
     if (inputToFocus === null) await draft.save().then(close, setError);
     else inputToFocus.focus();
   });
@@ -142,7 +142,7 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
         )}
         {error !== null && (
           <div role="alert">
-            <Mark tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.sentence)} wrap />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.errors.said(failure.code, failure.sentence)} wrap />
           </div>
         )}
         <Group gap="xs">

@@ -1,19 +1,19 @@
 import { Group } from '@mantine/core';
 import type { EventView } from '@/bridge/api.gen';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
 /** Lists the actions recorded for an event on all devices, newest first. */
 export function Timeline({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const part = usePart([...(event.timeline ?? [])].reverse(), 30);
+  const part = useShowMore([...(event.timeline ?? [])].reverse(), 30);
   return (
     <Section title={t.plans.timeline}>
       {event.records.length > 1 && (
@@ -30,7 +30,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
         {part.shown.map((line) => (
           <li key={line.id}>
             <time className="num muted" dateTime={line.at}>
-              {clockTime(new Date(line.at), now, language)}
+              {formatClockTime(new Date(line.at), now, language)}
             </time>
             <div className={shared.wide}>
               {line.by?.title} <span className="muted">{t.plans.did[line.what]}</span>{' '}
@@ -45,7 +45,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
           </li>
         ))}
       </ol>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

@@ -1,11 +1,11 @@
 import { IconRoute, IconStairs, IconUrgent } from '@tabler/icons-react';
-import { Ways } from '@/entities/continuity/ContinuityNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ContinuityNav } from '@/entities/continuity/ContinuityNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { EventCourse } from './EventProgress';
-import { PlanCourse } from './PlanOverview';
+import { EventProgress } from './EventProgress';
+import { PlanOverview } from './PlanOverview';
 
-const plans: ShownKind = {
+const plans: KindConfig = {
   kind: 'plan',
   icon: IconRoute,
   one: { en: 'Continuity plan', de: 'Notfallplan' },
@@ -15,15 +15,15 @@ const plans: ShownKind = {
     en: 'A plan says who does what, in which order, when something big fails.',
     de: 'Ein Plan sagt, wer was in welcher Reihenfolge tut, wenn etwas Großes ausfällt.',
   },
-  ...below('/continuity/plans'),
+  ...standardRoutes('/continuity/plans'),
   columns: ['number', 'title', 'status', 'applies_at', 'owner'],
   asks: ['title', 'restores', 'rto_minutes', 'applies_at', 'owner', 'description'],
   shows: ['restores', 'rto_minutes', 'take_up_minutes', 'exercise_months'],
-  head: Ways,
-  foremost: [PlanCourse],
+  head: ContinuityNav,
+  foremost: [PlanOverview],
 };
 
-const steps: ShownKind = {
+const steps: KindConfig = {
   kind: 'plan_step',
   icon: IconStairs,
   one: { en: 'Plan step', de: 'Planschritt' },
@@ -31,10 +31,10 @@ const steps: ShownKind = {
   list: { to: '/continuity/steps' },
   page: '/continuity/steps/$id',
   columns: ['title', 'of_plan', 'step_role', 'step_minutes'],
-  head: Ways,
+  head: ContinuityNav,
 };
 
-const events: ShownKind = {
+const events: KindConfig = {
   kind: 'continuity_event',
   icon: IconUrgent,
   one: { en: 'Continuity event', de: 'Notfallereignis' },
@@ -49,8 +49,8 @@ const events: ShownKind = {
   start: { view: 'all', sort: '-start' },
   shows: ['last_copy'],
   apart: ['description'],
-  head: Ways,
-  foremost: [EventCourse],
+  head: ContinuityNav,
+  foremost: [EventProgress],
 };
 
 export const plan: Feature = {

@@ -9,10 +9,10 @@ import { queries } from '@/bridge/queries';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
-import { usePathOf } from '@/records/kinds';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './problem.module.css';
@@ -20,7 +20,7 @@ import classes from './problem.module.css';
 const knownErrors = { view: 'all', filter: ['known_error:yes'] };
 
 /** The links beside the problem list: to all known errors, open or closed, and to the problem candidates if there are any. */
-export function BesideProblems() {
+export function ProblemListLinks() {
   const t = useText();
   const { data = [] } = useQuery(queries.problemCandidates());
   return (
@@ -65,7 +65,7 @@ function CandidateGroup({ group }: { group: Candidate }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const [busy, setBusy] = useState(false);
   const title = t.problems.group(group.incidents.length, group.service?.title ?? '', group.words.join(' '));
   const createProblem = async () => {
@@ -85,7 +85,7 @@ function CandidateGroup({ group }: { group: Candidate }) {
       <div className={classes.head}>
         <h2>{title}</h2>
         <span className="faint">
-          <Ago at={group.to} />
+          <RelativeTime at={group.to} />
         </span>
         <Button size="compact-sm" loading={busy} onClick={() => void createProblem()}>
           {t.problems.make}
@@ -97,7 +97,7 @@ function CandidateGroup({ group }: { group: Candidate }) {
             <span className="num muted">{numberOf(incident)}</span>
             <RecordLink record={incident} className="ellipsis" />
             {incident.status !== undefined && (
-              <StatusMark
+              <StatusBadge
                 status={incident.status}
                 label={incident.statusLabel ?? incident.status}
                 phase={incident.statusPhase ?? ''}

@@ -1,10 +1,10 @@
 import { IconZoomExclamation } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { BesideProblems, CandidatesScreen } from './Candidates';
-import { Incidents } from './Incidents';
+import { ProblemListLinks, CandidatesScreen } from './Candidates';
+import { IncidentActions } from './IncidentActions';
 
-const problems: ShownKind = {
+const problems: KindConfig = {
   kind: 'problem',
   icon: IconZoomExclamation,
   one: { en: 'Problem', de: 'Problem' },
@@ -14,11 +14,11 @@ const problems: ShownKind = {
     en: 'Several incidents with one cause? Write the cause down once, and all of them are answered together.',
     de: 'Mehrere Störungen mit einer Ursache? Halten Sie die Ursache einmal fest, und alle werden gemeinsam beantwortet.',
   },
-  ...below('/problems'),
+  ...standardRoutes('/problems'),
   inNewMenu: { en: 'What is behind several incidents', de: 'Was hinter mehreren Störungen steckt' },
   columns: ['number', 'title', 'status', 'priority', 'owner', 'service', 'known_error', 'changedAt'],
-  beside: BesideProblems,
-  sections: [Incidents],
+  beside: ProblemListLinks,
+  sections: [IncidentActions],
   imported: true,
 };
 

@@ -1,10 +1,10 @@
 import { IconPackages } from '@tabler/icons-react';
-import { Ways } from '@/entities/change/ChangeNav';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { ChangeNav } from '@/entities/change/ChangeNav';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
-import { Notes } from './Notes';
+import { GenerateReleaseNotes } from './GenerateReleaseNotes';
 
-const releases: ShownKind = {
+const releases: KindConfig = {
   kind: 'release',
   icon: IconPackages,
   one: { en: 'Release', de: 'Release' },
@@ -13,14 +13,14 @@ const releases: ShownKind = {
     en: 'A release takes changes out together, with its checks and notes.',
     de: 'Ein Release rollt Änderungen gemeinsam aus, mit seinen Prüfungen und Hinweisen.',
   },
-  ...below('/releases'),
+  ...standardRoutes('/releases'),
   inNewMenu: { en: 'Changes that go out together', de: 'Änderungen, die zusammen ausgerollt werden' },
   columns: ['number', 'title', 'status', 'owner', 'services', 'start', 'changedAt'],
   asks: ['title', 'owner', 'team', 'description', 'services', 'changes', 'fixes', 'start', 'end'],
   paired: ['start'],
   checklistIn: 'deploy',
-  sections: [Notes],
-  head: Ways,
+  sections: [GenerateReleaseNotes],
+  head: ChangeNav,
   amongOthers: true,
   imported: true,
 };

@@ -3,10 +3,10 @@ import type { CSSProperties, KeyboardEvent } from 'react';
 import type { Report } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { useText } from '@/state/language';
-import { FigureTable } from '@/entities/reports/MetricTable';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { MetricTable } from '@/entities/reports/MetricTable';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import classes from './reports.module.css';
-import { explore } from './ReportsNav';
+import { explorerPath } from './ReportsNav';
 
 export interface ChartProps {
   report: Report;
@@ -29,15 +29,15 @@ function moveFocus(event: KeyboardEvent<HTMLElement>) {
 /** Draws a report as a zero-based bar chart or a table. Each bar is labelled and links to its records. */
 export function Chart({ report, question, table = false, wide = false }: ChartProps) {
   const t = useText();
-  const part = usePart(report.rows, wide ? 20 : 6);
+  const part = useShowMore(report.rows, wide ? 20 : 6);
   const rows = report.ordered ? report.rows : part.shown;
   const more =
     !report.ordered &&
     (wide ? (
-      <MorePart part={part} />
+      <ShowMore part={part} />
     ) : (
       part.all > rows.length && (
-        <Link to={explore} search={question} className={classes.more}>
+        <Link to={explorerPath} search={question} className={classes.more}>
           {t.figures.more(part.all - rows.length)}
         </Link>
       )
@@ -48,7 +48,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
   if (table)
     return (
       <>
-        <FigureTable
+        <MetricTable
           label={`${report.label}, ${report.by}`}
           columns={[
             { label: report.by },
@@ -58,7 +58,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
           rows={rows.map(({ key, label, text, count }) => ({
             key,
             cells: [
-              <Link key={key} to={explore} search={{ ...question, row: key }}>
+              <Link key={key} to={explorerPath} search={{ ...question, row: key }}>
                 {t.common.word(label)}
               </Link>,
               text,
@@ -101,7 +101,7 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
         {rows.map(({ key, label, value, text }, i) => (
           <li key={key}>
             <Link
-              to={explore}
+              to={explorerPath}
               search={{ ...question, row: key }}
               tabIndex={i === 0 ? 0 : -1}
               onKeyDown={moveFocus}

@@ -8,12 +8,12 @@ import { newId } from '@/lib/ids';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
 import { toast, toastError } from '@/state/toasts';
-import { FigureChooser } from './Selectors';
+import { MetricSelector } from './Selectors';
 import classes from './reports.module.css';
 import { Tile } from './Tile';
 
 /** Edits a dashboard's tiles, name and roles. */
-export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string) => void }) {
+export function DashboardEditor({ of, onDone }: { of: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
   const messages = t.figures;
   const meta = useMeta();
@@ -86,7 +86,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
         </Button>
       </Group>
       <Group align="end" gap="sm" mt="sm">
-        <FigureChooser value={newTile} onChange={setNewTile} />
+        <MetricSelector value={newTile} onChange={setNewTile} />
         <Button
           variant="default"
           onClick={() => {

@@ -3,19 +3,19 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { Dashboard } from '@/bridge/api.gen';
 import { reportQueries, reportFileUrl } from '@/bridge/reports';
-import { wordOf, wordsOf } from '@/lib/search';
+import { firstParam, allParams } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import { Dialog } from '@/ui/Dialog';
 import type { ScreenProps } from '@/records/feature';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 import { Empty, Loaded } from '@/ui/states';
-import { Arranging } from './DashboardEditor';
-import { PeriodChooser, ScopeChooser, scopes, TableSwitch } from './Selectors';
+import { DashboardEditor } from './DashboardEditor';
+import { PeriodSelector, ScopeSelector, scopes, TableSwitch } from './Selectors';
 import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
 import { Tile } from './Tile';
-import { Ways } from './ReportsNav';
+import { ReportsNav } from './ReportsNav';
 
 export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
@@ -26,11 +26,11 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const all = query.data?.dashboards ?? [];
   const dashboard = all.find(({ key }) => key === search['board']) ?? all[0];
   const time = {
-    period: wordOf(search['period']) || (dashboard?.period ?? ''),
-    from: wordOf(search['from']),
-    to: wordOf(search['to']),
+    period: firstParam(search['period']) || (dashboard?.period ?? ''),
+    from: firstParam(search['from']),
+    to: firstParam(search['to']),
   };
-  const where = wordsOf(search['where']);
+  const where = allParams(search['where']);
   const set = (change: object) => {
     setSearch({ ...search, ...change });
   };
@@ -41,7 +41,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
       <Button
         variant="default"
         onClick={() =>
-          void savePaper(
+          void savePdf(
             t,
             title,
             reportFileUrl(withSupportedOptions({ figure: 'service', ...time, where }), {
@@ -73,13 +73,13 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
     </>
   );
   return (
-    <AreaPage title={t.figures.title} ways={<Ways />} actions={actions}>
+    <AreaPage title={t.figures.title} ways={<ReportsNav />} actions={actions}>
       <Loaded query={query}>
         {() =>
           dashboard === undefined ? (
             <Empty title={t.figures.noDashboard} />
           ) : editing ? (
-            <Arranging
+            <DashboardEditor
               of={{ ...dashboard, period: time.period }}
               onDone={(board) => {
                 setEditing(false);
@@ -105,9 +105,9 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
                     set({ board: event.currentTarget.value });
                   }}
                 />
-                <PeriodChooser value={time} onChange={set} />
+                <PeriodSelector value={time} onChange={set} />
                 {scopes.map((kind) => (
-                  <ScopeChooser
+                  <ScopeSelector
                     key={kind}
                     kind={kind}
                     value={where}

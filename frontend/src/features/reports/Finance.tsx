@@ -1,29 +1,29 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { reportQueries } from '@/bridge/reports';
-import { amountText } from '@/lib/money';
+import { formatAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
 import type { SectionProps } from '@/records/feature';
-import { FigureTable } from '@/entities/reports/MetricTable';
-import { Light } from '@/entities/reports/StatusLight';
+import { MetricTable } from '@/entities/reports/MetricTable';
+import { StatusLight } from '@/entities/reports/StatusLight';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
 import classes from './reports.module.css';
 import { Tile } from './Tile';
-import { explore, Ways } from './ReportsNav';
+import { explorerPath, ReportsNav } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
 
 const amounts = ['amount', 'due', 'actual', 'paid', 'forecast'] as const;
 
-export function MoneyScreen() {
+export function FinanceScreen() {
   const t = useText();
   return (
     <AreaPage
       title={t.figures.money}
-      ways={<Ways />}
+      ways={<ReportsNav />}
       actions={
         <>
           <ListButton of="exchange_rate" />
@@ -59,7 +59,7 @@ export function Budgets({ record }: Partial<SectionProps>) {
             <p className="muted">{messages.noBudgets}</p>
           ) : (
             <>
-              <FigureTable
+              <MetricTable
                 label={messages.spending.forecast}
                 columns={[
                   { label: t.fields.title },
@@ -79,11 +79,11 @@ export function Budgets({ record }: Partial<SectionProps>) {
                       </div>,
                       ...amounts.map((column) =>
                         column !== 'actual' ? (
-                          amountText(line[column], language)
+                          formatAmount(line[column], language)
                         ) : (
                           <Link
                             key={column}
-                            to={explore}
+                            to={explorerPath}
                             search={{
                               figure: 'cost',
                               by: 'category',
@@ -92,18 +92,18 @@ export function Budgets({ record }: Partial<SectionProps>) {
                               where: `service=${line.service?.id ?? ''}`,
                             }}
                           >
-                            {amountText(line.actual, language)}
+                            {formatAmount(line.actual, language)}
                           </Link>
                         ),
                       ),
                       line.forecast > line.amount ? (
-                        <Light
+                        <StatusLight
                           key="status"
                           is="red"
-                          label={messages.over(amountText(line.forecast - line.amount, language))}
+                          label={messages.over(formatAmount(line.forecast - line.amount, language))}
                         />
                       ) : (
-                        <Light key="status" is="green" label={messages.within} />
+                        <StatusLight key="status" is="green" label={messages.within} />
                       ),
                     ],
                   }))}

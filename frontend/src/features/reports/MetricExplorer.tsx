@@ -7,32 +7,32 @@ import type { Report } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { reportQueries } from '@/bridge/reports';
 import { newId } from '@/lib/ids';
-import { wordOf, wordsOf } from '@/lib/search';
-import { exactTime } from '@/lib/time';
+import { firstParam, allParams } from '@/lib/search';
+import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import type { ScreenProps } from '@/records/feature';
-import { FigureTable } from '@/entities/reports/MetricTable';
-import { mayCreate, useKind, usePathOf } from '@/records/kinds';
+import { MetricTable } from '@/entities/reports/MetricTable';
+import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { FigureChooser, FileButtons, PeriodChooser, scopeIn, scopes, TableSwitch } from './Selectors';
+import { MetricSelector, ReportExportButtons, PeriodSelector, findScopeId, scopes, TableSwitch } from './Selectors';
 import { withSupportedOptions } from './options';
-import { Shown } from './Tile';
-import { Ways } from './ReportsNav';
+import { ReportView } from './Tile';
+import { ReportsNav } from './ReportsNav';
 import classes from './reports.module.css';
 
 const pageSize = 50;
 
 /** Shows one metric with its definition and the records from which it is computed. */
-export function ExploreScreen({ search, setSearch }: ScreenProps) {
+export function MetricExplorer({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const messages = t.figures;
   const [table, setTable] = useState(false);
-  const param = (name: string) => wordOf(search[name]);
+  const param = (name: string) => firstParam(search[name]);
   const chosen = {
     figure: param('figure') || 'created',
     by: param('figure') === '' ? 'time' : param('by'),
@@ -40,7 +40,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
     from: param('from'),
     to: param('to'),
     statistic: param('statistic'),
-    where: wordsOf(search['where']),
+    where: allParams(search['where']),
     row: param('row'),
   };
   const metrics = useQuery(reportQueries.all(language));
@@ -60,18 +60,18 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
   return (
     <AreaPage
       title={messages.explore}
-      ways={<Ways />}
+      ways={<ReportsNav />}
       actions={
         <>
           <TableSwitch value={table} onChange={setTable} />
-          <FileButtons question={reportQuery} title={title} />
+          <ReportExportButtons question={reportQuery} title={title} />
           <SaveReportButton question={reportQuery} title={title} />
         </>
       }
     >
       <Group align="end" gap="sm" mb="sm">
-        <FigureChooser value={reportQuery} onChange={set} />
-        {metric?.periodic !== false && <PeriodChooser value={reportQuery} onChange={set} />}
+        <MetricSelector value={reportQuery} onChange={set} />
+        {metric?.periodic !== false && <PeriodSelector value={reportQuery} onChange={set} />}
         {reportQuery.where.map((filter, i) => (
           <Button
             key={filter}
@@ -88,7 +88,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
       <Loaded query={query}>
         {(report) => (
           <div>
-            <Shown report={report} question={reportQuery} table={table} note={report.period} wide />
+            <ReportView report={report} question={reportQuery} table={table} note={report.period} wide />
             <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
             <Section
               title={messages.records}
@@ -156,7 +156,7 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
   const language = useLanguage();
   if (records.length === 0) return null;
   return (
-    <FigureTable
+    <MetricTable
       label={period}
       columns={[
         { label: t.fields.number },
@@ -171,7 +171,7 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
           numberOf(record),
           <RecordLink key={i} record={record} />,
           t.common.word(record.statusLabel ?? ''),
-          exactTime(new Date(at), language),
+          formatDateTime(new Date(at), language),
           text || '1',
         ],
       }))}
@@ -189,7 +189,7 @@ function SaveReportButton({
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const fields = {
     title,
     figure,
@@ -197,8 +197,8 @@ function SaveReportButton({
     figure_by: by || null,
     figure_period: period,
     statistic: statistic || null,
-    figure_where: where.filter((filter) => scopes.every((kind) => scopeIn([filter], kind) === undefined)),
-    ...Object.fromEntries(scopes.map((kind) => [kind, scopeIn(where, kind) ?? null])),
+    figure_where: where.filter((filter) => scopes.every((kind) => findScopeId([filter], kind) === undefined)),
+    ...Object.fromEntries(scopes.map((kind) => [kind, findScopeId(where, kind) ?? null])),
   };
   const createReport = useMutation({
     mutationFn: () => api.create('report', { id: newId(), fields }),

@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query';
 import { reportQueries } from '@/bridge/reports';
 import { useLanguage, useText } from '@/state/language';
 import { AreaPage } from '@/ui/area';
-import { FigureTable } from '@/entities/reports/MetricTable';
-import { Light } from '@/entities/reports/StatusLight';
+import { MetricTable } from '@/entities/reports/MetricTable';
+import { StatusLight } from '@/entities/reports/StatusLight';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
 import classes from './reports.module.css';
-import { Ways } from './ReportsNav';
+import { ReportsNav } from './ReportsNav';
 
 /** Shows the service portfolio by stage, and each team's capacity against the effort of live and planned services. */
 export function PortfolioScreen() {
@@ -20,13 +20,13 @@ export function PortfolioScreen() {
   const fact = (name: string, value: string) => value !== '' && `${name}: ${t.common.word(value)}`;
   const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), messages.free];
   return (
-    <AreaPage title={messages.portfolio} ways={<Ways />} actions={<NewButton of="service" />}>
+    <AreaPage title={messages.portfolio} ways={<ReportsNav />} actions={<NewButton of="service" />}>
       <Loaded query={query}>
         {({ stages, teams }) => (
           <>
             <Section title={messages.capacity} hint={messages.capacityHint}>
               {teams.length > 0 && (
-                <FigureTable
+                <MetricTable
                   label={t.fields.capacity_hours}
                   columns={[{ label: t.fields.team }, ...headings.map((label) => ({ label, figure: true as const }))]}
                   rows={teams.map(({ team, capacity, live, pipeline }) => ({
@@ -36,7 +36,7 @@ export function PortfolioScreen() {
                       capacity,
                       live,
                       pipeline,
-                      <Light
+                      <StatusLight
                         key="free"
                         is={capacity < live + pipeline ? 'red' : 'green'}
                         label={String(capacity - live - pipeline)}

@@ -1,10 +1,10 @@
 import { useLanguage, useText } from '@/state/language';
-import { AreaWays } from '@/ui/area';
+import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
-export const explore = '/figures/explore';
+export const explorerPath = '/figures/explore';
 
-export function Ways() {
+export function ReportsNav() {
   const t = useText();
   const language = useLanguage();
   const kinds = [
@@ -15,11 +15,11 @@ export function Ways() {
     useKind('service_review'),
   ];
   return (
-    <AreaWays
+    <AreaNav
       label={t.figures.title}
       ways={[
         { to: '/figures', label: t.figures.dashboards },
-        { to: explore, label: t.figures.explore },
+        { to: explorerPath, label: t.figures.explore },
         ...kinds.map(({ list, many }) => ({ to: list.to, label: many[language] })),
         { to: '/figures/money', label: t.figures.money },
         { to: '/figures/portfolio', label: t.figures.portfolio },

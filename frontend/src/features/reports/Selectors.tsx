@@ -7,7 +7,7 @@ import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { savePaper } from '@/records/pdf/savePdf';
+import { savePdf } from '@/records/pdf/savePdf';
 import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
 
@@ -16,7 +16,7 @@ interface SelectorProps<T> {
   onChange: (value: T) => void;
 }
 
-export function PeriodChooser({
+export function PeriodSelector({
   value: { period = '', from = '', to = '' },
   onChange,
 }: SelectorProps<Pick<ReportQuery, 'period' | 'from' | 'to'>>) {
@@ -54,7 +54,7 @@ export function PeriodChooser({
   );
 }
 
-export function FigureChooser({
+export function MetricSelector({
   value: { figure, by = '' },
   onChange,
 }: SelectorProps<Pick<ReportQuery, 'figure' | 'by'>>) {
@@ -91,16 +91,16 @@ export function FigureChooser({
 export const scopes = ['service', 'team', 'customer'] as const;
 
 /** Returns the record id to which the filters restrict the given kind, if any. */
-export const scopeIn = (where: readonly string[], kind: string): string | undefined =>
+export const findScopeId = (where: readonly string[], kind: string): string | undefined =>
   where.find((filter) => new RegExp(`^${kind}=[0-9a-f-]{36}$`).test(filter))?.slice(kind.length + 1);
 
-export function ScopeChooser({
+export function ScopeSelector({
   kind,
   value: where,
   onChange,
 }: SelectorProps<string[]> & { kind: (typeof scopes)[number] }) {
   const t = useText();
-  const id = scopeIn(where, kind);
+  const id = findScopeId(where, kind);
   const title = useQuery({ ...queries.basicRecord(id ?? ''), enabled: id !== undefined }).data?.title;
   return (
     <div className={classes.filter}>
@@ -146,7 +146,7 @@ export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
   );
 }
 
-export function FileButtons({ question, title }: { question: ReportQuery; title: string }) {
+export function ReportExportButtons({ question, title }: { question: ReportQuery; title: string }) {
   const t = useText();
   const language = useLanguage();
   const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
@@ -157,7 +157,7 @@ export function FileButtons({ question, title }: { question: ReportQuery; title:
         <Button
           key={format}
           variant="default"
-          onClick={() => void savePaper(t, title, reportFileUrl(reportQuery, { language, format, title }), format)}
+          onClick={() => void savePdf(t, title, reportFileUrl(reportQuery, { language, format, title }), format)}
         >
           {format.toUpperCase()}
         </Button>

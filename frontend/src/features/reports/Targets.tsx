@@ -9,17 +9,17 @@ import { toastError } from '@/state/toasts';
 import { AreaPage } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
-import { Light } from '@/entities/reports/StatusLight';
+import { StatusLight } from '@/entities/reports/StatusLight';
 import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { NewButton } from '@/records/page/NewButton';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Empty, Loaded } from '@/ui/states';
-import { FileButtons, scopeIn, scopes } from './Selectors';
+import { ReportExportButtons, findScopeId, scopes } from './Selectors';
 import classes from './reports.module.css';
 import { Tile } from './Tile';
-import { explore, Ways } from './ReportsNav';
+import { explorerPath, ReportsNav } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
 
 const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQuery => ({
@@ -33,8 +33,8 @@ const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQ
 function TargetStatus({ of: { reached, mistake } }: { of: Gauge }) {
   const messages = useText().figures;
   if (mistake !== undefined) return <span role="alert">{mistake}</span>;
-  if (reached === undefined) return <Light is="none" label={messages.unknown} />;
-  return <Light is={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
+  if (reached === undefined) return <StatusLight is="none" label={messages.unknown} />;
+  return <StatusLight is={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
 }
 
 function TargetList({ targets }: { targets: readonly Gauge[] }) {
@@ -53,7 +53,7 @@ function TargetList({ targets }: { targets: readonly Gauge[] }) {
             {t.fields.target}: {gauge.target || '–'}
           </span>
           {gauge.report !== undefined && (
-            <Link to={explore} search={toReportQuery(gauge)}>
+            <Link to={explorerPath} search={toReportQuery(gauge)}>
               {gauge.report.text}
             </Link>
           )}
@@ -72,7 +72,7 @@ export function TargetsScreen() {
   return (
     <AreaPage
       title={kind.many[language]}
-      ways={<Ways />}
+      ways={<ReportsNav />}
       actions={
         <>
           <ListButton of="measurement" />
@@ -94,7 +94,7 @@ export function TargetsScreen() {
 }
 
 /** Shows the metric that a target, an improvement or a saved report refers to. */
-export function Measured({ record }: SectionProps) {
+export function RecordMetric({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const gauge = useQuery(reportQueries.gauge(record.id, language)).data;
@@ -122,7 +122,7 @@ export function Measured({ record }: SectionProps) {
           </>
         )}
         {isReport && (
-          <FileButtons
+          <ReportExportButtons
             question={{
               ...toReportQuery(gauge),
               figure: gauge.figure || 'service',
@@ -147,7 +147,7 @@ export function Measured({ record }: SectionProps) {
 }
 
 /** Shows SLA compliance, satisfaction and targets for the scope of a customer or a service review. */
-export function Agreed({ record }: SectionProps) {
+export function ServicePerformance({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const [target, review] = [useKind('service_target'), useKind('service_review')];
@@ -158,7 +158,7 @@ export function Agreed({ record }: SectionProps) {
   const targets = (useQuery(reportQueries.targets(language)).data?.targets ?? []).filter((gauge) =>
     where.every((filter) => gauge.where.includes(filter)),
   );
-  const customer = scopeIn(where, 'customer');
+  const customer = findScopeId(where, 'customer');
   return (
     <Section title={t.figures.title} hint={t.common.word('Last 90 days')}>
       <div className={classes.tiles}>
@@ -168,7 +168,10 @@ export function Agreed({ record }: SectionProps) {
       <TargetList targets={targets} />
       <Group mt="sm">
         {t.figures.lastMonth}{' '}
-        <FileButtons question={{ figure: 'service', period: 'last_month', where }} title={t.figures.serviceReport} />
+        <ReportExportButtons
+          question={{ figure: 'service', period: 'last_month', where }}
+          title={t.figures.serviceReport}
+        />
         <NewButton of={target.kind} />
         {customer !== undefined && (
           <Link to={review.list.to} search={{ view: 'all', filter: `customer:${customer}` }}>

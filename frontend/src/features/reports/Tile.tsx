@@ -8,10 +8,10 @@ import { describeError } from '@/state/toasts';
 import { Chart, type ChartProps } from './Chart';
 import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
-import { explore } from './ReportsNav';
+import { explorerPath } from './ReportsNav';
 
 /** Shows a computed report: its total, the trend against the previous period, and its chart. */
-export function Shown({ note, ...chart }: ChartProps & { note?: string }) {
+export function ReportView({ note, ...chart }: ChartProps & { note?: string }) {
   const t = useText();
   const { report, question } = chart;
   const { label, by, total, before, better } = report;
@@ -27,7 +27,7 @@ export function Shown({ note, ...chart }: ChartProps & { note?: string }) {
       </h2>
       <Group gap="0 12px" align="baseline">
         <Link
-          to={explore}
+          to={explorerPath}
           search={{ ...question, row: '' }}
           className={`num ${classes.total ?? ''}`}
           aria-label={`${label}: ${report.text}`}
@@ -72,7 +72,7 @@ export function Tile({
       </div>
     );
   return (
-    <Shown
+    <ReportView
       report={data}
       question={reportQuery}
       table={table}

@@ -10,31 +10,31 @@ import {
   IconTarget,
   IconTrendingUp,
 } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
-import { Proposed } from '@/entities/reports/SuggestedRecords';
+import { SuggestedRecords } from '@/entities/reports/SuggestedRecords';
 import { recordScreens } from '@/records/page/screens';
 import { DashboardsScreen } from './Dashboards';
-import { ExploreScreen } from './MetricExplorer';
-import { Budgets, MoneyScreen } from './Finance';
+import { MetricExplorer } from './MetricExplorer';
+import { Budgets, FinanceScreen } from './Finance';
 import { PortfolioScreen } from './Portfolio';
-import { Agreed, Measured, TargetsScreen } from './Targets';
-import { explore, Ways } from './ReportsNav';
+import { ServicePerformance, RecordMetric, TargetsScreen } from './Targets';
+import { explorerPath, ReportsNav } from './ReportsNav';
 
-const targets: ShownKind = {
+const targets: KindConfig = {
   kind: 'service_target',
   icon: IconTarget,
   one: { en: 'Target', de: 'Ziel' },
   many: { en: 'Targets', de: 'Ziele' },
   newOne: { en: 'New target', de: 'Neues Ziel' },
-  ...below('/figures/targets'),
+  ...standardRoutes('/figures/targets'),
   asks: ['title', 'figure', 'target', 'figure_period', 'service', 'customer', 'team'],
   initial: { figure: 'sla', target: '95 %', figure_period: '30d' },
   shows: ['target'],
-  foremost: [Measured],
+  foremost: [RecordMetric],
 };
 
-const reports: ShownKind = {
+const reports: KindConfig = {
   kind: 'report',
   icon: IconReport,
   one: { en: 'Report', de: 'Bericht' },
@@ -44,17 +44,17 @@ const reports: ShownKind = {
     en: 'A report keeps a figure, or the whole service report, and can make and mail it every week or month.',
     de: 'Ein Bericht hält eine Kennzahl oder den ganzen Servicebericht bereit und kann ihn jede Woche oder jeden Monat erstellen und mailen.',
   },
-  ...below('/figures/reports'),
+  ...standardRoutes('/figures/reports'),
   asks: ['title', 'figure', 'figure_period', 'service', 'customer', 'report_schedule', 'watchers', 'language'],
   initial: { figure_period: 'last_month' },
   columns: ['title', 'figure', 'figure_period', 'report_schedule'],
   filters: ['service', 'customer'],
   shows: ['report_schedule', 'watchers'],
-  head: Ways,
-  foremost: [Measured],
+  head: ReportsNav,
+  foremost: [RecordMetric],
 };
 
-const improvements: ShownKind = {
+const improvements: KindConfig = {
   kind: 'improvement',
   icon: IconTrendingUp,
   one: { en: 'Improvement', de: 'Verbesserung' },
@@ -64,21 +64,21 @@ const improvements: ShownKind = {
     en: 'An improvement names a figure, where it stands and where it is to go. It is closed with what was measured.',
     de: 'Eine Verbesserung nennt eine Kennzahl, ihren Stand und ihr Ziel. Geschlossen wird sie mit dem gemessenen Ergebnis.',
   },
-  ...below('/figures/improvements'),
+  ...standardRoutes('/figures/improvements'),
   asks: ['title', 'description', 'figure', 'target', 'service', 'owner', 'review_on'],
   columns: ['number', 'title', 'status', 'figure', 'target', 'measured_result', 'owner'],
   filters: ['owner', 'service'],
   shows: ['figure', 'figure_period', 'baseline', 'target', 'measured_result'],
   head: () => (
     <>
-      <Ways />
-      <Proposed kind="improvement" route="/improvements/proposals" />
+      <ReportsNav />
+      <SuggestedRecords kind="improvement" route="/improvements/proposals" />
     </>
   ),
-  foremost: [Measured],
+  foremost: [RecordMetric],
 };
 
-const customers: ShownKind = {
+const customers: KindConfig = {
   kind: 'customer',
   icon: IconHeartHandshake,
   one: { en: 'Customer', de: 'Kunde' },
@@ -88,17 +88,17 @@ const customers: ShownKind = {
     en: 'A customer is a department or a company that uses your services. Tickets belong to it by their callers.',
     de: 'Ein Kunde ist eine Abteilung oder Firma, die Ihre Services nutzt. Tickets gehören über die Meldenden zu ihm.',
   },
-  ...below('/figures/customers'),
+  ...standardRoutes('/figures/customers'),
   asks: ['title', 'services', 'charged_from', 'customer_contacts', 'members', 'customer_groups', 'owner'],
   columns: ['title', 'services', 'owner', 'review_on'],
-  head: Ways,
-  foremost: [Agreed],
+  head: ReportsNav,
+  foremost: [ServicePerformance],
   sections: [BillingHistory],
   shows: ['charged_from'],
   apart: ['billing_history'],
 };
 
-const reviews: ShownKind = {
+const reviews: KindConfig = {
   kind: 'service_review',
   icon: IconMessages,
   one: { en: 'Service review', de: 'Service-Review' },
@@ -108,15 +108,15 @@ const reviews: ShownKind = {
     en: 'In a review you go through the figures with a customer. Its owner is reminded, and it ends with minutes.',
     de: 'In einem Review gehen Sie mit einem Kunden die Kennzahlen durch. Wer es verantwortet, wird erinnert; es endet mit einem Protokoll.',
   },
-  ...below('/figures/reviews'),
+  ...standardRoutes('/figures/reviews'),
   asks: ['title', 'customer', 'service', 'owner', 'review_on'],
   columns: ['title', 'status', 'customer', 'service', 'review_on'],
   shows: ['review_minutes'],
-  head: Ways,
-  sections: [Agreed],
+  head: ReportsNav,
+  sections: [ServicePerformance],
 };
 
-const budgets: ShownKind = {
+const budgets: KindConfig = {
   kind: 'budget',
   icon: IconCoins,
   one: { en: 'Budget', de: 'Budget' },
@@ -126,18 +126,18 @@ const budgets: ShownKind = {
     en: 'A budget says what a service may cost, and how its customers are charged.',
     de: 'Ein Budget sagt, was ein Service kosten darf und wie er seinen Kunden verrechnet wird.',
   },
-  ...below('/figures/budgets'),
+  ...standardRoutes('/figures/budgets'),
   asks: ['title', 'service', 'amount', 'valid_from', 'for_months', 'hourly_rate', 'charged_by'],
   initial: { for_months: 12, charged_by: 'equally' },
   columns: ['title', 'service', 'amount', 'valid_from', 'for_months'],
-  head: Ways,
+  head: ReportsNav,
   foremost: [Budgets],
   sections: [BillingHistory],
   apart: ['billing_history'],
   imported: true,
 };
 
-const expenses: ShownKind = {
+const expenses: KindConfig = {
   kind: 'expense',
   icon: IconReceipt,
   one: { en: 'Expense', de: 'Ausgabe' },
@@ -147,14 +147,14 @@ const expenses: ShownKind = {
     en: 'What a service costs beside contracts, licences and visits. A credit is an amount below zero.',
     de: 'Was ein Service neben Verträgen, Lizenzen und Einsätzen kostet. Eine Gutschrift ist ein Betrag unter null.',
   },
-  ...below('/figures/expenses'),
+  ...standardRoutes('/figures/expenses'),
   asks: ['title', 'service', 'amount', 'currency', 'paid_on', 'for_months'],
   columns: ['title', 'service', 'amount', 'currency', 'paid_on'],
-  head: Ways,
+  head: ReportsNav,
   imported: true,
 };
 
-const rates: ShownKind = {
+const rates: KindConfig = {
   kind: 'exchange_rate',
   icon: IconArrowsExchange,
   one: { en: 'Exchange rate', de: 'Wechselkurs' },
@@ -164,13 +164,13 @@ const rates: ShownKind = {
     en: 'A payment in another currency is changed at the last rate before its day, such as USD at 0.92.',
     de: 'Eine Zahlung in fremder Währung wird zum letzten Kurs vor ihrem Tag umgerechnet, etwa USD zu 0,92.',
   },
-  ...below('/figures/rates'),
+  ...standardRoutes('/figures/rates'),
   asks: ['currency', 'unit_worth', 'valid_from'],
   columns: ['title', 'unit_worth', 'valid_from'],
-  head: Ways,
+  head: ReportsNav,
 };
 
-const measurements: ShownKind = {
+const measurements: KindConfig = {
   kind: 'measurement',
   icon: IconGauge,
   one: { en: 'Measurement', de: 'Messwert' },
@@ -180,23 +180,23 @@ const measurements: ShownKind = {
     en: 'Response times of services. Checks note one each day; a series of another tool is imported as a table.',
     de: 'Antwortzeiten von Services. Prüfungen notieren täglich eine; Reihen anderer Werkzeuge werden als Tabelle importiert.',
   },
-  ...below('/figures/measurements'),
+  ...standardRoutes('/figures/measurements'),
   asks: ['title', 'service', 'measured_at', 'milliseconds'],
   columns: ['title', 'service', 'measured_at', 'milliseconds'],
-  head: Ways,
+  head: ReportsNav,
   imported: true,
 };
 
 const listedKinds = [reports, improvements, customers, reviews, budgets, expenses, rates, measurements];
 
-export const figure: Feature = {
+export const reporting: Feature = {
   kinds: [targets, ...listedKinds],
   places: [{ to: '/figures', label: { en: 'Figures', de: 'Kennzahlen' }, icon: IconChartBar, key: 'z' }],
   innerPlaces: [targets, ...listedKinds].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
   screens: [
     { path: '/figures', show: DashboardsScreen },
-    { path: explore, show: ExploreScreen },
-    { path: '/figures/money', show: MoneyScreen },
+    { path: explorerPath, show: MetricExplorer },
+    { path: '/figures/money', show: FinanceScreen },
     { path: '/figures/portfolio', show: PortfolioScreen },
     ...recordScreens(targets, { list: TargetsScreen }),
     ...listedKinds.flatMap((kind) => recordScreens(kind)),

@@ -5,7 +5,7 @@ import type { FilePolicy as Policy } from '@/bridge/api.gen';
 import type { FileRetention } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { fileSize } from '@/lib/fileSize';
+import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Section } from '@/ui/page';
@@ -92,7 +92,7 @@ function FilePolicyForm({ policy }: { policy: Policy }) {
           )}
         </>
       )}
-      <p className="muted num">{t.attachments.figures(here, files, fileSize(bytes, language))}</p>
+      <p className="muted num">{t.attachments.figures(here, files, formatFileSize(bytes, language))}</p>
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { Wishes } from '@/bridge/api.gen';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 
 const channels = ['window', 'system', 'mail'] as const;
@@ -42,7 +42,7 @@ export function Notifications() {
   );
   return (
     <Section title={messages.title} hint={messages.hint}>
-      <FigureTable
+      <MetricTable
         label={messages.occasion}
         columns={[{ label: messages.occasion }, ...channels.map((channel) => ({ label: messages.ways[channel] }))]}
         rows={eventTypes.map((eventType) => ({

@@ -9,7 +9,7 @@ import { useText } from '@/state/language';
 import { usePrefs, useSavePrefs } from '@/state/prefs';
 import { activeShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Page, Section } from '@/ui/page';
 import { ErrorState } from '@/ui/states';
 import { Diagnostics } from './Diagnostics';
@@ -196,9 +196,9 @@ function HealthCheck() {
               {checks.map((result, i) => (
                 <li key={`${result.name}-${String(i)}`}>
                   {result.ok ? (
-                    <Mark tone="good" icon={IconCircleCheck} label={t.settings.fine} />
+                    <ToneBadge tone="good" icon={IconCircleCheck} label={t.settings.fine} />
                   ) : (
-                    <Mark tone="bad" icon={IconAlertTriangle} label={t.settings.trouble} />
+                    <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.settings.trouble} />
                   )}{' '}
                   <span>{t.errors.said(result.name, result.sentence)}</span>
                 </li>

@@ -4,15 +4,15 @@ import { type SubmitEvent, useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
 import { setWindowTitle } from '@/bridge/window';
-import { followingCode, siteCode } from '@/lib/siteCode';
+import { updateSuggestedCode, siteCodePattern } from '@/lib/siteCode';
 import { browserZone, zoneNames } from '@/lib/zone';
 import { useDraft } from '@/state/drafts';
 import { useLanguage, useText } from '@/state/language';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { fieldLeftOpen } from '@/records/fields/useSubmission';
-import { Encryption, useLock } from './Passphrase';
+import { findUnresolvedField } from '@/records/fields/useSubmission';
+import { EncryptionOptions, useUnlockMethod } from './Passphrase';
 import classes from './setup.module.css';
-import { StepProblem, useStep } from './steps';
+import { SetupError, useSetupRequest } from './setupRequest';
 import { tourStep } from '@/state/tour';
 
 type SetupMode = 'choose' | 'start' | 'join';
@@ -160,26 +160,26 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
     isStartDraft,
   );
   const [submitted, setSubmitted] = useState(false);
-  const { busy, problem, run } = useStep((setup) => {
+  const { busy, problem, run } = useSetupRequest((setup) => {
     discardDraft();
     if (form.sample) tourStep.set(0);
     onReady(setup);
   });
-  const lock = useLock(form.encrypt, problem);
+  const lock = useUnlockMethod(form.encrypt, problem);
   const zone = form.zone ?? detectedZone;
   const requiredError = (text: string) => (submitted && text.trim() === '' ? t.setup.nameMissing : undefined);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
     const passphraseOk = lock.check();
-    const inputToFocus = fieldLeftOpen();
+    const inputToFocus = findUnresolvedField();
     inputToFocus?.focus();
     if (
       !passphraseOk ||
       inputToFocus !== null ||
       form.name.trim() === '' ||
       form.person.trim() === '' ||
-      !siteCode.test(form.code)
+      !siteCodePattern.test(form.code)
     )
       return;
     const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
@@ -205,7 +205,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         value={form.name}
         onChange={(e) => {
           const name = e.currentTarget.value;
-          setForm({ ...form, name, code: followingCode(form.code, form.name, name) });
+          setForm({ ...form, name, code: updateSuggestedCode(form.code, form.name, name) });
         }}
         error={requiredError(form.name)}
         autoFocus
@@ -225,7 +225,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         onChange={(e) => {
           setForm({ ...form, code: e.currentTarget.value.toUpperCase() });
         }}
-        error={submitted && !siteCode.test(form.code) ? t.setup.siteCodeBad : undefined}
+        error={submitted && !siteCodePattern.test(form.code) ? t.setup.siteCodeBad : undefined}
       />
       <TextInput
         size="sm"
@@ -272,14 +272,14 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
           setForm({ ...form, sample: e.currentTarget.checked });
         }}
       />
-      <Encryption
+      <EncryptionOptions
         encrypt={form.encrypt}
         setEncrypt={(encrypt) => {
           setForm({ ...form, encrypt });
         }}
         lock={lock}
       />
-      <StepProblem problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
+      <SetupError problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
       <div className={classes.actions}>
         <Button type="submit" size="sm" loading={busy}>
           {busy ? t.setup.starting : t.setup.start}
@@ -326,11 +326,11 @@ function JoinForm({ onReady, back }: FormProps) {
   );
   const [submitted, setSubmitted] = useState(false);
   const [someoneNew, setSomeoneNew] = useState(false);
-  const { busy, problem, run, forget } = useStep((setup) => {
+  const { busy, problem, run, forget } = useSetupRequest((setup) => {
     discardDraft();
     onReady(setup);
   });
-  const lock = useLock(form.encrypt, problem);
+  const lock = useUnlockMethod(form.encrypt, problem);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
@@ -389,14 +389,14 @@ function JoinForm({ onReady, back }: FormProps) {
           setForm({ ...form, device: e.currentTarget.value });
         }}
       />
-      <Encryption
+      <EncryptionOptions
         encrypt={form.encrypt}
         setEncrypt={(encrypt) => {
           setForm({ ...form, encrypt });
         }}
         lock={lock}
       />
-      <StepProblem problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
+      <SetupError problem={problem} instead={{ keyring_missing: t.setup.noKeyring }} />
       {(someoneNew || problem?.code === 'person_known') && (
         <Checkbox
           label={t.setup.someoneNew}

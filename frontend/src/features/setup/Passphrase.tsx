@@ -1,7 +1,7 @@
 import { Checkbox, PasswordInput } from '@mantine/core';
 import { useState } from 'react';
 import { useText } from '@/state/language';
-import type { Problem } from './steps';
+import type { Problem } from './setupRequest';
 
 /** The backend rejects shorter passphrases. */
 const minPassphraseLength = 12;
@@ -67,7 +67,7 @@ export function PassphraseFields({
 }
 
 /** How encrypted data is normally unlocked: by the keyring, or by a passphrase if there is no keyring or the user prefers one. */
-export interface Lock {
+export interface UnlockMethod {
   passphrase: NewPassphrase;
   own: boolean;
   setOwn: (own: boolean) => void;
@@ -78,7 +78,7 @@ export interface Lock {
   given: { passphrase?: string };
 }
 
-export function useLock(encrypt: boolean, problem: Problem | null): Lock {
+export function useUnlockMethod(encrypt: boolean, problem: Problem | null): UnlockMethod {
   const passphrase = useNewPassphrase();
   const [own, setOwn] = useState(false);
   const [tried, setTried] = useState(false);
@@ -103,14 +103,14 @@ export function useLock(encrypt: boolean, problem: Problem | null): Lock {
 }
 
 /** Lets the user choose whether the data is encrypted and how it is unlocked. */
-export function Encryption({
+export function EncryptionOptions({
   encrypt,
   setEncrypt,
   lock,
 }: {
   encrypt: boolean;
   setEncrypt: (encrypt: boolean) => void;
-  lock: Lock;
+  lock: UnlockMethod;
 }) {
   const t = useText();
   return (

@@ -14,7 +14,7 @@ import classes from './setup.module.css';
  * Shows the recovery secrets that the user must write down. The backend keeps them until the user confirms, so this screen returns after a
  * reload and blocks the rest of the application until then.
  */
-export function WriteDown({ onReady }: { onReady: () => void }) {
+export function RecoverySecrets({ onReady }: { onReady: () => void }) {
   const { data, error, refetch } = useQuery(queries.secrets());
   const [busy, setBusy] = useState(false);
   const confirmSaved = () => {

@@ -7,7 +7,7 @@ import { setWindowTitle } from '@/bridge/window';
 import { useText } from '@/state/language';
 import { PassphraseFields, useNewPassphrase } from './Passphrase';
 import classes from './setup.module.css';
-import { StepProblem, useStep } from './steps';
+import { SetupError, useSetupRequest } from './setupRequest';
 
 interface UnlockProps {
   setup: Setup;
@@ -53,7 +53,7 @@ interface UnlockFormProps {
 function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyring: boolean }) {
   const t = useText();
   const [passphrase, setPassphrase] = useState('');
-  const { busy, problem, run, forget } = useStep(onReady);
+  const { busy, problem, run, forget } = useSetupRequest(onReady);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (keyring || passphrase !== '') run(() => api.unlock(keyring ? {} : { passphrase }));
@@ -73,7 +73,7 @@ function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyri
           autoFocus
         />
       )}
-      <StepProblem
+      <SetupError
         problem={problem}
         instead={{ passphrase_wrong: t.unlock.wrong, keyring_missing: t.unlock.keyringStillMissing }}
       />
@@ -96,7 +96,7 @@ function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
   const [submitted, setSubmitted] = useState(false);
   const passphrase = useNewPassphrase();
   const setsNewPassphrase = passphrase.first !== '' || passphrase.again !== '';
-  const { busy, problem, run, forget } = useStep(onReady);
+  const { busy, problem, run, forget } = useSetupRequest(onReady);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setSubmitted(true);
@@ -128,7 +128,7 @@ function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
         hint={t.unlock.newPassphraseHint}
         tried={submitted && setsNewPassphrase}
       />
-      <StepProblem problem={problem} />
+      <SetupError problem={problem} />
       <div className={classes.actions}>
         <Button type="submit" size="sm" loading={busy}>
           {t.unlock.unlock}

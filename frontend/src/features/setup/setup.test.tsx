@@ -1,10 +1,10 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { problem, program, show } from '@test/world';
+import { errorResponse, mockApi, renderWithProviders } from '@test/world';
 import { FirstRun } from './FirstRun';
 import { Unlock } from './Unlock';
-import { WriteDown } from './RecoverySecrets';
+import { RecoverySecrets } from './RecoverySecrets';
 
 const setup = { ready: false, version: '1', dataFolder: '/data', zone: '' };
 
@@ -14,9 +14,9 @@ afterEach(() => {
 
 describe('the first run', () => {
   it('starts a site by keyboard', async () => {
-    const requests = program({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
+    const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
     const ready = vi.fn();
-    await show(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
+    await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
     expect(screen.getByRole('button', { name: /^Start a new site/ })).toHaveFocus();
     await userEvent.keyboard('{Enter}');
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Lyon');
@@ -38,8 +38,8 @@ describe('the first run', () => {
   });
 
   it('shows the detected time zone and lets the person choose another one', async () => {
-    const requests = program({ 'POST /setup/site': { ...setup, ready: true } });
-    await show(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
+    const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
+    await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Auckland');
     const zone = screen.getByRole('combobox', { name: 'Time zone' });
@@ -54,8 +54,8 @@ describe('the first run', () => {
   });
 
   it('starts a site in the interface language', async () => {
-    const requests = program({ 'POST /setup/site': { ...setup, ready: true } });
-    await show(<FirstRun setup={setup} onReady={() => {}} />, { language: 'de' });
+    const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
+    await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />, { language: 'de' });
     await userEvent.click(screen.getByRole('button', { name: /^Neuen Standort beginnen/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Name des Standorts' }), 'Köln');
     const code = screen.getByRole('textbox', { name: 'Kürzel des Standorts' });
@@ -68,8 +68,8 @@ describe('the first run', () => {
   });
 
   it('reports missing fields without calling the backend', async () => {
-    const requests = program({});
-    await show(<FirstRun setup={setup} onReady={() => {}} />);
+    const requests = mockApi({});
+    await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Start the site' }));
     expect(screen.getAllByText('Please fill this in.')).toHaveLength(2);
@@ -78,10 +78,11 @@ describe('the first run', () => {
   });
 
   it("shows an invite's error and keeps the invite text", async () => {
-    program({
-      'POST /setup/join': () => problem(410, 'invite_expired', 'This invite expired yesterday. Ask for a new one.'),
+    mockApi({
+      'POST /setup/join': () =>
+        errorResponse(410, 'invite_expired', 'This invite expired yesterday. Ask for a new one.'),
     });
-    await show(<FirstRun setup={setup} onReady={() => {}} />);
+    await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('button', { name: 'Join' }));
@@ -92,8 +93,8 @@ describe('the first run', () => {
   });
 
   it('keeps the form open when this computer cannot encrypt', async () => {
-    program({ 'POST /setup/join': () => problem(422, 'keyring_missing', 'This computer has no keyring.') });
-    await show(<FirstRun setup={setup} onReady={() => {}} />);
+    mockApi({ 'POST /setup/join': () => errorResponse(422, 'keyring_missing', 'This computer has no keyring.') });
+    await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('checkbox', { name: 'Encrypt the data on this computer' }));
@@ -105,14 +106,14 @@ describe('the first run', () => {
 
 describe('a passphrase for encrypted data', () => {
   it('must be entered twice if there is no keyring, and is never saved in a draft', async () => {
-    const requests = program({
+    const requests = mockApi({
       'POST /setup/join': ({ body }: { body: unknown }) =>
         typeof body === 'object' && body !== null && 'passphrase' in body
           ? { ...setup, ready: true }
-          : problem(422, 'keyring_missing', 'Set HOLDFAST_PASSPHRASE.'),
+          : errorResponse(422, 'keyring_missing', 'Set HOLDFAST_PASSPHRASE.'),
     });
     const ready = vi.fn();
-    await show(<FirstRun setup={setup} onReady={ready} />);
+    await renderWithProviders(<FirstRun setup={setup} onReady={ready} />);
     await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Invite' }), 'holdfast-1');
     await userEvent.click(screen.getByRole('checkbox', { name: 'Encrypt the data on this computer' }));
@@ -132,14 +133,14 @@ describe('a passphrase for encrypted data', () => {
   });
 
   it('unlocks the data at the next start, and a wrong one is reported', async () => {
-    const requests = program({
+    const requests = mockApi({
       'POST /setup/unlock': ({ body }: { body: unknown }) =>
         JSON.stringify(body).includes('a horse, correctly')
           ? { ...setup, ready: true }
-          : problem(422, 'passphrase_wrong', 'The passphrase in HOLDFAST_PASSPHRASE is wrong.'),
+          : errorResponse(422, 'passphrase_wrong', 'The passphrase in HOLDFAST_PASSPHRASE is wrong.'),
     });
     const ready = vi.fn();
-    await show(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={ready} />);
+    await renderWithProviders(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={ready} />);
     expect(screen.getByLabelText('Passphrase')).toHaveFocus();
     await userEvent.keyboard('a mule{Enter}');
     expect(await screen.findByRole('alert')).toHaveTextContent('That is not the passphrase of this data.');
@@ -153,8 +154,8 @@ describe('a passphrase for encrypted data', () => {
   });
 
   it('can be replaced using the recovery code', async () => {
-    const requests = program({ 'POST /setup/unlock': { ...setup, ready: true } });
-    await show(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={() => {}} />);
+    const requests = mockApi({ 'POST /setup/unlock': { ...setup, ready: true } });
+    await renderWithProviders(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: 'Use the recovery code' }));
     await userEvent.keyboard('AAAA-BBBB');
     await userEvent.type(screen.getByLabelText('New passphrase'), 'a mule, correctly');
@@ -166,8 +167,8 @@ describe('a passphrase for encrypted data', () => {
 });
 
 it("clears an invite's error when another invite is pasted", async () => {
-  program({ 'POST /setup/join': () => problem(409, 'person_known', 'Did you mean Mei Lin?') });
-  await show(<FirstRun setup={setup} onReady={() => {}} />);
+  mockApi({ 'POST /setup/join': () => errorResponse(409, 'person_known', 'Did you mean Mei Lin?') });
+  await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
   await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
   const invite = screen.getByRole('textbox', { name: 'Invite' });
   await userEvent.type(invite, 'holdfast-1');
@@ -180,12 +181,12 @@ it("clears an invite's error when another invite is pasted", async () => {
 
 describe('the recovery secrets', () => {
   it('are shown until the user confirms having written them down', async () => {
-    const requests = program({
+    const requests = mockApi({
       'GET /setup/secrets': { recoveryKey: 'HK1-AAAA' },
       'POST /setup/secrets/written': {},
     });
     const ready = vi.fn();
-    await show(<WriteDown onReady={ready} />);
+    await renderWithProviders(<RecoverySecrets onReady={ready} />);
     expect(await screen.findByRole('heading', { name: 'Write down the recovery key' })).toHaveFocus();
     expect(screen.getByRole('status', { name: 'Recovery key' })).toHaveTextContent('HK1-AAAA');
     expect(screen.getByRole('button', { name: 'Open Holdfast' })).toBeDisabled();
@@ -202,8 +203,8 @@ describe('the recovery secrets', () => {
   });
 
   it('include the recovery code if the data folder is encrypted', async () => {
-    program({ 'GET /setup/secrets': { recoveryKey: 'HK1-AAAA', recoveryCode: 'CCCC-DDDD' } });
-    await show(<WriteDown onReady={() => {}} />);
+    mockApi({ 'GET /setup/secrets': { recoveryKey: 'HK1-AAAA', recoveryCode: 'CCCC-DDDD' } });
+    await renderWithProviders(<RecoverySecrets onReady={() => {}} />);
     expect(await screen.findByRole('heading', { name: 'Write down two things' })).toBeVisible();
     expect(screen.getByRole('status', { name: 'Recovery code' })).toHaveTextContent('CCCC-DDDD');
     expect(screen.getByRole('checkbox', { name: 'I have written both down' })).toBeVisible();

@@ -3,7 +3,7 @@ import { IconCamera, IconCameraOff } from '@tabler/icons-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
-import { codesIn } from './labelReader';
+import { readCodes } from './labelReader';
 import classes from './stock.module.css';
 
 const scanIntervalMs = 200;
@@ -69,7 +69,7 @@ function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
       const videoElement = video.current;
       if (ended || videoElement === null) return;
       if (videoElement.readyState >= HTMLMediaElement.HAVE_CURRENT_DATA)
-        for (const code of await codesIn(videoElement, canvas)) read(code);
+        for (const code of await readCodes(videoElement, canvas)) read(code);
       timer = setTimeout(() => {
         scanFrame().catch(failed);
       }, scanIntervalMs);

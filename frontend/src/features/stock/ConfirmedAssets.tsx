@@ -1,10 +1,10 @@
 import type { CountedAssets } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { Device } from './DiscrepancyRow';
+import { AssetSummary } from './DiscrepancyRow';
 import classes from './stock.module.css';
 
 /** Lists the assets found at their recorded location. The list is collapsed because they need no action. */
-export function Seen({ found }: { found: CountedAssets }) {
+export function ConfirmedAssets({ found }: { found: CountedAssets }) {
   const t = useText();
   if (found.total === 0) return null;
   return (
@@ -15,7 +15,7 @@ export function Seen({ found }: { found: CountedAssets }) {
       <ul className={classes.lines} aria-label={t.stock.found}>
         {found.assets.map((asset) => (
           <li key={asset.id}>
-            <Device asset={asset} />
+            <AssetSummary asset={asset} />
           </li>
         ))}
       </ul>

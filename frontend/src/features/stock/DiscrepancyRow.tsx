@@ -6,10 +6,10 @@ import { useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './stock.module.css';
-import type { Line } from './discrepancies';
+import type { Discrepancy } from './discrepancies';
 
 interface DiscrepancyRowProps {
-  line: Line;
+  line: Discrepancy;
   /** Whether this is the row that F2 fixes. */
   chosen: boolean;
   putRight: () => void;
@@ -18,7 +18,7 @@ interface DiscrepancyRowProps {
 }
 
 /** One difference between the stock-take and the asset records, with the buttons that resolve it. */
-export function LineRow({ line, chosen, putRight, remove }: DiscrepancyRowProps) {
+export function DiscrepancyRow({ line, chosen, putRight, remove }: DiscrepancyRowProps) {
   const t = useText();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -38,7 +38,7 @@ export function LineRow({ line, chosen, putRight, remove }: DiscrepancyRowProps)
           <span className="muted">{t.stock.seenBy(line.code.by)}</span>
         </span>
       ) : (
-        <Device asset={line.asset} />
+        <AssetSummary asset={line.asset} />
       )}
       {chosen && <Kbd size="xs">F2</Kbd>}
       {line.outcome === 'missing' && (
@@ -65,7 +65,7 @@ export function LineRow({ line, chosen, putRight, remove }: DiscrepancyRowProps)
 }
 
 /** Shows an asset with the details that distinguish it from others of the same name. */
-export function Device({ asset }: { asset: CountedAsset }) {
+export function AssetSummary({ asset }: { asset: CountedAsset }) {
   const t = useText();
   const place = asset.location === '' ? t.stock.belongsNowhere : asset.location;
   const seen = asset.by.length === 0 ? '' : t.stock.seenBy(asset.by.join(', '));

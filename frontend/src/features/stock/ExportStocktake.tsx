@@ -1,9 +1,9 @@
 import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
-import { SaveFigures } from '@/entities/reports/ExportReport';
+import { ExportReport } from '@/entities/reports/ExportReport';
 
 /** Exports the results of a stock-take as a spreadsheet. */
-export function SaveStocktake({ id, place }: { id: string; place: string }) {
+export function ExportStocktake({ id, place }: { id: string; place: string }) {
   const { missing, elsewhere, retired, unknown, onLoan, found, takeHeadings } = useText().stock;
   const headings = Object.values(takeHeadings);
   const exportTranslations = [
@@ -15,7 +15,7 @@ export function SaveStocktake({ id, place }: { id: string; place: string }) {
     `Found=${found}`,
   ];
   return (
-    <SaveFigures
+    <ExportReport
       title={place}
       address={(format) => api.stocktakeExportUrl(id, { format, headings, words: exportTranslations })}
     />

@@ -1,7 +1,7 @@
 import { IconArrowsShuffle, IconCircleCheck, IconHelpCircle, IconRecycle } from '@tabler/icons-react';
 import type { Scanned } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import classes from './stock.module.css';
 
 const outcomeBadges = {
@@ -18,7 +18,7 @@ export function LastScan({ scanned }: { scanned: Scanned | null }) {
     <div role="status" className={classes.last}>
       {scanned !== null && (
         <>
-          <Mark {...outcomeBadges[scanned.outcome]} label={t.stock.said[scanned.outcome]} filled />
+          <ToneBadge {...outcomeBadges[scanned.outcome]} label={t.stock.said[scanned.outcome]} filled />
           <b>{scanned.asset?.title ?? scanned.code}</b>
           {scanned.again && <span className="muted">{t.stock.seenBefore}</span>}
         </>

@@ -10,7 +10,7 @@ import { useMeta } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { specOf } from '@/records/fields/spec';
+import { resolveFieldSpec } from '@/records/fields/spec';
 import classes from './stock.module.css';
 
 /** Creates an asset for an unknown label, at the location where it was scanned. */
@@ -22,7 +22,12 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
   const [name, setName] = useState('');
   const [assetClass, setAssetClass] = useState<FieldValue>(null);
   const [busy, setBusy] = useState(false);
-  const classField = specOf(t, meta, 'asset', { name: 'class', label: t.stock.class, type: 'choice', required: true });
+  const classField = resolveFieldSpec(t, meta, 'asset', {
+    name: 'class',
+    label: t.stock.class,
+    type: 'choice',
+    required: true,
+  });
   const add = async () => {
     setBusy(true);
     try {

@@ -9,18 +9,18 @@ import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
-import { placesOf } from './locations';
+import { listLocations } from './locations';
 import classes from './stock.module.css';
 
 /** Starts a stock-take for a chosen location. */
-export function BeginScreen() {
+export function NewStocktakeScreen() {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const [id] = useState(newId);
   const [place, setPlace] = useState('');
   const { data } = useQuery(queries.recordPage(['asset'], {}, 0, 1));
-  const places = placesOf(data?.facets['location'] ?? []);
+  const places = listLocations(data?.facets['location'] ?? []);
   const begin = async () => {
     try {
       const stocktake = await api.create('stocktake', { id, fields: { location: place.trim() } });

@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Loans } from '@/entities/handover/Loans';
 import { RecordLink } from '@/records/links';
 import { Page, Section } from '@/ui/page';
@@ -54,7 +54,7 @@ function StocktakeList() {
                     <RecordLink record={{ id: row.id, kind: 'stocktake', title: row.place }} />
                   </span>
                   <span>{row.open ? t.stock.goingOn : t.stock.finished}</span>
-                  <Ago at={row.begun} className="muted" />
+                  <RelativeTime at={row.begun} className="muted" />
                 </li>
               ))}
             </ul>

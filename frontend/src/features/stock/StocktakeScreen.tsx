@@ -13,15 +13,15 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
-import { toastDone, useUndo } from '@/records/useUndo';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { Camera } from './Camera';
-import { Device, LineRow } from './DiscrepancyRow';
+import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
 import { LastScan } from './LastScan';
 import { NewDevice } from './NewDevice';
-import { SaveStocktake } from './ExportStocktake';
-import { Seen } from './ConfirmedAssets';
+import { ExportStocktake } from './ExportStocktake';
+import { ConfirmedAssets } from './ConfirmedAssets';
 import classes from './stock.module.css';
-import { fixOf, type Line, linesOf, lostBecause, type Outcome } from './discrepancies';
+import { fixMutations, type Discrepancy, listDiscrepancies, retireAsLost, type Outcome } from './discrepancies';
 
 /** Runs a stock-take of one location. Each scan is classified at once, and F2 resolves the selected discrepancy. */
 export function StocktakeScreen({ id }: { id: string }) {
@@ -47,7 +47,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
   const [last, setLast] = useState<Scanned | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
-  const discrepancies = linesOf(take);
+  const discrepancies = listDiscrepancies(take);
   const openRounds = take.rounds.filter((round) => round.open);
   const isOpen = openRounds.length > 0;
 
@@ -68,25 +68,30 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
   const editRecords = async (records: readonly string[], changes: readonly Mutation[], successMessage: string) => {
     try {
       const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
-      if (changed > 0) toastDone(t, successMessage, undo);
+      if (changed > 0) toastWithUndo(t, successMessage, undo);
       for (const { code: why, sentence } of reasons) toast({ tone: 'bad', sentence, code: why });
     } catch (error) {
       toastError(error);
     }
   };
-  const resolve = async (line: Line) => {
+  const resolve = async (line: Discrepancy) => {
     const next = discrepancies[discrepancies.indexOf(line) + 1] ?? discrepancies[discrepancies.indexOf(line) - 1];
     if (line.outcome === 'unknown') {
       setAdding(line.code.code);
       return;
     }
     if (line.outcome === 'missing') await scan({ asset: line.asset.id });
-    else await editRecords([line.asset.id], fixOf(line.outcome, take.place), `${t.stock.done}: ${line.asset.title}`);
+    else
+      await editRecords(
+        [line.asset.id],
+        fixMutations(line.outcome, take.place),
+        `${t.stock.done}: ${line.asset.title}`,
+      );
     setLast(null);
     setChosen(next?.key ?? '');
     focusScanInput();
   };
-  const remove = async (line: Line) => {
+  const remove = async (line: Discrepancy) => {
     if (line.outcome === 'unknown') {
       await editRecords(
         [line.code.round],
@@ -95,7 +100,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
       );
     } else {
       const reason = t.stock.lostReason(take.place, new Date().toLocaleDateString(undefined, { timeZone: siteZone() }));
-      await editRecords([line.asset.id], lostBecause(reason), `${t.stock.lost}: ${line.asset.title}`);
+      await editRecords([line.asset.id], retireAsLost(reason), `${t.stock.lost}: ${line.asset.title}`);
     }
     setLast(null);
     focusScanInput();
@@ -125,7 +130,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
       narrow
       actions={
         <>
-          <SaveStocktake id={id} place={take.place} />
+          <ExportStocktake id={id} place={take.place} />
           <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
             {isOpen ? t.stock.finish : t.stock.goOn}
           </Button>
@@ -180,7 +185,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
             </h2>
             <ul className={classes.lines}>
               {inGroup.map((line) => (
-                <LineRow
+                <DiscrepancyRow
                   key={line.key}
                   line={line}
                   chosen={line.key === chosen}
@@ -201,13 +206,13 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
           <ul className={classes.lines}>
             {take.lent.assets.map((asset) => (
               <li key={asset.id}>
-                <Device asset={asset} />
+                <AssetSummary asset={asset} />
               </li>
             ))}
           </ul>
         </section>
       )}
-      <Seen found={take.found} />
+      <ConfirmedAssets found={take.found} />
       {adding !== null && (
         <NewDevice
           code={adding}

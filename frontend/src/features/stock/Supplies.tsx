@@ -11,7 +11,7 @@ import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { RefInput } from '@/records/fields/RefInput';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
@@ -52,7 +52,7 @@ export function Supplies() {
 }
 
 /** Shows the quantity in stock on a supply's page, with buttons to book items in or out. */
-export function InStock({ record }: SectionProps) {
+export function SupplyStock({ record }: SectionProps) {
   const t = useText();
   const supply = useQuery(queries.supplies()).data?.find(({ id }) => id === record.id);
   if (supply === undefined) return null;
@@ -77,7 +77,7 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
         </span>
         <span className="muted">{details.filter((part) => part !== '').join(' · ')}</span>
       </span>
-      {supply.low && <Mark tone="risk" icon={IconAlertTriangleFilled} label={t.stock.low} />}
+      {supply.low && <ToneBadge tone="risk" icon={IconAlertTriangleFilled} label={t.stock.low} />}
       <b className="num">{t.stock.left(supply.quantity)}</b>
       <Button
         variant="default"

@@ -4,21 +4,25 @@ import type { Mutation } from '@/bridge/types';
 export type Outcome = 'elsewhere' | 'retired' | 'missing';
 
 /** A difference between what a stock-take found and what the asset records say. */
-export type Line =
+export type Discrepancy =
   { key: string; outcome: Outcome; asset: CountedAsset } | { key: string; outcome: 'unknown'; code: UnknownCode };
 
 const outcomes: readonly Outcome[] = ['elsewhere', 'retired', 'missing'];
 
 /** Returns a stock-take's discrepancies in display order: scanned items first, missing assets last. */
-export function linesOf(stocktake: Stocktake): Line[] {
-  const withOutcome = (outcome: Outcome): Line[] =>
+export function listDiscrepancies(stocktake: Stocktake): Discrepancy[] {
+  const withOutcome = (outcome: Outcome): Discrepancy[] =>
     stocktake[outcome].assets.map((asset) => ({ key: `${outcome}/${asset.id}`, outcome, asset }));
-  const unknown = stocktake.unknown.map((code): Line => ({ key: `unknown/${code.code}`, outcome: 'unknown', code }));
+  const unknown = stocktake.unknown.map((code): Discrepancy => ({
+    key: `unknown/${code.code}`,
+    outcome: 'unknown',
+    code,
+  }));
   return [...outcomes.slice(0, 2).flatMap(withOutcome), ...unknown, ...withOutcome('missing')];
 }
 
 /** Returns the mutations that move an asset to the location where it was scanned, and put it back in stock if it was retired. */
-export function fixOf(outcome: 'elsewhere' | 'retired', place: string): Mutation[] {
+export function fixMutations(outcome: 'elsewhere' | 'retired', place: string): Mutation[] {
   const setLocation: Mutation = { op: 'set', field: 'location', value: place, seen: [] };
   return outcome === 'elsewhere'
     ? [setLocation]
@@ -26,6 +30,6 @@ export function fixOf(outcome: 'elsewhere' | 'retired', place: string): Mutation
 }
 
 /** Returns the mutations that retire an asset as lost. */
-export function lostBecause(reason: string): Mutation[] {
+export function retireAsLost(reason: string): Mutation[] {
   return [{ op: 'transition', to: 'retired', from: '', with: { status_reason: reason } }];
 }

@@ -1,13 +1,13 @@
 import { IconBarcode, IconBuildingWarehouse, IconPackage, IconSignature } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { BillingHistory } from '@/entities/reports/BillingHistory';
 import { recordScreens } from '@/records/page/screens';
-import { BeginScreen } from './NewStocktakeScreen';
+import { NewStocktakeScreen } from './NewStocktakeScreen';
 import { StockScreen } from './StockScreen';
 import { StocktakeScreen } from './StocktakeScreen';
-import { InStock } from './Supplies';
+import { SupplyStock } from './Supplies';
 
-const stocktakes: ShownKind = {
+const stocktakes: KindConfig = {
   kind: 'stocktake',
   icon: IconBarcode,
   one: { en: 'Stock-take', de: 'Inventur' },
@@ -17,12 +17,12 @@ const stocktakes: ShownKind = {
     en: 'Go through the rooms with a scanner or a phone, and see what is missing and what is where it does not belong.',
     de: 'Gehen Sie mit Scanner oder Telefon durch die Räume und sehen Sie, was fehlt und was nicht an seinem Ort ist.',
   },
-  ...below('/stocktakes'),
+  ...standardRoutes('/stocktakes'),
   inNewMenu: { en: 'Which devices are where they belong', de: 'Welche Geräte da sind, wo sie hingehören' },
   columns: ['title', 'status', 'createdAt', 'changedAt'],
 };
 
-const supplies: ShownKind = {
+const supplies: KindConfig = {
   kind: 'supply',
   icon: IconPackage,
   one: { en: 'Supply', de: 'Verbrauchsmaterial' },
@@ -32,16 +32,16 @@ const supplies: ShownKind = {
     en: 'What is kept by the piece, such as toner and cables: how much is left, and when to order.',
     de: 'Was stückweise vorrätig ist, wie Toner und Kabel: wie viel noch da ist und wann zu bestellen ist.',
   },
-  ...below('/supplies'),
+  ...standardRoutes('/supplies'),
   columns: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
   asks: ['title', 'location', 'quantity', 'minimum', 'order_number', 'supplier'],
-  sections: [InStock, BillingHistory],
+  sections: [SupplyStock, BillingHistory],
   apart: ['billing_history'],
   imported: true,
 };
 
 /** Receipts are created when devices are checked out or in, so there is no form for them. */
-const receipts: ShownKind = {
+const receipts: KindConfig = {
   kind: 'receipt',
   icon: IconSignature,
   one: { en: 'Receipt', de: 'Übergabeschein' },
@@ -60,7 +60,7 @@ export const stock: Feature = {
   places: [{ to: '/stock', label: { en: 'Stock', de: 'Lager' }, icon: IconBuildingWarehouse, key: 'l' }],
   screens: [
     { path: '/stock', show: StockScreen },
-    { path: '/stocktakes/new', show: BeginScreen },
+    { path: '/stocktakes/new', show: NewStocktakeScreen },
     { path: '/stocktakes/$id', show: ({ params }) => <StocktakeScreen id={params['id'] ?? ''} /> },
     ...recordScreens(supplies),
     ...recordScreens(receipts),

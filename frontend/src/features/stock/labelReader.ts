@@ -5,7 +5,7 @@ import decoder from 'zxing-wasm/reader/zxing_reader.wasm?url';
 prepareZXingModule({ overrides: { locateFile: () => decoder } });
 
 /** Decodes the labels in the current video frame. Each text is returned once, although a label has both a QR code and a barcode. */
-export async function codesIn(video: HTMLVideoElement, canvas: HTMLCanvasElement): Promise<string[]> {
+export async function readCodes(video: HTMLVideoElement, canvas: HTMLCanvasElement): Promise<string[]> {
   canvas.width = video.videoWidth;
   canvas.height = video.videoHeight;
   const context = canvas.getContext('2d', { willReadFrequently: true });

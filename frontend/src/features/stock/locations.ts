@@ -1,6 +1,6 @@
 import type { FacetCount } from '@/bridge/api.gen';
 
-export interface PlaceWithin {
+export interface StockLocation {
   name: string;
   devices: number;
 }
@@ -11,7 +11,7 @@ const roomSeparator = /\s*[,/>·–]\s*/;
 /**
  * Returns the locations available for a stock-take with their asset counts, including whole buildings that appear only through their rooms.
  */
-export function placesOf(locations: readonly FacetCount[]): PlaceWithin[] {
+export function listLocations(locations: readonly FacetCount[]): StockLocation[] {
   const places = new Map<string, number>();
   for (const { key, count } of locations) {
     if (key === '-' || key === '') continue;

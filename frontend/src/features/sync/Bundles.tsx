@@ -8,12 +8,12 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Section } from '@/ui/page';
-import { nameOf } from './bundleText';
-import { ReadBundle } from './ImportBundle';
+import { bundleAuthor } from './bundleText';
+import { ImportBundle } from './ImportBundle';
 import classes from './sync.module.css';
-import { WriteBundle } from './ExportBundle';
+import { ExportBundle } from './ExportBundle';
 
 /** Exports and imports offline bundles, for syncing without a network, and lists bundles with missing parts. */
 export function Bundles({ own }: { own: string }) {
@@ -56,8 +56,8 @@ export function Bundles({ own }: { own: string }) {
           </ul>
         </>
       )}
-      <WriteBundle opened={open === 'write'} own={own} close={close} />
-      <ReadBundle opened={open === 'read'} close={close} />
+      <ExportBundle opened={open === 'write'} own={own} close={close} />
+      <ImportBundle opened={open === 'read'} close={close} />
     </Section>
   );
 }
@@ -73,9 +73,9 @@ function IncompleteBundle({ info }: { info: BundleInfo }) {
   return (
     <li>
       <span>
-        <b>{t.bundles.from(nameOf(info))}</b>{' '}
+        <b>{t.bundles.from(bundleAuthor(info))}</b>{' '}
         <span className="muted">
-          <Ago at={info.made} />
+          <RelativeTime at={info.made} />
         </span>{' '}
         · {t.bundles.missing(info.missing ?? [], info.parts)}
       </span>
@@ -84,7 +84,7 @@ function IncompleteBundle({ info }: { info: BundleInfo }) {
         variant="subtle"
         color="gray"
         onClick={discard}
-        aria-label={t.bundles.forgetFor(nameOf(info))}
+        aria-label={t.bundles.forgetFor(bundleAuthor(info))}
       >
         {t.bundles.forget}
       </Button>

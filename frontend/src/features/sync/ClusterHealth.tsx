@@ -5,16 +5,16 @@ import { type ReactNode, useState } from 'react';
 import type { Care as CareFacts, Members } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { BackUp } from './Backup';
+import { BackupDialog } from './BackupDialog';
 import classes from './clusterHealth.module.css';
-import { Faults } from './Faults';
-import { MakeKey } from './RecoveryKey';
+import { FailedChecks } from './FailedChecks';
+import { RecoveryKey } from './RecoveryKey';
 
-export type CareOpen = 'backup' | 'key' | null;
+export type HealthDialog = 'backup' | 'key' | null;
 
 interface ClusterHealthProps {
   go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
@@ -23,15 +23,15 @@ interface ClusterHealthProps {
 }
 
 /** Shows the failed health checks of this device and its site, and the state of disaster recovery: nodes, recovery key and backup. */
-export function Care({ go, children }: ClusterHealthProps) {
+export function ClusterHealth({ go, children }: ClusterHealthProps) {
   const t = useText();
   const health = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
   const navigate = useNavigate();
-  const [open, setOpen] = useState<CareOpen>(null);
+  const [open, setOpen] = useState<HealthDialog>(null);
   return (
     <>
-      <Faults
+      <FailedChecks
         checks={health.data?.checks ?? []}
         mayManage={health.data?.mayManage ?? false}
         makesKeys={health.data?.makesKeys ?? false}
@@ -94,7 +94,7 @@ export function Care({ go, children }: ClusterHealthProps) {
                   t.care.noKey
                 ) : (
                   <>
-                    {t.care.keyMade} <Ago at={facts.recoveryKey} />
+                    {t.care.keyMade} <RelativeTime at={facts.recoveryKey} />
                   </>
                 )}
                 {!facts.makesKeys && <span className="muted"> · {t.care.keyElsewhere}</span>}
@@ -123,7 +123,7 @@ export function Care({ go, children }: ClusterHealthProps) {
       </Section>
       <RenumberedRecords />
       {health.data !== undefined && (
-        <BackUp
+        <BackupDialog
           opened={open === 'backup'}
           file={health.data.backupFile}
           keyMissing={health.data.recoveryKey === null}
@@ -135,7 +135,7 @@ export function Care({ go, children }: ClusterHealthProps) {
           }}
         />
       )}
-      <MakeKey
+      <RecoveryKey
         opened={open === 'key'}
         again={health.data?.recoveryKey !== null}
         close={() => {
@@ -192,7 +192,7 @@ function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }
   if (last === undefined) return <span className="muted">{t.care.never}</span>;
   return (
     <>
-      {t.care.times(recoveries.length)}, {t.care.lastOn} <Ago at={last.at} />
+      {t.care.times(recoveries.length)}, {t.care.lastOn} <RelativeTime at={last.at} />
       {last.device !== '' && ` ${t.care.from(last.device)}`}
     </>
   );
@@ -204,7 +204,8 @@ function LastBackup({ facts }: { facts: CareFacts }) {
     return <>{facts.node ? t.care.noBackup : <span className="muted">{t.care.otherDevices}</span>}</>;
   return (
     <>
-      <Ago at={facts.backup.at} /> <span className={`muted mono ${classes.file ?? ''}`}>{facts.backup.file}</span>
+      <RelativeTime at={facts.backup.at} />{' '}
+      <span className={`muted mono ${classes.file ?? ''}`}>{facts.backup.file}</span>
     </>
   );
 }

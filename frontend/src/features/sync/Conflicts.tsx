@@ -11,10 +11,10 @@ import { resolveConflict } from '@/state/mutations';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { ConflictCard, sideOf, wordsOf } from '@/records/fields/ConflictCard';
+import { ConflictCard, toConflictSide, valueTranslator } from '@/records/fields/ConflictCard';
 import { ParkedCard } from '@/records/fields/ParkedCard';
 import { RecordLink } from '@/records/links';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './sync.module.css';
 
@@ -22,11 +22,11 @@ import classes from './sync.module.css';
 const cardsPerPage = 20;
 
 /** Lists the sync conflicts with their values side by side, and the parked edits that could not be applied. */
-export function Decisions() {
+export function Conflicts() {
   const t = useText();
   const [mine, setMine] = useState(false);
   const query = useQuery(queries.conflicts(mine));
-  const part = usePart<ConflictView | Parked>(
+  const part = useShowMore<ConflictView | Parked>(
     [...(query.data?.conflicts ?? []), ...(query.data?.parked ?? [])],
     cardsPerPage,
   );
@@ -59,7 +59,7 @@ export function Decisions() {
                   ),
                 )}
               </div>
-              <MorePart part={part} />
+              <ShowMore part={part} />
             </>
           )
         }
@@ -76,7 +76,7 @@ function RecordHeading({ record }: { record: Ref }) {
 function Conflict({ item }: { item: ConflictView }) {
   const t = useText();
   const edits = useRecordEdits(item.record.id);
-  const toSide = (version: Held) => sideOf(version, t.common.unknownPerson, wordsOf(t, item.type));
+  const toSide = (version: Held) => toConflictSide(version, t.common.unknownPerson, valueTranslator(t, item.type));
   const field = { name: item.field, rule: item.rule ?? 'register', value: item.shown.value };
   return (
     <article aria-label={item.record.title} className={item.rule === 'text' ? classes.wide : undefined}>

@@ -9,14 +9,14 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
-import { Mark } from '@/ui/badges';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ToneBadge } from '@/ui/badges';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
-import { ShutOut } from './RevokeDevice';
-import { MemberAddress, Sites } from './Sites';
-import { TakeBack } from './RejoinNode';
+import { RevokeDevice } from './RevokeDevice';
+import { MemberAddressDialog, DeviceSitesDialog } from './DeviceDialogs';
+import { RejoinNode } from './RejoinNode';
 import classes from './sync.module.css';
 
 /** The number of devices per page. */
@@ -36,7 +36,7 @@ export function Devices({ own }: { own: string }) {
   const [search, setSearch] = useState('');
   const all = query.data?.devices ?? [];
   const found = all.filter((device) => matches(device, search.trim().toLowerCase()));
-  const part = usePart(found, pageSize);
+  const part = useShowMore(found, pageSize);
   const ambiguousIds = new Set(
     all.filter((device, i) => all.some((other, j) => i !== j && other.name === device.name)).map((device) => device.id),
   );
@@ -105,7 +105,7 @@ export function Devices({ own }: { own: string }) {
                           {device.version ?? <span className="muted">{t.help.versionUntold}</span>}
                         </td>
                         <td>
-                          <Ago at={device.enrolled} />
+                          <RelativeTime at={device.enrolled} />
                         </td>
                         <td>
                           {device.id === own ? (
@@ -113,7 +113,7 @@ export function Devices({ own }: { own: string }) {
                           ) : device.lastSeen === null || device.lastSeen === undefined ? (
                             <span className="faint">{t.sync.never}</span>
                           ) : (
-                            <Ago at={device.lastSeen} />
+                            <RelativeTime at={device.lastSeen} />
                           )}
                         </td>
                         <td>
@@ -122,7 +122,7 @@ export function Devices({ own }: { own: string }) {
                           ) : device.copied === true ? (
                             <CopiedBadge device={device} may={canRevoke} />
                           ) : (device.clockOff ?? 0) !== 0 ? (
-                            <Mark
+                            <ToneBadge
                               tone="risk"
                               icon={IconClockExclamation}
                               label={t.shutOut.clockOff(device.clockOff ?? 0)}
@@ -175,24 +175,24 @@ export function Devices({ own }: { own: string }) {
                   </tbody>
                 </table>
               )}
-              <MorePart part={part} />
+              <ShowMore part={part} />
             </>
           )
         }
       </Loaded>
-      <Sites
+      <DeviceSitesDialog
         device={editing}
         close={() => {
           setEditing(null);
         }}
       />
-      <TakeBack
+      <RejoinNode
         device={rejoining}
         close={() => {
           setRejoining(null);
         }}
       />
-      <ShutOut
+      <RevokeDevice
         device={revoking}
         close={() => {
           setRevoking(null);
@@ -229,7 +229,7 @@ function CopiedBadge({ device, may }: { device: Device; may: boolean }) {
   };
   return (
     <>
-      <Mark tone="bad" icon={IconAlertTriangle} label={t.shutOut.copied} />
+      <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.shutOut.copied} />
       {may && (
         <div>
           <Button
@@ -252,7 +252,7 @@ function LeftBehindBadge({ device, takeBack }: { device: Device; takeBack: (() =
   const t = useText();
   return (
     <>
-      <Mark tone="risk" icon={IconAlertTriangle} label={t.shutOut.leftBehind} />
+      <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.shutOut.leftBehind} />
       {takeBack !== undefined && (
         <div>
           <Button
@@ -279,7 +279,7 @@ function RevokedBadge({ device, may }: { device: Device; may: boolean }) {
   };
   return (
     <>
-      <Mark
+      <ToneBadge
         tone="bad"
         icon={IconAlertTriangle}
         label={device.shutOut === 'compromised' ? t.shutOut.states.compromised : t.shutOut.states.left}
@@ -304,7 +304,7 @@ function RevokedBadge({ device, may }: { device: Device; may: boolean }) {
 }
 
 /** Lists the members of the Raft cluster, with actions to promote, readdress or remove them. */
-export function Members() {
+export function ClusterMembers() {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery(queries.members());
@@ -362,7 +362,7 @@ export function Members() {
           )
         }
       </Loaded>
-      <MemberAddress
+      <MemberAddressDialog
         member={readdressing}
         close={() => {
           setReaddressing(null);
@@ -425,7 +425,7 @@ function MemberRow({
       <td className="mono muted">{member.address === '' ? t.common.unset : member.address}</td>
       <td>
         {member.leader ? (
-          <Mark tone="accent" icon={IconCrown} label={t.sync.leader} />
+          <ToneBadge tone="accent" icon={IconCrown} label={t.sync.leader} />
         ) : member.voter ? (
           t.sync.voter
         ) : (
@@ -436,9 +436,9 @@ function MemberRow({
         {member.unknown === true ? (
           <span className="faint">{t.common.unset}</span>
         ) : member.healthy ? (
-          <Mark tone="good" icon={IconCircleCheck} label={t.sync.healthy} />
+          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.healthy} />
         ) : (
-          <Mark tone="bad" icon={IconAlertTriangle} label={t.sync.unhealthy} />
+          <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.sync.unhealthy} />
         )}
       </td>
       <td className={classes.number}>{member.lag === '' ? t.common.unset : member.lag}</td>

@@ -8,20 +8,20 @@ import type { BundleCommits } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { saveDownloads } from '@/bridge/window';
 import { waitForBundle } from '@/state/bundles';
-import { fileSize } from '@/lib/fileSize';
+import { formatFileSize } from '@/lib/fileSize';
 import { dayOf } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { Mark } from '@/ui/badges';
-import { contentTexts } from './bundleText';
+import { ToneBadge } from '@/ui/badges';
+import { describeBundleContents } from './bundleText';
 import classes from './sync.module.css';
 
 const commitChoices: readonly BundleCommits[] = ['lacking', 'all', 'none'];
 const sizes = ['0', '32000000', '700000000', '4000000000'] as const;
 
 /** A dialog that asks what to include in an offline bundle, writes it and saves it where the user chooses. */
-export function WriteBundle({ opened, own, close }: { opened: boolean; own: string; close: () => void }) {
+export function ExportBundle({ opened, own, close }: { opened: boolean; own: string; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.writeTitle}>
@@ -67,7 +67,7 @@ function ExportSteps({ own, close }: { own: string; close: () => void }) {
     <div role="status">
       <Progress value={100} animated aria-label={t.bundles.writing} size="sm" />
       <p className="muted">
-        {t.bundles.writing} {fileSize(job.done, language)}
+        {t.bundles.writing} {formatFileSize(job.done, language)}
       </p>
       <Button variant="default" onClick={close}>
         {t.bundles.cancel}
@@ -181,10 +181,10 @@ function SaveBundle({ id, written, close }: { id: string; written: BundleWritten
   return (
     <div>
       <div role="status">
-        <Mark tone="good" icon={IconCircleCheck} label={t.bundles.written(fileSize(bytes, language))} />
+        <ToneBadge tone="good" icon={IconCircleCheck} label={t.bundles.written(formatFileSize(bytes, language))} />
       </div>
       <ul className={classes.counts}>
-        {contentTexts(t, written.spaces ?? [], written.files).map((text) => (
+        {describeBundleContents(t, written.spaces ?? [], written.files).map((text) => (
           <li key={text}>{text}</li>
         ))}
       </ul>

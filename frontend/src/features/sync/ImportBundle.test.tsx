@@ -3,8 +3,8 @@ import { render, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { BundleInfo, BundleTaken } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
-import { contentTexts, nameOf, outcomeOf } from './bundleText';
-import { Result } from './ImportBundle';
+import { describeBundleContents, bundleAuthor, summariseImport } from './bundleText';
+import { BundleImportResult } from './ImportBundle';
 
 const info = (part: Partial<BundleInfo> = {}): BundleInfo => ({
   bundle: 'b1',
@@ -40,21 +40,21 @@ const en = textsIn('en');
 
 describe('bundle descriptions', () => {
   it('name the person and the device, or the device id if it has no name', () => {
-    expect(nameOf(info({ person: { id: 'p', title: 'Ana', kind: 'person' } }))).toBe('Ana (ana-laptop)');
-    expect(nameOf(info({ device: { id: '0123456789', name: '' } }))).toBe('01234567');
+    expect(bundleAuthor(info({ person: { id: 'p', title: 'Ana', kind: 'person' } }))).toBe('Ana (ana-laptop)');
+    expect(bundleAuthor(info({ device: { id: '0123456789', name: '' } }))).toBe('01234567');
   });
 
   it('sum the counts over all spaces', () => {
     const space = { space: 'org', generation: '1', waiting: 2, agreed: 0, whole: false, incomplete: false };
-    expect(contentTexts(en, [space, { ...space, space: 'site/LYO', waiting: 1, agreed: 4 }], 1)).toEqual([
+    expect(describeBundleContents(en, [space, { ...space, space: 'site/LYO', waiting: 1, agreed: 4 }], 1)).toEqual([
       '3 changes that wait',
       '4 agreed changes',
       '1 attached file',
     ]);
-    expect(contentTexts(en, [{ ...space, waiting: 0, agreed: 4 }], 0)).toEqual(['4 agreed changes']);
-    expect(contentTexts(en, [{ ...space, waiting: 0 }], 0)).toEqual([en.bundles.nothing]);
+    expect(describeBundleContents(en, [{ ...space, waiting: 0, agreed: 4 }], 0)).toEqual(['4 agreed changes']);
+    expect(describeBundleContents(en, [{ ...space, waiting: 0 }], 0)).toEqual([en.bundles.nothing]);
     expect(
-      outcomeOf(
+      summariseImport(
         en,
         info({
           taken: [
@@ -71,10 +71,10 @@ describe('bundle descriptions', () => {
   });
 
   it('report no news only if nothing is missing or was skipped', () => {
-    expect(outcomeOf(en, info({ changed: false })).nothingNew).toBe(true);
-    expect(outcomeOf(en, info({ changed: false, missing: [2] })).nothingNew).toBe(false);
-    expect(outcomeOf(en, info({ changed: false, taken: [taken({ left: 1 })] })).nothingNew).toBe(false);
-    expect(outcomeOf(en, info({ changed: false, trouble: { code: 'c', sentence: 's' } })).nothingNew).toBe(false);
+    expect(summariseImport(en, info({ changed: false })).nothingNew).toBe(true);
+    expect(summariseImport(en, info({ changed: false, missing: [2] })).nothingNew).toBe(false);
+    expect(summariseImport(en, info({ changed: false, taken: [taken({ left: 1 })] })).nothingNew).toBe(false);
+    expect(summariseImport(en, info({ changed: false, trouble: { code: 'c', sentence: 's' } })).nothingNew).toBe(false);
   });
 
   it('translate the reasons into German', () => {
@@ -83,7 +83,7 @@ describe('bundle descriptions', () => {
       sentence:
         'The cluster was recovered since this device or the one that wrote the bundle last took part. Agreed changes were left out; changes that wait were taken.',
     };
-    expect(outcomeOf(textsIn('de'), info({ taken: [taken({ left: 1, why: [recovered] })] })).why).toEqual([
+    expect(summariseImport(textsIn('de'), info({ taken: [taken({ left: 1, why: [recovered] })] })).why).toEqual([
       'Der Standort hat neu begonnen, seit dieses Gerät oder das schreibende zuletzt dabei war. Vereinbarte Änderungen wurden ausgelassen, wartende übernommen.',
     ]);
   });
@@ -91,7 +91,7 @@ describe('bundle descriptions', () => {
   it('list refused files, new edits and missing parts', () => {
     render(
       <MantineProvider>
-        <Result
+        <BundleImportResult
           read={{
             files: [
               {

@@ -8,14 +8,14 @@ import { keys } from '@/bridge/keys';
 import { waitForBundle, uploadBundleFiles } from '@/state/bundles';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
-import { Mark } from '@/ui/badges';
-import { nameOf, outcomeOf } from './bundleText';
+import { ToneBadge } from '@/ui/badges';
+import { bundleAuthor, summariseImport } from './bundleText';
 import classes from './sync.module.css';
 
 /** A dialog that imports the files of an offline bundle and reports what was new. */
-export function ReadBundle({ opened, close }: { opened: boolean; close: () => void }) {
+export function ImportBundle({ opened, close }: { opened: boolean; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.readTitle} size="lg">
@@ -68,7 +68,7 @@ function ImportSteps({ close }: { close: () => void }) {
   const needsFiles = read === null || hasMissingParts;
   return (
     <div>
-      {read === null ? <p className="muted">{t.bundles.hint}</p> : <Result read={read} />}
+      {read === null ? <p className="muted">{t.bundles.hint}</p> : <BundleImportResult read={read} />}
       <Group mt="lg">
         <FileButton
           multiple
@@ -111,7 +111,7 @@ function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => vo
 }
 
 /** Shows the result of an import: the refused files with their reasons, then each bundle. */
-export function Result({ read }: { read: BundleRead }) {
+export function BundleImportResult({ read }: { read: BundleRead }) {
   const t = useText();
   return (
     <div role="status">
@@ -119,7 +119,7 @@ export function Result({ read }: { read: BundleRead }) {
         .filter((file) => file.state === 'refused')
         .map((file) => (
           <div key={file.name} className={classes.refused}>
-            <Mark tone="bad" icon={IconAlertTriangle} label={t.bundles.refused(file.name)} />
+            <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.bundles.refused(file.name)} />
             <p>
               {t.errors.said(file.trouble?.code ?? '', file.trouble?.sentence ?? '')}{' '}
               <span className="faint mono">{t.errors.code(file.trouble?.code ?? '')}</span>
@@ -135,17 +135,17 @@ export function Result({ read }: { read: BundleRead }) {
 
 function BundleSummary({ info }: { info: BundleInfo }) {
   const t = useText();
-  const outcome = outcomeOf(t, info);
+  const outcome = summariseImport(t, info);
   const missing = info.missing ?? [];
   return (
-    <section aria-label={t.bundles.from(nameOf(info))}>
+    <section aria-label={t.bundles.from(bundleAuthor(info))}>
       <h3 className={classes.subhead}>
-        {t.bundles.from(nameOf(info))}{' '}
+        {t.bundles.from(bundleAuthor(info))}{' '}
         <span className="muted">
-          {t.bundles.made} <Ago at={info.made} />
+          {t.bundles.made} <RelativeTime at={info.made} />
         </span>
       </h3>
-      {outcome.nothingNew && <Mark tone="good" icon={IconCircleCheck} label={t.bundles.nothingNew} />}
+      {outcome.nothingNew && <ToneBadge tone="good" icon={IconCircleCheck} label={t.bundles.nothingNew} />}
       {outcome.texts.length > 0 && (
         <ul className={classes.counts}>
           {outcome.texts.map((text) => (

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { show } from '@test/world';
-import { Arriving } from './InitialSync';
+import { renderWithProviders } from '@test/world';
+import { InitialSync } from './InitialSync';
 
 describe('the initial sync', () => {
   it.each([
@@ -15,7 +15,7 @@ describe('the initial sync', () => {
       'All records are here. Their history is still arriving.',
     ],
   ])('with %j says "%s"', async (arrival, text) => {
-    await show(<Arriving of={arrival} />);
+    await renderWithProviders(<InitialSync of={arrival} />);
     expect(screen.getByText(text)).toBeVisible();
   });
 });

@@ -1,15 +1,15 @@
 import { Progress } from '@mantine/core';
 import type { Arriving as Arrival } from '@/bridge/api.gen';
-import { spanText } from '@/lib/time';
+import { formatDuration } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './sync.module.css';
 
 /** Shows the progress of this device's initial sync. */
-export function Arriving({ of: arrival }: { of: Arrival }) {
+export function InitialSync({ of: arrival }: { of: Arrival }) {
   const t = useText();
   const hasAllRecords = arrival.records >= arrival.of;
   const rate =
-    arrival.secondsLeft > 0 ? ` · ${t.sync.arrivalRate(arrival.perSecond, spanText(arrival.secondsLeft))}` : '';
+    arrival.secondsLeft > 0 ? ` · ${t.sync.arrivalRate(arrival.perSecond, formatDuration(arrival.secondsLeft))}` : '';
   return (
     <div className={classes.arriving}>
       <Progress value={(100 * arrival.records) / arrival.of} aria-label={t.sync.arriving} />

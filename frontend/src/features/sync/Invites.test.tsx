@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { program, show } from '@test/world';
+import { mockApi, renderWithProviders } from '@test/world';
 import { Invites } from './Invites';
 
 afterEach(() => {
@@ -12,8 +12,8 @@ it.each([
   ['a desktop with an embedded node cannot invite a node, and explains why', true],
   ['a site with a standalone node can invite a node', false],
 ])('%s', async (_, embedded) => {
-  program({ 'GET /sync/invites': { invites: [] }, 'GET /sync': { embedded, peers: [] } });
-  await show(<Invites />);
+  mockApi({ 'GET /sync/invites': { invites: [] }, 'GET /sync': { embedded, peers: [] } });
+  await renderWithProviders(<Invites />);
   const createButton = () => screen.getByRole('button', { name: 'Make an invite' });
   expect(createButton()).toBeEnabled();
   await userEvent.click(await screen.findByRole('radio', { name: 'A node' }));
@@ -32,7 +32,7 @@ it('withdraws an unused invite and shows whom each invite is for', async () => {
     { id: 'a1', role: 'desktop', person: { id: 'p1', kind: 'person', title: 'Mei Lin' }, expires, used: null },
     { id: 'b2', role: 'desktop', expires, used: '2026-12-21T10:00:00Z' },
   ];
-  program({
+  mockApi({
     'GET /sync/invites': () => ({ invites }),
     'GET /sync': { embedded: false, peers: [] },
     'POST /sync/invites/a1/withdraw': () => {
@@ -40,7 +40,7 @@ it('withdraws an unused invite and shows whom each invite is for', async () => {
       return {};
     },
   });
-  await show(<Invites />);
+  await renderWithProviders(<Invites />);
   const row = await screen.findByRole('row', { name: /Mei Lin/ });
   expect(screen.getAllByRole('button', { name: 'Take back' })).toHaveLength(1);
   await userEvent.click(within(row).getByRole('button', { name: 'Take back' }));

@@ -7,7 +7,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { RefInput } from '@/records/fields/RefInput';
 import { Empty, Loaded } from '@/ui/states';
@@ -131,14 +131,14 @@ export function Invites() {
                     <td>{invite.role === 'node' ? t.sync.inviteNode : t.sync.inviteDesktop}</td>
                     <td>{invite.person?.title}</td>
                     <td>
-                      <Ago at={invite.expires} />
+                      <RelativeTime at={invite.expires} />
                     </td>
                     <td>
                       {invite.used === null || invite.used === undefined ? (
                         t.sync.open
                       ) : (
                         <>
-                          {t.sync.used} <Ago at={invite.used} />
+                          {t.sync.used} <RelativeTime at={invite.used} />
                         </>
                       )}
                     </td>
@@ -185,7 +185,8 @@ function CreatedInvite({ invite, close }: { invite: Invite; close: () => void })
           }}
         />
         <p className={`muted ${classes.after ?? ''}`}>
-          {t.sync.expires} <Ago at={invite.expires} /> · {t.sync.addresses} {(invite.addresses ?? []).join(', ')}
+          {t.sync.expires} <RelativeTime at={invite.expires} /> · {t.sync.addresses}{' '}
+          {(invite.addresses ?? []).join(', ')}
         </p>
         <div style={{ display: 'flex', gap: 8, marginTop: 8 }}>
           <CopyButton value={text}>

@@ -7,12 +7,12 @@ import { keys } from '@/bridge/keys';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from '@/records/fields/property.module.css';
 
 /** Groups the edits that wait for a missing record by that record. */
-export function byLackedRecord(edits: readonly WaitingEdit[]): WaitingEdit[][] {
+export function groupByMissingRecord(edits: readonly WaitingEdit[]): WaitingEdit[][] {
   const groups = new Map<string, WaitingEdit[]>();
   for (const edit of edits) {
     const [missingRecord] = edit.lacks;
@@ -22,7 +22,7 @@ export function byLackedRecord(edits: readonly WaitingEdit[]): WaitingEdit[][] {
 }
 
 /** Explains that edits wait for a record that will never arrive, shows their text, and offers to discard them. */
-export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }) {
+export function OrphanedEdits({ edits, behind }: { edits: WaitingEdit[]; behind: number }) {
   const t = useText();
   const client = useQueryClient();
   const title = t.waiting.goneTitle(edits.length);
@@ -45,8 +45,8 @@ export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }
       {edits.map((edit) => (
         <div key={edit.edit} className={classes.held}>
           <div className={classes.heldMeta}>
-            {actionLabel(t, edit.action)} · {t.ticket.by(edit.by?.title ?? t.common.system)} · <Ago at={edit.at} /> ·{' '}
-            {t.ticket.on(edit.device)}
+            {actionLabel(t, edit.action)} · {t.ticket.by(edit.by?.title ?? t.common.system)} ·{' '}
+            <RelativeTime at={edit.at} /> · {t.ticket.on(edit.device)}
           </div>
           {edit.texts.map((entry, i) => (
             <div key={i} className={classes.parkedText}>

@@ -1,7 +1,7 @@
 import { IconCircleCheck, IconDeviceLaptop, IconPlugConnectedX, IconServer } from '@tabler/icons-react';
 import type { Peer, SyncStatus } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './peerMap.module.css';
 
 /** Further peers appear only in the table. */
@@ -10,7 +10,7 @@ const maxPeersShown = 12;
 /** A diagram of this device and its peers, with a solid line to each connected one. The table below gives the same information as text. */
 export function PeerMap({ status }: { status: SyncStatus }) {
   const t = useText();
-  const peers = [...(status.peers ?? [])].sort(byNearness).slice(0, maxPeersShown);
+  const peers = [...(status.peers ?? [])].sort(comparePeers).slice(0, maxPeersShown);
   if (peers.length === 0) return null;
   return (
     <figure
@@ -33,7 +33,7 @@ export function PeerMap({ status }: { status: SyncStatus }) {
 }
 
 /** Sorts connected peers first, then nodes before desktops, then by name. */
-export function byNearness(a: Peer, b: Peer): number {
+export function comparePeers(a: Peer, b: Peer): number {
   if (a.connected !== b.connected) return a.connected ? -1 : 1;
   if (a.role !== b.role) return a.role === 'node' ? -1 : 1;
   return a.name.localeCompare(b.name, undefined, { numeric: true });
@@ -48,7 +48,7 @@ function PeerBranch({ peer }: { peer: Peer }) {
       <span className={classes.wire} aria-hidden />
       <span className={classes.age}>
         <StateIcon size={14} stroke={1.5} aria-hidden />{' '}
-        {peer.lastExchange === null ? t.sync.never : <Ago at={peer.lastExchange} />}
+        {peer.lastExchange === null ? t.sync.never : <RelativeTime at={peer.lastExchange} />}
       </span>
       <span className={classes.wire} aria-hidden />
       <span className={classes.peer}>

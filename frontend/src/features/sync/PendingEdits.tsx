@@ -5,12 +5,12 @@ import type { SyncStatus, WaitingEdit } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
-import { MorePart } from '@/ui/ShowMore';
+import { ShowMore } from '@/ui/ShowMore';
 import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
-import { byLackedRecord, Gone } from './OrphanedEdits';
+import { groupByMissingRecord, OrphanedEdits } from './OrphanedEdits';
 import classes from './sync.module.css';
 
 /** The number of edits loaded at a time, and the most that the backend lists. */
@@ -19,7 +19,7 @@ const maxListed = 1000;
 const maxFieldNames = 3;
 
 /** Lists the tentative edits: saved on this device but not yet committed. */
-export function WaitingList({ status }: { status: SyncStatus }) {
+export function PendingEdits({ status }: { status: SyncStatus }) {
   const t = useText();
   const [limit, setLimit] = useState(pageSize);
   const query = useQuery(queries.tentativeEdits(limit));
@@ -30,8 +30,8 @@ export function WaitingList({ status }: { status: SyncStatus }) {
           <Empty icon={IconCircleCheck} title={t.sync.waitingEmpty} />
         ) : (
           <>
-            {byLackedRecord(edits).map((group) => (
-              <Gone
+            {groupByMissingRecord(edits).map((group) => (
+              <OrphanedEdits
                 key={group[0]?.edit}
                 edits={group}
                 behind={
@@ -72,13 +72,13 @@ export function WaitingList({ status }: { status: SyncStatus }) {
                       <td>{edit.by?.title ?? t.common.system}</td>
                       <td className="muted">{edit.device}</td>
                       <td className={`muted ${classes.brief ?? ''}`}>
-                        <Ago at={edit.at} />
+                        <RelativeTime at={edit.at} />
                       </td>
                     </tr>
                   ))}
               </tbody>
             </table>
-            <MorePart
+            <ShowMore
               part={{
                 shown: edits,
                 all: total,

@@ -12,7 +12,7 @@ import { Secret } from '@/ui/Secret';
  * Creates the site's recovery key and shows it until the user confirms having written it down. After a reload, `RecoverySecrets` shows it
  * instead.
  */
-export function MakeKey({ opened, again, close }: { opened: boolean; again: boolean; close: () => void }) {
+export function RecoveryKey({ opened, again, close }: { opened: boolean; again: boolean; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');

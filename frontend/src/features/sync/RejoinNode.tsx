@@ -8,7 +8,7 @@ import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
 /** Generates the command, including an invite, that lets a node left behind by a recovery rejoin the cluster. */
-export function TakeBack({ device, close }: { device: Device | null; close: () => void }) {
+export function RejoinNode({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.standing.backTitle(device.name)}>

@@ -9,7 +9,7 @@ import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 
 /** A dialog that revokes a device, asking for the reason and whether to wipe its data. */
-export function ShutOut({ device, close }: { device: Device | null; close: () => void }) {
+export function RevokeDevice({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.shutOut.title(device.name)}>

@@ -8,13 +8,13 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
-import { Arriving } from './InitialSync';
-import { Decisions } from './Conflicts';
-import { Devices, Members } from './Devices';
+import { InitialSync } from './InitialSync';
+import { Conflicts } from './Conflicts';
+import { Devices, ClusterMembers } from './Devices';
 import { Invites } from './Invites';
-import { Overview } from './Overview';
+import { SyncOverview } from './SyncOverview';
 import classes from './sync.module.css';
-import { WaitingList } from './PendingEdits';
+import { PendingEdits } from './PendingEdits';
 
 const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'invites'] as const;
 export type SyncTab = (typeof tabs)[number];
@@ -46,7 +46,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                     }
               }
             />
-            {status.arriving !== undefined && <Arriving of={status.arriving} />}
+            {status.arriving !== undefined && <InitialSync of={status.arriving} />}
             <Tabs
               value={tab}
               onChange={(next) => {
@@ -62,19 +62,19 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
                 ))}
               </Tabs.List>
               <Tabs.Panel value="overview">
-                <Overview status={status} go={onTab} />
+                <SyncOverview status={status} go={onTab} />
               </Tabs.Panel>
               <Tabs.Panel value="waiting">
-                <WaitingList status={status} />
+                <PendingEdits status={status} />
               </Tabs.Panel>
               <Tabs.Panel value="decisions">
-                <Decisions />
+                <Conflicts />
               </Tabs.Panel>
               <Tabs.Panel value="devices">
                 <Devices own={status.device.id} />
               </Tabs.Panel>
               <Tabs.Panel value="members">
-                <Members />
+                <ClusterMembers />
               </Tabs.Panel>
               <Tabs.Panel value="invites">
                 <Invites />

@@ -2,7 +2,7 @@ import type { BundleInfo, BundleSpace } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 
 /** Names a bundle's author: the person and the device, as far as they are known on this device. */
-export function nameOf(info: BundleInfo): string {
+export function bundleAuthor(info: BundleInfo): string {
   const device = info.device.name === '' ? info.device.id.slice(0, 8) : info.device.name;
   return info.person === undefined || info.person === null || info.person.title === ''
     ? device
@@ -12,7 +12,7 @@ export function nameOf(info: BundleInfo): string {
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, n) => all + n, 0);
 
 /** Describes a bundle's contents, summed over all spaces because users do not know about spaces. */
-export function contentTexts(t: Catalogue, spaces: readonly BundleSpace[], files: number): string[] {
+export function describeBundleContents(t: Catalogue, spaces: readonly BundleSpace[], files: number): string[] {
   const [tentative, committed] = [sum(spaces.map((space) => space.waiting)), sum(spaces.map((space) => space.agreed))];
   const texts = [
     ...(tentative > 0 ? [t.bundles.waiting(tentative)] : []),
@@ -23,7 +23,7 @@ export function contentTexts(t: Catalogue, spaces: readonly BundleSpace[], files
   return texts.length > 0 ? texts : [t.bundles.nothing];
 }
 
-export interface Outcome {
+export interface ImportOutcome {
   /** Describes what was new to this device. */
   texts: string[];
   /** The distinct reasons why something was skipped. */
@@ -32,7 +32,7 @@ export interface Outcome {
 }
 
 /** Summarises the result of importing a bundle. */
-export function outcomeOf(t: Catalogue, info: BundleInfo): Outcome {
+export function summariseImport(t: Catalogue, info: BundleInfo): ImportOutcome {
   const taken = info.taken ?? [];
   const total = (pick: (space: (typeof taken)[number]) => number) => sum(taken.map(pick));
   const [tentative, committed, aside, skipped] = [

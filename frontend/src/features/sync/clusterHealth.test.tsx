@@ -1,9 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { problem, program, show } from '@test/world';
+import { errorResponse, mockApi, renderWithProviders } from '@test/world';
 import type { Care as Facts } from '@/bridge/api.gen';
-import { Care } from './ClusterHealth';
+import { ClusterHealth } from './ClusterHealth';
 
 const facts = (overrides: Partial<Facts> = {}): Facts => ({
   recoveries: [],
@@ -28,7 +28,7 @@ afterEach(() => {
 
 describe('cluster health', () => {
   it('names nodes, leader, recoveries, key and backup without jargon', async () => {
-    program({
+    mockApi({
       'GET /sync/care': facts({
         recoveries: [
           { generation: '2-1', at: '2026-03-01T08:00:00Z', device: 'N0' },
@@ -45,7 +45,7 @@ describe('cluster health', () => {
         ],
       },
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     await waitFor(() => {
       expect(section).toHaveTextContent('1 of 2 nodes answer · N1 leads');
@@ -59,7 +59,7 @@ describe('cluster health', () => {
 
   it('shows each failed check with one message and one button, in German', async () => {
     const go = vi.fn();
-    program({
+    mockApi({
       'GET /sync/care': facts({
         checks: [
           { name: 'clock', ok: true, sentence: 'Fine.' },
@@ -75,7 +75,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     const rows = within(section).getAllByRole('listitem');
     expect(rows).toHaveLength(2);
@@ -87,24 +87,24 @@ describe('cluster health', () => {
   });
 
   it('reports when all checks pass', async () => {
-    program({
+    mockApi({
       'GET /sync/care': facts({ checks: [{ name: 'clock', ok: true, sentence: 'Fine.' }] }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     expect(await within(section).findByText('This device found nothing wrong.')).toBeVisible();
   });
 
   it('counts being left behind by a recovery as a problem', async () => {
-    program({
+    mockApi({
       'GET /sync/care': facts(),
       'GET /sync': { state: 'up_to_date', leftBehind: true },
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     const section = await screen.findByRole('region', { name: 'If the worst happens' });
     expect(await within(section).findByText('1 thing needs somebody: see above.')).toBeVisible();
   });
@@ -112,19 +112,19 @@ describe('cluster health', () => {
   it('hides a warning once it is acknowledged', async () => {
     const folder =
       "The data folder /mnt/files is on a network drive. Holdfast may lose work there when the network fails; move it to this computer's own disk.";
-    program({
+    mockApi({
       'GET /sync/care': facts({ checks: [{ name: 'folder', ok: false, sentence: folder }] }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: `All right: ${folder}` }));
     expect(screen.queryByText(folder)).toBeNull();
   });
 
   it('links from edits that need a newer version to the pending edits', async () => {
     const go = vi.fn();
-    program({
+    mockApi({
       'GET /sync/care': facts({
         checks: [
           {
@@ -139,7 +139,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     expect(section).toHaveTextContent('Einige Änderungen stammen von einem neueren Holdfast');
     await userEvent.click(within(section).getByRole('button', { name: /^Wartendes ansehen/ }));
@@ -148,7 +148,7 @@ describe('cluster health', () => {
 
   it('names a copied device and links to the device list', async () => {
     const go = vi.fn();
-    program({
+    mockApi({
       'GET /sync/care': facts({
         checks: [
           {
@@ -163,7 +163,7 @@ describe('cluster health', () => {
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
-    await show(<Care go={go} />, { language: 'de' });
+    await renderWithProviders(<ClusterHealth go={go} />, { language: 'de' });
     const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
     expect(section).toHaveTextContent('Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.');
     await userEvent.click(within(section).getByRole('button', { name: /^Geräte ansehen/ }));
@@ -172,7 +172,7 @@ describe('cluster health', () => {
 
   it('writes a backup to the chosen path, and keeps the form open on failure', async () => {
     let full = true;
-    const requests = program({
+    const requests = mockApi({
       'GET /sync/care': facts({
         checks: [{ name: 'backup', ok: false, sentence: 'No backup was ever made here. Make one on another disk.' }],
       }),
@@ -180,10 +180,10 @@ describe('cluster health', () => {
       'GET /sync/renumbered': { records: [] },
       'POST /sync/backup': () =>
         full
-          ? problem(507, 'disk_full', 'The disk is full.')
+          ? errorResponse(507, 'disk_full', 'The disk is full.')
           : { file: '/mnt/new.age.2', at: '2026-03-10T12:00:00Z', bytes: 2_100_000, files: 1, waiting: 0, spaces: 2 },
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: /^Back up now: / }));
     const dialog = await screen.findByRole('dialog', { name: 'Back up this site' });
     const file = within(dialog).getByRole('textbox', { name: 'File' });
@@ -202,14 +202,14 @@ describe('cluster health', () => {
   });
 
   it('shows a new recovery key until it is confirmed as written down', async () => {
-    program({
+    mockApi({
       'GET /sync/care': facts({ recoveryKey: null }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
       'POST /sync/recovery-key': { key: 'hfr-AAAA' },
       'POST /setup/secrets/written': {},
     });
-    await show(<Care go={() => {}} />);
+    await renderWithProviders(<ClusterHealth go={() => {}} />);
     await userEvent.click(await screen.findByRole('button', { name: 'Make a recovery key' }));
     const dialog = await screen.findByRole('dialog');
     await userEvent.click(within(dialog).getByRole('button', { name: 'Make a recovery key' }));

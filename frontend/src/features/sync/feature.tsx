@@ -1,9 +1,9 @@
 import { IconCloudNetwork, IconDeviceLaptop, IconMailOpened, IconServer2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
-import { PlaceCount } from '@/ui/NavCount';
+import { NavCount } from '@/ui/NavCount';
 import { readSyncTab, SyncScreen } from './SyncScreen';
 
 export const sync: Feature = {
@@ -47,13 +47,13 @@ export const sync: Feature = {
 };
 
 function ConflictCount() {
-  return <PlaceCount of={useQuery(queries.sync()).data?.decisions} />;
+  return <NavCount of={useQuery(queries.sync()).data?.decisions} />;
 }
 
 function SyncRoute({ search, setSearch }: ScreenProps) {
   return (
     <SyncScreen
-      tab={readSyncTab(wordOf(search['tab']))}
+      tab={readSyncTab(firstParam(search['tab']))}
       onTab={(tab) => {
         setSearch(tab === 'overview' ? {} : { tab });
       }}

@@ -1,12 +1,12 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { ana, program, show } from '@test/world';
+import { ana, mockApi, renderWithProviders } from '@test/world';
 import type { ConflictView, Device, Peer, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
-import { Decisions } from './Conflicts';
+import { Conflicts } from './Conflicts';
 import { Devices } from './Devices';
-import { Overview } from './Overview';
-import { WaitingList } from './PendingEdits';
+import { SyncOverview } from './SyncOverview';
+import { PendingEdits } from './PendingEdits';
 
 const times = <T,>(n: number, create: (i: number) => T): T[] => Array.from({ length: n }, (_, i) => create(i));
 const rowCount = (name: string) => within(screen.getByRole('table', { name })).getAllByRole('row').length - 1;
@@ -17,7 +17,7 @@ afterEach(() => {
 
 describe('long lists on the sync screen', () => {
   it('pages hundreds of devices and finds them by person', async () => {
-    program({
+    mockApi({
       'GET /me': { person: ana, site: 'LYO', may: {} },
       'GET /sync/devices': {
         devices: times(300, (i): Device => ({
@@ -32,7 +32,7 @@ describe('long lists on the sync screen', () => {
         })),
       },
     });
-    await show(<Devices own="d0" />);
+    await renderWithProviders(<Devices own="d0" />);
     expect(await screen.findByText('50 of 300 shown.', { exact: false })).toBeVisible();
     expect(rowCount('Devices')).toBe(50);
     await userEvent.click(screen.getByRole('button', { name: 'Show 50 more' }));
@@ -62,7 +62,7 @@ describe('long lists on the sync screen', () => {
       const limit = Number(new URL(address, 'http://localhost').searchParams.get('limit'));
       return Promise.resolve(new Response(JSON.stringify({ edits: times(Math.min(limit, 500), edit), total: 500 })));
     });
-    await show(<WaitingList status={{ state: 'waiting' } as SyncStatus} />);
+    await renderWithProviders(<PendingEdits status={{ state: 'waiting' } as SyncStatus} />);
     expect(await screen.findByText('100 of 500 shown.', { exact: false })).toBeVisible();
     expect(within(screen.getByRole('table', { name: 'Waiting' })).getAllByRole('row')[1]).toHaveTextContent(/: Title/);
     await userEvent.click(screen.getByRole('button', { name: 'Show 100 more' }));
@@ -91,8 +91,8 @@ describe('long lists on the sync screen', () => {
       seen: [],
       mine: true,
     });
-    program({ 'GET /conflicts': { conflicts: times(200, conflict), parked: [], total: 200 } });
-    await show(<Decisions />);
+    mockApi({ 'GET /conflicts': { conflicts: times(200, conflict), parked: [], total: 200 } });
+    await renderWithProviders(<Conflicts />);
     expect(await screen.findByText('20 of 200 shown.', { exact: false })).toBeVisible();
     expect(screen.getAllByRole('article')).toHaveLength(20);
     await userEvent.click(screen.getByRole('button', { name: 'Show 20 more' }));
@@ -100,7 +100,7 @@ describe('long lists on the sync screen', () => {
   });
 
   it('does not claim to know what a disconnected peer has', async () => {
-    program({});
+    mockApi({});
     const peer = (name: string, part: Partial<Peer>): Peer => ({
       device: name,
       name,
@@ -120,7 +120,7 @@ describe('long lists on the sync screen', () => {
       spaces: [],
       peers: [peer('Away', {}), peer('Node', { role: 'node', connected: true, covered: true })],
     } as unknown as SyncStatus;
-    await show(<Overview status={status} go={() => undefined} />);
+    await renderWithProviders(<SyncOverview status={status} go={() => undefined} />);
     const [, first, second] = within(
       await screen.findByRole('table', { name: 'Who this device shares with' }),
     ).getAllByRole('row');

@@ -1,10 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { ana, program, show } from '@test/world';
+import { ana, mockApi, renderWithProviders } from '@test/world';
 import type { Parked, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
-import { Decisions } from './Conflicts';
-import { WaitingList } from './PendingEdits';
+import { Conflicts } from './Conflicts';
+import { PendingEdits } from './PendingEdits';
 
 const edit = (name: string, part: Partial<WaitingEdit> = {}): WaitingEdit => ({
   edit: name,
@@ -27,7 +27,7 @@ afterEach(() => {
 describe('pending edits', () => {
   it('explains orphaned edits, shows their text and discards them', async () => {
     const orphaned = { record: { id: 'g', kind: '', title: '' } as unknown as WaitingEdit['record'], lacks: ['g'] };
-    const requests = program({
+    const requests = mockApi({
       'GET /sync/waiting': {
         edits: [
           edit('a', {
@@ -41,7 +41,7 @@ describe('pending edits', () => {
       },
       'POST /sync/give-up': { edits: [], total: 0 },
     });
-    await show(<WaitingList status={status} />);
+    await renderWithProviders(<PendingEdits status={status} />);
     const card = await screen.findByRole('group', { name: '2 changes to something that is gone' });
     expect(card).toHaveTextContent('Typed for nothing?');
     expect(card).toHaveTextContent('1 later change waits behind it.');
@@ -72,13 +72,13 @@ describe('a parked edit', () => {
   };
 
   it('can be retried, kept as a note or opened for editing', async () => {
-    const requests = program({
+    const requests = mockApi({
       'GET /conflicts': { conflicts: [], parked: [parked], total: 1 },
       'POST /sync/retry': parked.record,
       'POST /tickets/r/note': {},
       'POST /records/r/changes': {},
     });
-    await show(<Decisions />);
+    await renderWithProviders(<Conflicts />);
     const card = await screen.findByRole('group', { name: /could not be applied/ });
     expect(card).toHaveTextContent('It is Closed by now, so it cannot become Resolved.');
     expect(within(card).getByRole('link', { name: 'Change and send' })).toHaveAttribute('href', '/tickets/r');
@@ -103,14 +103,14 @@ describe('a parked edit', () => {
 
   it('shows what changed before an approval arrived, and offers to retry', async () => {
     const changed = [{ field: 'description', label: 'Description', then: 'It costs 900', now: 'It costs 9,000' }];
-    program({
+    mockApi({
       'GET /conflicts': {
         conflicts: [],
         parked: [{ ...parked, texts: [], reason: { code: 'judged_changed', sentence: 'It was changed.' }, changed }],
         total: 1,
       },
     });
-    await show(<Decisions />, { language: 'de' });
+    await renderWithProviders(<Conflicts />, { language: 'de' });
     const card = await screen.findByRole('group', { name: /ließ sich nicht anwenden/ });
     expect(card.querySelector('del')).toHaveTextContent('900');
     expect(card.querySelector('ins')).toHaveTextContent('9,000');
@@ -133,8 +133,8 @@ describe('a parked edit', () => {
       { field: 'assignee', label: 'Assignee', type: 'ref', effect: 'replace', current: [], proposed: ['Ben Tech'] },
       { field: 'attachments', label: 'Attachments', type: 'entry', effect: 'add', current: [], proposed: ['log.txt'] },
     ];
-    program({ 'GET /conflicts': { conflicts: [], parked: [{ ...parked, texts: [], proposed }], total: 1 } });
-    await show(<Decisions />, { language });
+    mockApi({ 'GET /conflicts': { conflicts: [], parked: [{ ...parked, texts: [], proposed }], total: 1 } });
+    await renderWithProviders(<Conflicts />, { language });
     const card = await screen.findByRole('group', { name: /could not be applied|ließ sich nicht anwenden/ });
     for (const line of lines) expect(card).toHaveTextContent(line);
   });
@@ -152,14 +152,14 @@ describe('a parked edit', () => {
     ],
     ['poison', 'I have seen this', ['I have seen this', 'Change and send', 'Keep as a note', 'Copy']],
   ])('rejected with %s has the primary action %s', async (code, first, all) => {
-    program({
+    mockApi({
       'GET /conflicts': {
         conflicts: [],
         parked: [{ ...parked, reason: { code, sentence: 'It was refused.' } }],
         total: 1,
       },
     });
-    await show(<Decisions />);
+    await renderWithProviders(<Conflicts />);
     const card = await screen.findByRole('group', { name: /could not be applied/ });
     const actions = [...card.querySelectorAll<HTMLElement>('button, a')];
     expect(actions.map((action) => action.textContent)).toEqual(all);
@@ -169,11 +169,11 @@ describe('a parked edit', () => {
   });
 
   it('can be dismissed even if its record does not exist', async () => {
-    const requests = program({
+    const requests = mockApi({
       'GET /conflicts': { conflicts: [], parked: [{ ...parked, record: { id: 'g', kind: '', title: '' } }], total: 1 },
       'POST /sync/give-up': {},
     });
-    await show(<Decisions />);
+    await renderWithProviders(<Conflicts />);
     await userEvent.click(await screen.findByRole('button', { name: 'I have seen this' }));
     await waitFor(() => {
       expect(requests.find((request) => request.path === '/sync/give-up')?.body).toEqual({ edits: ['p1'] });

@@ -1,9 +1,9 @@
 import { IconArrowsExchange, IconChecklist } from '@tabler/icons-react';
-import { below, type Feature, type ShownKind } from '@/records/feature';
+import { standardRoutes, type Feature, type KindConfig } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 
 /** Tasks are created on the pages of other records, so their list has no navigation entry of its own. */
-const tasks: ShownKind = {
+const tasks: KindConfig = {
   kind: 'task',
   icon: IconChecklist,
   one: { en: 'Task', de: 'Aufgabe' },
@@ -13,13 +13,13 @@ const tasks: ShownKind = {
     en: 'Tasks belong to a ticket, a change or another record, and are written on its page. All of them come together here.',
     de: 'Aufgaben gehören zu einem Ticket, einer Änderung oder einem anderen Datensatz und entstehen auf dessen Seite. Hier stehen alle beisammen.',
   },
-  ...below('/tasks'),
+  ...standardRoutes('/tasks'),
   amongOthers: true,
   columns: ['number', 'title', 'status', 'assignee', 'team', 'due_on', 'task_for'],
 };
 
 /** Shift handover notes appear at the top of My work until they are accepted. This list also holds the earlier ones. */
-const handovers: ShownKind = {
+const handovers: KindConfig = {
   kind: 'handover',
   icon: IconArrowsExchange,
   one: { en: 'Hand-over note', de: 'Übergabe' },
@@ -29,7 +29,7 @@ const handovers: ShownKind = {
     en: 'Write down what the next shift has to know. It stands on top of My work until somebody takes it over.',
     de: 'Halten Sie fest, was die nächste Schicht wissen muss. Es steht oben in Meine Arbeit, bis es jemand übernimmt.',
   },
-  ...below('/handovers'),
+  ...standardRoutes('/handovers'),
   amongOthers: true,
   columns: ['title', 'status', 'team', 'assignee', 'changedAt'],
 };

@@ -2,12 +2,12 @@ import { IconBellRinging, IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { monitoringQueries } from '@/bridge/monitoring';
-import { clockTime } from '@/lib/time';
+import { formatClockTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
 /** Lists the monitoring alerts that belong to an incident. */
@@ -16,7 +16,7 @@ export function Alerts({ id }: { id: string }) {
   const language = useLanguage();
   const now = useNow();
   const { alerts = [], firing = 0, cleared = 0, unlisted = 0 } = useQuery(monitoringQueries.alertsOf(id)).data ?? {};
-  const time = (at: string) => clockTime(new Date(at), now, language);
+  const time = (at: string) => formatClockTime(new Date(at), now, language);
   if (alerts.length === 0) return null;
   return (
     <Section
@@ -45,7 +45,7 @@ export function Alerts({ id }: { id: string }) {
                   .join(' · ')}
               </div>
             </div>
-            <Mark
+            <ToneBadge
               tone={end === undefined ? 'bad' : 'good'}
               icon={end === undefined ? IconBellRinging : IconCheck}
               label={t.common.word(alert.statusLabel ?? '')}

@@ -13,19 +13,19 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { toastDone, useUndo } from '@/records/useUndo';
-import { isElsewhere } from './redirect';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
 const isOpen = ({ statusPhase }: PartView): boolean => statusPhase === 'open' || statusPhase === 'paused';
 
 /** Lists a ticket's child tickets and offers to reply to or resolve all open ones at once. */
-export function Parts({ ticket }: { ticket: TicketView }) {
+export function ChildTickets({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [dialogOpen, setDialogOpen] = useState(false);
-  const canEdit = useMay('ticket.edit') && !isElsewhere(ticket) && !ticket.archived;
+  const canEdit = useMay('ticket.edit') && !isMovedOrMerged(ticket) && !ticket.archived;
   const children = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
   const open = children.filter(isOpen);
   const canReply = canEdit && open.length > 0;
@@ -55,7 +55,7 @@ export function Parts({ ticket }: { ticket: TicketView }) {
             <RecordLink record={child} className={classes.partTitle ?? ''}>
               <span className="num muted">{numberOf(child)}</span> {child.title}
             </RecordLink>
-            <StatusMark
+            <StatusBadge
               status={child.status ?? ''}
               label={child.statusLabel ?? child.status ?? ''}
               phase={child.statusPhase ?? ''}
@@ -107,7 +107,7 @@ function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => voi
       const { changed } = await trackBulkEdit(client, 'reply', api.replyToChildTickets(ticket.id, draft));
       dropDraft();
       close();
-      toastDone(t, t.parts.done(changed), undo);
+      toastWithUndo(t, t.parts.done(changed), undo);
     } catch (error) {
       toastError(error);
     }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { TicketView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
-import { ReasonedForm } from '@/records/fields/OverrideForm';
+import { OverrideForm } from '@/records/fields/OverrideForm';
 
 /** Lets the user override a ticket's due time, or return to the one computed from its SLA. */
 export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEdits }) {
@@ -36,7 +36,7 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
         </Button>
       )}
       {open && (
-        <ReasonedForm
+        <OverrideForm
           title={t.ticket.dueChoose}
           action="due"
           record={ticket}

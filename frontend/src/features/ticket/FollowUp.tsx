@@ -10,7 +10,7 @@ import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { usePathOf } from '@/records/kinds';
+import { useRecordPath } from '@/records/kinds';
 
 /** The fields copied to a follow-up ticket. They describe the issue and who is affected, not how it was handled. */
 const copiedFields = [
@@ -37,7 +37,7 @@ export function FollowUp({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const canFollowUp = useMay('ticket.create') && ticket.status.phase === 'closed';
   // Generated once, so that a second click or a retry creates no duplicate.
   const id = useRef(newId());

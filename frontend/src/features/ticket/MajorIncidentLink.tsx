@@ -4,33 +4,33 @@ import { useQuery } from '@tanstack/react-query';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { ProposeButton } from '@/entities/continuity/MajorIncidentLines';
-import { useOpening } from '@/entities/continuity/useCreateAndOpen';
+import { ProposeMajorIncidentButton } from '@/entities/continuity/MajorIncidentLines';
+import { useCreateAndOpen } from '@/entities/continuity/useCreateAndOpen';
 import { numberOf, RecordLink } from '@/records/links';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 
 /** Links an incident to its major incident, or shows why it may be one. Any incident can be proposed from the command palette. */
-export function Major({ id }: { id: string }) {
+export function MajorIncidentLink({ id }: { id: string }) {
   const t = useText();
   const { major, reasons = [] } = useQuery(continuityQueries.ticketMajor(id)).data ?? {};
-  const propose = useOpening(() => continuityApi.proposeMajor(id));
+  const propose = useCreateAndOpen(() => continuityApi.proposeMajor(id));
   useShortcuts([{ keys: '', label: t.majors.propose, group: 'ticket', run: propose }]);
   if (major === undefined ? reasons.length === 0 : major.status === 'rejected') return null;
   return (
     <Group gap="xs">
       {major === undefined ? (
         <>
-          <Mark
+          <ToneBadge
             tone="risk"
             icon={IconUrgent}
             label={`${t.majors.maybe}: ${reasons.map((reason) => t.majors.reasons[reason]).join(', ')}`}
             wrap
           />
-          <ProposeButton incident={id} />
+          <ProposeMajorIncidentButton incident={id} />
         </>
       ) : (
         <>
-          <Mark tone="bad" icon={IconUrgent} label={t.majors.one} />
+          <ToneBadge tone="bad" icon={IconUrgent} label={t.majors.one} />
           <RecordLink record={major}>
             {numberOf(major)} · {t.common.word(major.statusLabel ?? '')}
           </RecordLink>

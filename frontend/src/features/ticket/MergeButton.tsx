@@ -10,16 +10,16 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { MergeForm } from '@/records/page/MergeForm';
-import { isElsewhere } from './redirect';
+import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
 /** A button that merges the ticket into another. */
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const canMerge = useMay('ticket.edit') && !ticket.archived && !isElsewhere(ticket);
+  const canMerge = useMay('ticket.edit') && !ticket.archived && !isMovedOrMerged(ticket);
   const show = () => {
     setOpen(true);
   };
@@ -71,7 +71,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
 }
 
 /** Shows the ticket that this one was merged into, or the tickets merged into it. */
-export function Merged({ ticket }: { ticket: TicketView }) {
+export function MergedTickets({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { mergedInto: into, merged } = ticket;
   return (
@@ -84,7 +84,7 @@ export function Merged({ ticket }: { ticket: TicketView }) {
             <span className={classes.merged}>
               {t.merging.merged} <RecordLink record={into}>{`${numberOf(into)} ${into.title}`.trim()}</RecordLink>
               {into.status !== undefined && (
-                <StatusMark
+                <StatusBadge
                   status={into.status}
                   label={into.statusLabel ?? into.status}
                   phase={into.statusPhase ?? ''}

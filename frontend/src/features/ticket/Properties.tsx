@@ -13,18 +13,18 @@ import { toastError } from '@/state/toasts';
 import { describeEdit, pushUndo } from '@/state/undo';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { Property } from '@/records/fields/Property';
-import { RefShow } from '@/records/fields/RefValue';
-import { StatusMark } from '@/ui/badges';
+import { RefValue } from '@/records/fields/RefValue';
+import { StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { AffectedServices } from './AffectedServices';
-import { CallersDevices } from './RequesterDevices';
-import { Clocks } from './SlaTimers';
+import { RequesterDevices } from './RequesterDevices';
+import { SlaTimers } from './SlaTimers';
 import { DueTime } from './DueTime';
 import { Links } from '@/records/page/Links';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
-import { isRepeated, useSteps } from '@/records/workflow/useTransitions';
-import { isElsewhere } from './redirect';
+import { isRepeatedClick, useTransitions } from '@/records/workflow/useTransitions';
+import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 import { WatchButton } from './WatchButton';
 
@@ -94,8 +94,8 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
     <aside className={classes.side} aria-label={t.ticket.properties}>
       <div className={classes.group}>
         <div className={classes.statusRow}>
-          {isElsewhere(ticket) ? (
-            <StatusMark status={ticket.status.key} label={ticket.status.label} phase={ticket.status.phase} />
+          {isMovedOrMerged(ticket) ? (
+            <StatusBadge status={ticket.status.key} label={ticket.status.label} phase={ticket.status.phase} />
           ) : (
             <StatusControl
               record={ticket}
@@ -123,12 +123,12 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <Priority
         record={ticket}
         priority={ticket.priority}
-        may={mayOverride && ticket.status.phase !== 'closed' && !isElsewhere(ticket)}
+        may={mayOverride && ticket.status.phase !== 'closed' && !isMovedOrMerged(ticket)}
         edits={edits}
       />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.clocks}</div>
-        <Clocks clocks={ticket.clocks ?? []} start={ticket.createdAt} />
+        <SlaTimers clocks={ticket.clocks ?? []} start={ticket.createdAt} />
         {mayEdit && ticket.status.phase === 'open' && (ticket.clocks ?? []).length > 0 && (
           <DueTime ticket={ticket} edits={edits} />
         )}
@@ -137,8 +137,8 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         <div className={classes.groupTitle}>{t.ticket.people}</div>
         {pick(peopleFields).map(property)}
       </div>
-      <CallersDevices ticket={ticket} may={mayEdit && !isElsewhere(ticket)} />
-      <AffectedServices ticket={ticket} may={mayEdit && !isElsewhere(ticket)} />
+      <RequesterDevices ticket={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
+      <AffectedServices ticket={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.classification}</div>
         {pick(classificationFields).map(property)}
@@ -160,7 +160,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
           </Button>
         )}
       </div>
-      <Links record={ticket} may={mayEdit && !isElsewhere(ticket)} />
+      <Links record={ticket} may={mayEdit && !isMovedOrMerged(ticket)} />
     </aside>
   );
 }
@@ -186,7 +186,7 @@ function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field
     return id;
   };
   const show = !isEmpty(field) ? (
-    <RefShow field={field} person={personFields.has(field.name)} />
+    <RefValue field={field} person={personFields.has(field.name)} />
   ) : typeof freeTextName === 'string' && freeTextName !== '' ? (
     <Tooltip label={t.picker.notInPeople}>
       <span>{freeTextName}</span>
@@ -216,7 +216,7 @@ function TicketProperty({
   assignSignal: number;
 }) {
   if (field.name === 'caller') return <RequesterProperty ticket={ticket} field={field} edits={edits} />;
-  const show = field.type === 'ref' ? <RefShow field={field} person={personFields.has(field.name)} /> : undefined;
+  const show = field.type === 'ref' ? <RefValue field={field} person={personFields.has(field.name)} /> : undefined;
   return (
     <>
       <Property
@@ -238,8 +238,8 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();
-  const steps = useSteps(ticket.id);
-  const closed = ticket.status.phase === 'closed' || isElsewhere(ticket);
+  const steps = useTransitions(ticket.id);
+  const closed = ticket.status.phase === 'closed' || isMovedOrMerged(ticket);
   const canTake = me !== null && field.value !== me.id && !closed;
   const take = async () => {
     if (me === null) return;
@@ -267,7 +267,7 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
         size="compact-xs"
         style={{ alignSelf: 'flex-start', marginLeft: 120, marginBottom: 4 }}
         onClick={(click) => {
-          if (!isRepeated(click)) takeOnce();
+          if (!isRepeatedClick(click)) takeOnce();
         }}
       >
         {t.ticket.take}

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Causes } from '@/records/page/Causes';
+import { SuggestedCauses } from '@/records/page/Causes';
 
 const maxShown = 5;
 
@@ -13,7 +13,7 @@ export function RecentChanges({ id }: { id: string }) {
   return (
     <section aria-label={t.changes.recent}>
       <span className="muted">{t.changes.recent}</span>
-      <Causes id={id} as="caused_by" proposed={changes.slice(0, maxShown)} />
+      <SuggestedCauses id={id} as="caused_by" proposed={changes.slice(0, maxShown)} />
     </section>
   );
 }

@@ -9,7 +9,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
-import { useKind, usePathOf } from '@/records/kinds';
+import { useKind, useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
 import { useLinking } from '@/records/page/Links';
 import classes from './ticket.module.css';
@@ -26,11 +26,11 @@ const findCause = ({ links }: LinkList) => links.find((link) => link.as === 'cau
  * Suggests matching known errors for an open incident, and offers to create a problem from it and similar incidents. Once a problem is
  * linked, `p` opens it.
  */
-export function ProblemBehind({ ticket, answer }: RelatedProblemProps) {
+export function RelatedProblem({ ticket, answer }: RelatedProblemProps) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const { data } = useQuery(queries.links(ticket.id));
   const cause = data === undefined ? undefined : findCause(data);
   // Waits for the links, because the key may be pressed before they have loaded.
@@ -92,7 +92,7 @@ function useCreateProblem(incidents: string[]) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   return async () => {
     try {
       const problem = await api.createProblem(incidents);

@@ -2,7 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import type { KnownError, TicketView } from '@/bridge/api.gen';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { useLinking } from '@/records/page/Links';
-import { FittingArticles } from './SuggestedArticles';
+import { SuggestedArticles } from './SuggestedArticles';
 
 const debounceMs = 150;
 const maxCharacters = 200;
@@ -19,7 +19,7 @@ interface ReplySuggestionsProps {
 }
 
 /** Suggests articles and known errors for the reply or note being typed, except those that it already contains. */
-export function WritingHelp({ ticket, text, add }: ReplySuggestionsProps) {
+export function ReplySuggestions({ ticket, text, add }: ReplySuggestionsProps) {
   const link = useLinking(ticket.id);
   const words = latestWords(text);
   const [debouncedWords] = useDebouncedValue(words, debounceMs);
@@ -27,7 +27,7 @@ export function WritingHelp({ ticket, text, add }: ReplySuggestionsProps) {
   const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
   return (
     <>
-      <FittingArticles ticket={ticket} about={debouncedWords} written={text} answer={add} />
+      <SuggestedArticles ticket={ticket} about={debouncedWords} written={text} answer={add} />
       {ticket.kind === 'incident' && (
         <KnownErrors
           text={words}

@@ -14,7 +14,7 @@ const maxShown = 6;
 const relatesTo = 'relates_to';
 
 /** Lists the assets assigned to the requester, each with a button that links it to the ticket or unlinks it. */
-export function CallersDevices({
+export function RequesterDevices({
   ticket,
   may,
 }: {

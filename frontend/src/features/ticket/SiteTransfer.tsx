@@ -15,7 +15,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
 /** A button that transfers the ticket to another site. It is hidden if there is no other site. */
-export function MoveButton({ ticket }: { ticket: TicketView }) {
+export function TransferButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const hasPermission = [useMay('ticket.edit'), useMay('ticket.create')].every(Boolean);
@@ -119,7 +119,7 @@ function TransferForm({
 }
 
 /** Shows the site to which a ticket was transferred, or from which it came. */
-export function Whereabouts({ ticket }: { ticket: TicketView }) {
+export function TransferNotice({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { movedTo, movedFrom } = ticket;
   return (

@@ -11,7 +11,7 @@ import type { Clock as SlaClock } from '@/bridge/api.gen';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import type { Tone } from '@/ui/tokens';
 import classes from './ticket.module.css';
 
@@ -26,14 +26,14 @@ const appearance: Record<SlaClock['state'], [Tone, Icon]> = {
 const atRiskMs = 4 * 3_600_000;
 
 /** Returns the fraction of the time from start to due that has elapsed, from 0 to 1. */
-export function spentShare(start: string, due: string | null, now: Date): number {
+export function elapsedFraction(start: string, due: string | null, now: Date): number {
   const [from, to] = [parseInstant(start), parseInstant(due)];
   if (from === null || to === null || to <= from) return 1;
   return Math.min(1, Math.max(0, (now.getTime() - from.getTime()) / (to.getTime() - from.getTime())));
 }
 
 /** Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. */
-export function Clocks({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
+export function SlaTimers({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
   const t = useText();
   if (clocks.length === 0) return <span className="faint">{t.ticket.noClocks}</span>;
   return (
@@ -76,14 +76,14 @@ function SlaTimer({ clock, start }: { clock: SlaClock; start: string }) {
   const [baseTone, StateIcon] = appearance[clock.state];
   const tone = atRisk ? 'risk' : baseTone;
   const ended = clock.state === 'met' || clock.state === 'cancelled';
-  const fraction = ended || clock.state === 'breached' ? 1 : spentShare(start, clock.due, now);
+  const fraction = ended || clock.state === 'breached' ? 1 : elapsedFraction(start, clock.due, now);
   return (
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>
         <StateIcon size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
         <span>{t.common.word(clock.label)}</span>
         <span className="muted">{t.ticket.clockState[clock.state]}</span>
-        <span className={classes.clockWhen}>{due !== null && !ended && <Ago at={clock.due} />}</span>
+        <span className={classes.clockWhen}>{due !== null && !ended && <RelativeTime at={clock.due} />}</span>
       </div>
       <div className={classes.bar} aria-hidden>
         <div className={classes.fill} style={{ width: `${String(Math.round(fraction * 100))}%` }} />

@@ -22,7 +22,7 @@ interface SuggestedArticlesProps {
 /**
  * Suggests knowledge articles for a ticket. An article that is used is linked to the ticket, so that its author sees how often it helps.
  */
-export function FittingArticles({ ticket, about, written, answer }: SuggestedArticlesProps) {
+export function SuggestedArticles({ ticket, about, written, answer }: SuggestedArticlesProps) {
   const t = useText();
   const client = useQueryClient();
   const isOpen = ticket.status.phase === 'open' || ticket.status.phase === 'paused';

@@ -16,40 +16,40 @@ import { ticketReturnAddress } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
 import { useMay } from '@/state/metadata';
 import { type Shortcut, useShortcuts } from '@/state/shortcuts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '@/records/approval/ApprovalCard';
 import { Attachments } from '@/records/attachments/Attachments';
-import { Beside } from '@/records/page/RecordPager';
-import { SinceDecided } from '@/records/approval/EditsSinceDecision';
+import { RecordPager } from '@/records/page/RecordPager';
+import { EditsSinceDecision } from '@/records/approval/EditsSinceDecision';
 import { LongText } from '@/records/fields/LongText';
 import { ParkedCard } from '@/records/fields/ParkedCard';
 import { TitleField } from '@/records/fields/TitleField';
 import { History } from '@/records/page/History';
 import { numberOf, RecordLink } from '@/records/links';
-import { NeedsNewer } from '@/records/UpdateRequired';
+import { UpdateRequired } from '@/records/UpdateRequired';
 import { PendingDot } from '@/ui/PendingDot';
 import { MacroButton } from '@/records/macros/MacroButton';
-import { PaperMenu } from '@/records/pdf/PdfMenu';
+import { PdfMenu } from '@/records/pdf/PdfMenu';
 import { Tasks } from '@/records/page/Tasks';
 import { Loaded } from '@/ui/states';
 import { OnSite } from '@/records/visits/OnSite';
 import { Composer, type ComposerKind, type NewEntry } from '@/records/conversation/Composer';
 import { Conversation } from '@/records/conversation/Conversation';
-import { useSeenMention } from '@/records/conversation/mentions';
-import { FittingArticles } from './SuggestedArticles';
+import { useMarkMentionRead } from '@/records/conversation/mentions';
+import { SuggestedArticles } from './SuggestedArticles';
 import { FollowUp } from './FollowUp';
-import { isElsewhere } from './redirect';
-import { MergeButton, Merged } from './MergeButton';
-import { MoveButton, Whereabouts } from './SiteTransfer';
+import { isMovedOrMerged } from './redirect';
+import { MergeButton, MergedTickets } from './MergeButton';
+import { TransferButton, TransferNotice } from './SiteTransfer';
 import { Alerts } from './Alerts';
-import { Major } from './MajorIncidentLink';
-import { Parts } from './ChildTickets';
+import { MajorIncidentLink } from './MajorIncidentLink';
+import { ChildTickets } from './ChildTickets';
 import { RecentChanges } from './RecentChanges';
-import { ProblemBehind } from './RelatedProblem';
+import { RelatedProblem } from './RelatedProblem';
 import { Properties } from './Properties';
 import classes from './ticket.module.css';
-import { WritingHelp } from './ReplySuggestions';
-import { Invitation, Traffic } from '@/entities/connection/MessageLog';
+import { ReplySuggestions } from './ReplySuggestions';
+import { Invitation, MessageLog } from '@/entities/connection/MessageLog';
 import { Survey } from './Survey';
 import { connectionQueries } from '@/bridge/connections';
 
@@ -75,7 +75,7 @@ function hideConflictsIfTransferred(ticket: TicketView): TicketView {
 function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus }) {
   const t = useText();
   const edits = useRecordEdits(ticket.id);
-  useSeenMention(ticket);
+  useMarkMentionRead(ticket);
   const mayEdit = useMay('ticket.edit');
   const [writeSignal, setWriteSignal] = useState(0);
   const [kind, setKind] = useState<ComposerKind>('reply');
@@ -149,7 +149,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               )}
               <div className={classes.meta}>
                 <span>{author === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(author)}</span>
-                <Ago at={ticket.createdAt} timed />
+                <RelativeTime at={ticket.createdAt} timed />
                 {(ticket.duplicateOf ?? []).map((ref) => (
                   <span key={ref.id}>
                     {t.ticket.duplicate} <RecordLink record={ref}>{ref.number ?? ref.title}</RecordLink>
@@ -157,13 +157,13 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 ))}
               </div>
             </div>
-            <NeedsNewer record={ticket} />
-            <Whereabouts ticket={ticket} />
-            <Merged ticket={ticket} />
+            <UpdateRequired record={ticket} />
+            <TransferNotice ticket={ticket} />
+            <MergedTickets ticket={ticket} />
             <FollowUp ticket={ticket} />
             {ticket.approval !== undefined && <ApprovalCard id={ticket.id} approval={ticket.approval} />}
-            <SinceDecided changed={ticket.sinceDecided ?? []} />
-            {ticket.kind === 'incident' && <Major id={ticket.id} />}
+            <EditsSinceDecision changed={ticket.sinceDecided ?? []} />
+            {ticket.kind === 'incident' && <MajorIncidentLink id={ticket.id} />}
             <RecentChanges id={ticket.id} />
             {isUnsyncedFormRequest && ticket.approval === undefined && (
               <Alert role="note" variant="light">
@@ -187,15 +187,15 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
             {mails.map((line) => (
               <Invitation key={line.record.id} line={line} />
             ))}
-            <ProblemBehind ticket={ticket} answer={prefillReply} />
-            <Parts ticket={ticket} />
+            <RelatedProblem ticket={ticket} answer={prefillReply} />
+            <ChildTickets ticket={ticket} />
             <Tasks
               record={ticket}
               merged={(ticket.merged ?? []).map((source) => source.id)}
-              may={!isElsewhere(ticket) && mayEdit}
+              may={!isMovedOrMerged(ticket) && mayEdit}
             />
             <OnSite record={ticket} />
-            <FittingArticles ticket={ticket} about={ticket.title} answer={prefillReply} />
+            <SuggestedArticles ticket={ticket} about={ticket.title} answer={prefillReply} />
             <Attachments id={ticket.id} />
             <Tabs defaultValue="conversation">
               <Tabs.List mb="sm">
@@ -208,7 +208,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               </Tabs.Panel>
               {hasMail && (
                 <Tabs.Panel value="mail">
-                  <Traffic record={ticket} />
+                  <MessageLog record={ticket} />
                 </Tabs.Panel>
               )}
               <Tabs.Panel value="history">
@@ -223,7 +223,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               say={sendEntry}
               takesFiles
               focusSignal={writeSignal}
-              help={(text, add) => <WritingHelp ticket={ticket} text={text} add={add} />}
+              help={(text, add) => <ReplySuggestions ticket={ticket} text={text} add={add} />}
             />
           </article>
         </div>
@@ -272,11 +272,11 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
         </span>
       )}
       <span className={classes.topActions}>
-        {mayEdit && !isElsewhere(ticket) && <MacroButton record={ticket} />}
+        {mayEdit && !isMovedOrMerged(ticket) && <MacroButton record={ticket} />}
         <MergeButton ticket={ticket} />
-        <MoveButton ticket={ticket} />
-        <PaperMenu record={ticket} />
-        <Beside
+        <TransferButton ticket={ticket} />
+        <PdfMenu record={ticket} />
+        <RecordPager
           record={ticket}
           words={t.ticket}
           usual={{ request: { view: open ? 'open' : 'all', sort: '-changedAt' } }}

@@ -1,4 +1,4 @@
-import { wordOf } from '@/lib/search';
+import { firstParam } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { type TicketFocus, TicketScreen } from './TicketScreen';
 
@@ -7,6 +7,6 @@ export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: TicketR
 const focuses: readonly TicketFocus[] = ['title', 'status', 'assign'];
 
 function TicketRoute({ params, search }: ScreenProps) {
-  const focus = wordOf(search['focus']);
+  const focus = firstParam(search['focus']);
   return <TicketScreen id={params['id'] ?? ''} focus={focuses.find((option) => option === focus) ?? ''} />;
 }

@@ -1,4 +1,4 @@
 import type { TicketView } from '@/bridge/api.gen';
 
 /** Reports whether a ticket was transferred to another site or merged into another ticket, so that work continues there. */
-export const isElsewhere = (ticket: TicketView): boolean => ['moved', 'merged'].includes(ticket.status.phase);
+export const isMovedOrMerged = (ticket: TicketView): boolean => ['moved', 'merged'].includes(ticket.status.phase);

@@ -3,9 +3,9 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { ChangeView, ConversationEntry, FieldView, KindDetail, TicketView } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
-import { ana, field, meta, mia, problem, program, show, ticket } from '@test/world';
-import { spentShare } from './SlaTimers';
-import { weave } from '@/records/conversation/Conversation';
+import { ana, makeField, meta, mia, errorResponse, mockApi, renderWithProviders, makeTicket } from '@test/world';
+import { elapsedFraction } from './SlaTimers';
+import { buildTimeline } from '@/records/conversation/Conversation';
 import { TicketScreen } from './TicketScreen';
 
 const entry = (part: Partial<ConversationEntry>): ConversationEntry => ({
@@ -69,9 +69,9 @@ afterEach(() => {
 });
 
 async function openTicket(ticketView: TicketView, more: Record<string, unknown> = {}) {
-  const requests = program(responses(ticketView, more));
+  const requests = mockApi(responses(ticketView, more));
   window.addEventListener('keydown', handleKey);
-  await show(<TicketScreen id="r1" focus="" />);
+  await renderWithProviders(<TicketScreen id="r1" focus="" />);
   await screen.findByRole('heading', { level: 1, name: 'VPN drops' });
   return requests;
 }
@@ -80,10 +80,10 @@ describe('the ticket page', () => {
   it("inserts a known error's workaround into a reply and links the problem", async () => {
     const cause = { id: 'p1', kind: 'problem', number: 'PRB-LYO-00001', provisional: '', title: 'A timer' };
     const requests = await openTicket(
-      ticket({
+      makeTicket({
         fields: [
-          ...ticket({}).fields,
-          field('links', {
+          ...makeTicket({}).fields,
+          makeField('links', {
             type: 'link',
             rule: 'set',
             value: [{ as: 'caused_by', to: 'p1' }] as never,
@@ -119,7 +119,7 @@ describe('the ticket page', () => {
       title,
     });
     const incidents = [incident('r1', 'VPN drops'), incident('r2', 'VPN drops every hour')];
-    const requests = await openTicket(ticket({}), {
+    const requests = await openTicket(makeTicket({}), {
       'GET /kinds': { kinds: [problems] },
       'GET /records/r1/links': { links: [], meanings: [] },
       'GET /problems/known-errors': { errors: [] },
@@ -139,7 +139,7 @@ describe('the ticket page', () => {
 
   it('shows the conversation with the events in between collapsed', async () => {
     await openTicket(
-      ticket({
+      makeTicket({
         conversation: [
           entry({}),
           entry({
@@ -161,8 +161,8 @@ describe('the ticket page', () => {
   });
 
   it('writes a note by keyboard, keeps it as a draft, and sends it once under its own id', async () => {
-    const requests = await openTicket(ticket(), {
-      'POST /tickets/r1/note': () => problem(507, 'disk_full', 'The disk is full.'),
+    const requests = await openTicket(makeTicket(), {
+      'POST /tickets/r1/note': () => errorResponse(507, 'disk_full', 'The disk is full.'),
     });
     await userEvent.keyboard('n');
     const box = screen.getByRole('textbox', { name: 'Write for your colleagues…' });
@@ -174,9 +174,9 @@ describe('the ticket page', () => {
       expect(requests.some((request) => request.path === '/tickets/r1/note')).toBe(true);
     });
     expect(box).toHaveValue('checked');
-    program(
-      responses(ticket(), {
-        'POST /tickets/r1/note': ticket({
+    mockApi(
+      responses(makeTicket(), {
+        'POST /tickets/r1/note': makeTicket({
           conversation: [entry({ kind: 'note', text: 'checked', html: '<p>checked</p>' })],
         }),
       }),
@@ -202,7 +202,7 @@ describe('the ticket page', () => {
       update('2026-03-10T13:00:00Z', 'breached'),
       update('2026-03-10T14:00:00Z', 'running'),
     ];
-    await openTicket(ticket({ clocks }));
+    await openTicket(makeTicket({ clocks }));
     const [current, ...collapsed] = screen.getAllByText('Next update');
     expect(current).toBeVisible();
     for (const timer of collapsed) expect(timer).not.toBeVisible();
@@ -214,7 +214,7 @@ describe('the ticket page', () => {
 
   it('requires a reason to override the priority, and can remove the override', async () => {
     const fields = [
-      field('priority', {
+      makeField('priority', {
         type: 'choice',
         value: '2',
         choices: [
@@ -222,14 +222,14 @@ describe('the ticket page', () => {
           { key: '2', label: 'High' },
         ],
       } as Partial<FieldView>),
-      field('priority_reason', { value: '' }),
+      makeField('priority_reason', { value: '' }),
     ];
     const me = {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': true } },
-      'POST /records/r1/changes': ticket({}, fields),
+      'POST /records/r1/changes': makeTicket({}, fields),
     };
     const requests = await openTicket(
-      ticket(
+      makeTicket(
         { priority: { key: '2', label: 'High', reason: 'Impact high, urgency medium.', overridden: true } },
         fields,
       ),
@@ -266,7 +266,7 @@ describe('the ticket page', () => {
   });
 
   it('hides the priority override from users without permission', async () => {
-    await openTicket(ticket({}, [field('priority', { value: '2' }), field('priority_reason')]), {
+    await openTicket(makeTicket({}, [makeField('priority', { value: '2' }), makeField('priority_reason')]), {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': false } },
     });
     await waitFor(() => {
@@ -276,7 +276,7 @@ describe('the ticket page', () => {
 
   it('enables only the allowed transitions and asks for their required fields', async () => {
     const requests = await openTicket(
-      ticket({
+      makeTicket({
         next: [
           {
             to: 'resolved',
@@ -287,7 +287,7 @@ describe('the ticket page', () => {
           { to: 'closed', label: 'Closed', allowed: false, reason: 'Resolve it first.', required: [] },
         ],
       }),
-      { 'POST /records/r1/changes': ticket() },
+      { 'POST /records/r1/changes': makeTicket() },
     );
     await userEvent.keyboard('s');
     expect(await screen.findByRole('menuitem', { name: /Closed/ })).toHaveAttribute('data-disabled');
@@ -308,7 +308,7 @@ describe('the ticket page', () => {
   });
 
   it('takes the ticket only once on a double click, sending the assignee that was shown', async () => {
-    const requests = await openTicket(ticket(), { 'POST /tickets/r1/take': ticket() });
+    const requests = await openTicket(makeTicket(), { 'POST /tickets/r1/take': makeTicket() });
     await userEvent.dblClick(await screen.findByRole('button', { name: 'Take' }));
     await waitFor(() => {
       const taken = requests.filter((request) => request.path === '/tickets/r1/take');
@@ -317,18 +317,18 @@ describe('the ticket page', () => {
   });
 
   it('shows the update notice only if the ticket needs a newer version', async () => {
-    await openTicket(ticket({ newer: true }));
+    await openTicket(makeTicket({ newer: true }));
     expect(screen.getByRole('note', { name: 'Needs a newer version' })).toHaveTextContent(
       'update Holdfast on this device',
     );
     vi.unstubAllGlobals();
-    await openTicket(ticket({ newer: false }));
+    await openTicket(makeTicket({ newer: false }));
     expect(screen.getAllByRole('note', { name: 'Needs a newer version' })).toHaveLength(1); // Left over from the first render.
   });
 
   it('reports a ticket that is not on this device', async () => {
-    program({ 'GET /tickets/r1': () => problem(404, 'not_found', 'This record is not on this device.') });
-    await show(<TicketScreen id="r1" focus="" />);
+    mockApi({ 'GET /tickets/r1': () => errorResponse(404, 'not_found', 'This record is not on this device.') });
+    await renderWithProviders(<TicketScreen id="r1" focus="" />);
     expect(await screen.findByRole('alert')).toHaveTextContent('This record is not on this device.');
     expect(screen.getByText('code not_found')).toBeVisible();
   });
@@ -336,7 +336,7 @@ describe('the ticket page', () => {
 
 describe('weave', () => {
   it('groups consecutive events between the conversation entries', () => {
-    const strands = weave(
+    const strands = buildTimeline(
       [entry({ item: 'a', at: '2026-03-10T11:20:00Z' }), entry({ item: 'b', at: '2026-03-10T11:50:00Z' })],
       [
         row({ at: '2026-03-10T11:10:00Z' }),
@@ -362,6 +362,6 @@ describe('elapsedFraction', () => {
     ['2026-03-10T13:00:00Z', '2026-03-10T14:00:00Z', 0],
     ['2026-03-10T11:00:00Z', null, 1],
   ])('from %s to %s', (start, due, share) => {
-    expect(spentShare(start, due, now)).toBe(share);
+    expect(elapsedFraction(start, due, now)).toBe(share);
   });
 });

@@ -3,9 +3,9 @@ import type { RecordRow } from '@/bridge/api.gen';
 import type { TicketKind } from '@/bridge/ticketKinds';
 import type { Catalogue, Language } from '@/lib/i18n';
 import type { RecordQuery } from '@/lib/recordQuery';
-import { HandoverNotes } from '@/entities/ticket/ShiftNotes';
+import { ShiftNotes } from '@/entities/ticket/ShiftNotes';
 import { namedColumns, type RecordColumn } from '@/records/list/columns';
-import type { Listing, ListWords } from '@/records/list/listDefinition';
+import type { ListDefinition, ListLabels } from '@/records/list/listDefinition';
 import { RecordsScreen } from '@/records/list/RecordsScreen';
 
 interface TicketsScreenProps {
@@ -42,17 +42,17 @@ function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   ];
 }
 
-const ticketListTexts = (t: Catalogue): Partial<ListWords> => ({ ...t.tickets, newOne: t.frame.newTicket });
+const ticketListTexts = (t: Catalogue): Partial<ListLabels> => ({ ...t.tickets, newOne: t.frame.newTicket });
 
-const tickets: Listing = {
+const tickets: ListDefinition = {
   kinds: ['incident', 'request'],
   address: '/tickets',
   name: 'tickets',
   columns: ticketColumns,
   words: ticketListTexts,
-  above: { team: HandoverNotes },
+  above: { team: ShiftNotes },
 };
-const requests: Listing = { ...tickets, kinds: ['request'], address: '/requests' };
+const requests: ListDefinition = { ...tickets, kinds: ['request'], address: '/requests' };
 
 /** Lists all tickets on this device. */
 export function TicketsScreen({ query, onQuery, title, only }: TicketsScreenProps) {

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { AskedOf } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
-import { briefWords } from '@/records/approval/changeSummary';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { formatChangeSummary } from '@/records/approval/changeSummary';
 import { Vote } from '@/records/approval/Vote';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
@@ -37,9 +37,9 @@ function ApprovalList({ asked }: { asked: readonly AskedOf[] }) {
             <span className="num muted">{record.number ?? ''}</span>
             <div className={classes.brief}>
               <RecordLink record={record} className={classes.decisionTitle ?? ''} />
-              {change !== undefined && <span className="muted">{briefWords(t, language, change)}</span>}
+              {change !== undefined && <span className="muted">{formatChangeSummary(t, language, change)}</span>}
             </div>
-            <Ago at={approval.until} className="muted" />
+            <RelativeTime at={approval.until} className="muted" />
             <Vote id={record.id} about={record.title} approval={approval} keyboard={focused === record.id} />
           </li>
         ))}

@@ -6,7 +6,7 @@ import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
 /** Lists the user's changes that have schedule conflicts, which may not have been visible when they were planned. */
-export function Clashing() {
+export function ConflictingChanges() {
   const t = useText();
   const changes = useQuery(queries.conflictingChanges()).data ?? [];
   if (changes.length === 0) return null;

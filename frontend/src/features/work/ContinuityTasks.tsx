@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
-import { dayText } from '@/lib/time';
+import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
 import shared from '@/ui/area.module.css';
-import { MajorLines } from '@/entities/continuity/MajorIncidentLines';
+import { MajorIncidentLines } from '@/entities/continuity/MajorIncidentLines';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 
@@ -13,7 +13,7 @@ import { Section } from '@/ui/page';
  * Lists the user's continuity tasks: major incidents to confirm or lead, exercises due, contact details to confirm and problems with this
  * device's emergency pack.
  */
-export function Preparedness() {
+export function ContinuityTasks() {
   const t = useText();
   const language = useLanguage();
   const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.active()).data ?? {};
@@ -23,11 +23,11 @@ export function Preparedness() {
     <Section title={t.continuity.title}>
       {confirm !== undefined && <ConfirmContact own={confirm} />}
       <ul className={shared.lines}>
-        <MajorLines majors={relevantMajors} />
+        <MajorIncidentLines majors={relevantMajors} />
         {exercises.map(({ plan, due }) => (
           <li key={plan.id}>
             <RecordLink record={plan} className={shared.wide ?? ''} />
-            <span className="muted">{t.continuity.due(dayText(new Date(due), language))}</span>
+            <span className="muted">{t.continuity.due(formatDate(new Date(due), language))}</span>
           </li>
         ))}
         {pack !== undefined && (

@@ -1,17 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
 import { reportQueries } from '@/bridge/reports';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
 /** Lists the records that the user has to review, read or answer. */
-export function Due() {
+export function DueItems() {
   const t = useText();
   const language = useLanguage();
-  const part = usePart(useQuery(reportQueries.due()).data?.due ?? [], 8);
+  const part = useShowMore(useQuery(reportQueries.due()).data?.due ?? [], 8);
   if (part.all === 0) return null;
   return (
     <Section title={t.figures.due}>
@@ -23,12 +23,12 @@ export function Due() {
             </div>
             <span className="muted">
               {t.common.word(what)}
-              {on !== undefined && ` · ${dateOrTime(new Date(on), language)}`}
+              {on !== undefined && ` · ${formatDateOrTime(new Date(on), language)}`}
             </span>
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

@@ -2,7 +2,7 @@ import { IconAt } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
@@ -24,7 +24,7 @@ export function Mentions() {
                 {by?.title}: {text}
               </span>
             </span>
-            <span className="muted">{at !== undefined && <Ago at={at} />}</span>
+            <span className="muted">{at !== undefined && <RelativeTime at={at} />}</span>
           </li>
         ))}
       </ul>

@@ -3,15 +3,15 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { RecordRow } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { StandingView } from '@/lib/recordQuery';
+import type { BuiltInView } from '@/lib/recordQuery';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { PendingDot } from '@/ui/PendingDot';
-import { tick } from '@/records/page/Tasks';
+import { toggleTask } from '@/records/page/Tasks';
 import classes from './work.module.css';
 
 const maxShown = 12;
@@ -28,7 +28,7 @@ export function MyTasks() {
 }
 
 interface OpenTasksProps {
-  view: StandingView;
+  view: BuiltInView;
   /** Shows only unassigned tasks. */
   free?: boolean;
   title: string;
@@ -74,12 +74,12 @@ function TaskRow({ row }: { row: RecordRow }) {
         size="xs"
         checked={false}
         aria-label={t.tasks.done(row.title)}
-        onChange={() => void tick(client, { id: row.id, status: 'open' })}
+        onChange={() => void toggleTask(client, { id: row.id, status: 'open' })}
       />
       <RecordLink record={row} className={classes.decisionTitle ?? ''} />
       {row.pending && <PendingDot />}
       {typeof parentId === 'string' && <ParentLink id={parentId} />}
-      <span className={late ? classes.bad : 'muted'}>{due !== null && <Ago at={due} />}</span>
+      <span className={late ? classes.bad : 'muted'}>{due !== null && <RelativeTime at={due} />}</span>
     </li>
   );
 }

@@ -14,7 +14,7 @@ import { Dialog } from '@/ui/Dialog';
 import { handoverLines } from './handoverLines';
 
 /** Opens a form for a handover note to the next shift, prefilled with the tickets that need attention. */
-export function HandOver() {
+export function ShiftHandover() {
   const t = useText();
   const [open, setOpen] = useState(false);
   const show = () => {

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
@@ -9,7 +9,7 @@ import classes from './work.module.css';
 const maxShown = 8;
 
 /** Lists the tickets that have reached an SLA escalation step or breached a target, by due time. */
-export function RunningOut() {
+export function SlaAtRisk() {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data ?? [];
   if (notices.length === 0) return null;
@@ -21,7 +21,7 @@ export function RunningOut() {
             <span className="num muted">{record.number ?? ''}</span>
             <RecordLink record={record} className={classes.decisionTitle ?? ''} />
             <span className={classes.risk}>{t.levels.step(party ?? t.common.word(label), step ?? '')}</span>
-            <Ago at={due} className="muted" />
+            <RelativeTime at={due} className="muted" />
           </li>
         ))}
       </ul>

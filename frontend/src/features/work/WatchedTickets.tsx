@@ -9,7 +9,7 @@ import { TicketLines } from '@/entities/ticket/TicketLines';
 const maxShown = 12;
 
 /** Lists the tickets that the user watches, most recently updated first. Renders nothing if there are none. */
-export function Watched() {
+export function WatchedTickets() {
   const t = useText();
   const me = useMyself()?.id ?? '';
   const request = {

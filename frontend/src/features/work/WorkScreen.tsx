@@ -3,31 +3,31 @@ import { IconCoffee, IconGitMerge, IconHandStop } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
-import type { StandingView } from '@/lib/recordQuery';
+import type { BuiltInView } from '@/lib/recordQuery';
 import { draftsOf } from '@/state/drafts';
 import { useText } from '@/state/language';
 import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
-import { EditLine, workOf } from '@/records/page/History';
+import { EditLine, groupActivity } from '@/records/page/History';
 import { RecordLink } from '@/records/links';
 import { Loans } from '@/entities/handover/Loans';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import { TicketLines } from '@/entities/ticket/TicketLines';
-import { HandoverNotes } from '@/entities/ticket/ShiftNotes';
+import { ShiftNotes } from '@/entities/ticket/ShiftNotes';
 import { Approvals } from './Approvals';
-import { Contracts } from './Contracts';
-import { Articles } from './Articles';
-import { Clashing } from './ConflictingChanges';
-import { Reviews } from './Reviews';
-import { HandOver } from './ShiftHandover';
+import { ContractReminders } from './ContractReminders';
+import { ArticlesToReview } from './ArticlesToReview';
+import { ConflictingChanges } from './ConflictingChanges';
+import { DueChangeReviews } from './DueChangeReviews';
+import { ShiftHandover } from './ShiftHandover';
 import { Mentions } from './Mentions';
 import { MyTasks } from './MyTasks';
-import { Preparedness } from './ContinuityTasks';
-import { RunningOut } from './SlaAtRisk';
-import { Watched } from './WatchedTickets';
+import { ContinuityTasks } from './ContinuityTasks';
+import { SlaAtRisk } from './SlaAtRisk';
+import { WatchedTickets } from './WatchedTickets';
 import classes from './work.module.css';
-import { Due } from './DueItems';
+import { DueItems } from './DueItems';
 
 const maxShown = 12;
 const maxConflictsShown = 6;
@@ -39,17 +39,17 @@ export function WorkScreen() {
   const unassigned = useQuery(queries.ticketPage({ view: 'unassigned', sort: 'due' }, 0, maxShown));
   const navigate = useNavigate();
   return (
-    <Page title={t.tickets.work.title} actions={<HandOver />}>
+    <Page title={t.tickets.work.title} actions={<ShiftHandover />}>
       <div className={classes.columns}>
         <div>
-          <HandoverNotes />
+          <ShiftNotes />
           <TicketDrafts />
           <Mentions />
           <Approvals />
           <SyncConflicts />
-          <Clashing />
-          <Reviews />
-          <RunningOut />
+          <ConflictingChanges />
+          <DueChangeReviews />
+          <SlaAtRisk />
           <Loans due />
           <Section
             title={t.tickets.work.due}
@@ -79,11 +79,11 @@ export function WorkScreen() {
             </Loaded>
           </Section>
           <MyTasks />
-          <Watched />
-          <Due />
-          <Preparedness />
-          <Contracts />
-          <Articles />
+          <WatchedTickets />
+          <DueItems />
+          <ContinuityTasks />
+          <ContractReminders />
+          <ArticlesToReview />
           <Section
             title={t.tickets.work.unassigned}
             hint={t.tickets.work.unassignedHint}
@@ -114,7 +114,7 @@ export function WorkScreen() {
   );
 }
 
-function SeeAll({ view, total }: { view: StandingView; total: number }) {
+function SeeAll({ view, total }: { view: BuiltInView; total: number }) {
   const t = useText();
   return total === 0 ? null : (
     <Link to="/tickets" search={{ view }}>
@@ -196,7 +196,7 @@ function RecentActivity() {
       <Loaded query={recent} lines={5}>
         {({ changes }) => {
           // The starter records of a new site are not anybody's activity.
-          const work = workOf((changes ?? []).filter((row) => row.action !== 'starter'));
+          const work = groupActivity((changes ?? []).filter((row) => row.action !== 'starter'));
           return work.length === 0 ? (
             <Empty compact title={t.tickets.work.noRecent} />
           ) : (

@@ -2,7 +2,7 @@ import { IconBriefcase } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import type { Feature } from '@/records/feature';
-import { PlaceCount } from '@/ui/NavCount';
+import { NavCount } from '@/ui/NavCount';
 import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
@@ -16,5 +16,5 @@ function MyWorkCount() {
   const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
   const approvals = useQuery(queries.approvals()).data ?? [];
-  return <PlaceCount of={tickets + mentions.length + approvals.length} />;
+  return <NavCount of={tickets + mentions.length + approvals.length} />;
 }

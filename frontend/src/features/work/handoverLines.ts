@@ -1,6 +1,6 @@
 import type { AttentionList, AttentionView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { numberOf } from '@/records/links';
 
 /**
@@ -10,7 +10,7 @@ import { numberOf } from '@/records/links';
 export function handoverLines(t: Catalogue, language: string, shift: AttentionList, now: Date): string {
   const reasonFor = ({ heldUntil, due }: AttentionView) => {
     const at = new Date(heldUntil ?? due ?? now);
-    const when = exactTime(at, language);
+    const when = formatDateTime(at, language);
     if (heldUntil !== undefined) return t.handover.held(when);
     return at < now ? t.handover.overdue(when) : t.handover.due(when);
   };

@@ -17,7 +17,7 @@ export function area<T extends Texts>(en: T, de: NoInfer<T>): Area<T> {
 export const count = (n: number, one: string, many: string): string =>
   `${n.toLocaleString('en')} ${n === 1 ? one : many}`;
 /** „1 Änderung“, „3 Änderungen“ */
-export const anzahl = (n: number, one: string, many: string): string =>
+export const germanCount = (n: number, one: string, many: string): string =>
   `${n.toLocaleString('de')} ${n === 1 ? one : many}`;
 
 /** Lowercases a name for use inside an English sentence: "Problem" becomes "problem", but "SLA" is unchanged. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Texts } from './area';
-import { actionLabel, fieldLabel, fieldSaid, systemLanguage, textsIn } from './index';
+import { actionLabel, fieldLabel, translateFieldName, systemLanguage, textsIn } from './index';
 
 function walk(en: Texts, de: Texts, path: string, visit: (path: string, en: unknown, de: unknown) => void): void {
   for (const [key, value] of Object.entries(en)) {
@@ -63,7 +63,7 @@ describe('labels', () => {
   it('translates field names inside sentences', () => {
     const missing = (language: 'en' | 'de', field: string) => {
       const t = textsIn(language);
-      return t.exchange.without(fieldSaid(t, field));
+      return t.exchange.without(translateFieldName(t, field));
     };
     expect(missing('de', 'channel')).toBe('ohne „Kanal“');
     expect(missing('de', 'caller')).toBe('ohne „Meldende Person“');

@@ -141,7 +141,7 @@ const areas = {
 
 export type Language = 'en' | 'de';
 /** A text in both languages, defined where it is used instead of in the catalogue. */
-export type Words = Readonly<Record<Language, string>>;
+export type LocalisedText = Readonly<Record<Language, string>>;
 export type Catalogue = { readonly [A in keyof typeof areas]: (typeof areas)[A]['en'] };
 
 function catalogueOf(language: Language): Catalogue {
@@ -174,7 +174,7 @@ export function fieldLabel(t: Catalogue, name: string, label: string): string {
 }
 
 /** Translates a field name as it appears inside a server message, such as "channel". */
-export function fieldSaid(t: Catalogue, phrase: string): string {
+export function translateFieldName(t: Catalogue, phrase: string): string {
   if (t === catalogues.en) return phrase;
   const name = Object.entries(catalogues.en.fields).find(
     ([, label]) => label.toLowerCase() === phrase.toLowerCase(),
@@ -185,7 +185,7 @@ export function fieldSaid(t: Catalogue, phrase: string): string {
 }
 
 /** Returns the past-tense phrase for an action, to follow its author's name. Unknown actions are returned unchanged. */
-export function didLabel(t: Catalogue, action: string): string {
+export function pastActionLabel(t: Catalogue, action: string): string {
   return (t.did as Record<string, string>)[action] ?? action;
 }
 

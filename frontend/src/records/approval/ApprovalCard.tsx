@@ -3,8 +3,8 @@ import { IconAlertTriangle, IconCheck, IconClock, IconX } from '@tabler/icons-re
 import type { ReactNode } from 'react';
 import type { ApprovalView, Voter } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
-import { Mark } from '@/ui/badges';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { ToneBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './approval.module.css';
 import { Reassign } from './Reassign';
@@ -24,10 +24,10 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
     <section className={classes.card} aria-label={t.requests.title}>
       <div className={classes.head}>
         <strong>{t.requests.title}</strong>
-        <Mark tone={tone} icon={icon} label={t.requests.outcome[approval.outcome]} />
+        <ToneBadge tone={tone} icon={icon} label={t.requests.outcome[approval.outcome]} />
         {approval.open && approval.until !== undefined && (
           <span className="muted" title={t.requests.untilHint}>
-            {t.requests.until} <Ago at={approval.until} />
+            {t.requests.until} <RelativeTime at={approval.until} />
           </span>
         )}
         {approval.late > 0 && <span className="muted">{t.requests.late(approval.late)}</span>}
@@ -85,7 +85,7 @@ function VoterRow({ voter, children }: { voter: Voter; children: ReactNode }) {
       </span>{' '}
       {voter.at !== undefined && (
         <span className="muted">
-          · <Ago at={voter.at} />
+          · <RelativeTime at={voter.at} />
         </span>
       )}
       {voter.pending === true && <PendingDot />}

@@ -1,16 +1,16 @@
 import type { ChangeBrief } from '@/bridge/api.gen';
 import type { Catalogue, Language } from '@/lib/i18n';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 
 /** Summarises a change in one line, for approvers who vote without opening it. */
-export const briefWords = (
+export const formatChangeSummary = (
   t: Catalogue,
   language: Language,
   { emergency, start, risk, clashes }: ChangeBrief,
 ): string =>
   [
     emergency && t.common.word('Emergency'),
-    start !== null && dateOrTime(new Date(start), language),
+    start !== null && formatDateOrTime(new Date(start), language),
     risk !== '' && `${t.changes.risk}: ${t.changes.bands(risk)}`,
     clashes > 0 && t.changes.inTheWay(clashes),
   ]

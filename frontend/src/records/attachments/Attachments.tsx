@@ -6,18 +6,18 @@ import { api } from '@/bridge/api';
 import type { Attachment } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { fileShare, fileSize } from '@/lib/fileSize';
+import { formatFileProgress, formatFileSize } from '@/lib/fileSize';
 import { useStore } from '@/lib/store';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { describeError, toast, toastError } from '@/state/toasts';
 import { attachFile, cancelUpload, retryUpload, type PendingUpload, uploads } from '@/state/uploads';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Dialog } from '@/ui/Dialog';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
-import { RemoveForGood } from '@/records/EraseButton';
-import { type Incoming, useIncoming } from './useDroppedFiles';
+import { EraseButton } from '@/records/EraseButton';
+import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 import { saveAttachment } from './saveAttachment';
 import classes from './attachments.module.css';
 
@@ -29,13 +29,13 @@ export function Attachments({ id }: { id: string }) {
   const picker = useRef<HTMLInputElement>(null);
   const [shown, setShown] = useState<Attachment | null>(null);
   const recordUploads = useStore(uploads).filter((one) => one.record === id);
-  const attachAll = (files: Incoming[]) => {
+  const attachAll = (files: NamedFile[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
       if (attached > 0) toast({ tone: 'good', sentence: t.attachments.attached(attached) });
     });
   };
-  const isDraggingOver = useIncoming(t.attachments.screenshot, attachAll, () => {
+  const isDraggingOver = useDroppedFiles(t.attachments.screenshot, attachAll, () => {
     toast({ tone: 'bad', sentence: t.attachments.noFolder });
   });
   const pick = () => picker.current?.click();
@@ -134,10 +134,10 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
           {file.pending && <PendingDot />}
         </span>
         <span className={classes.meta}>
-          <span className="num">{fileSize(file.size, language)}</span>
+          <span className="num">{formatFileSize(file.size, language)}</span>
           <span>{file.media}</span>
           {file.by !== null && <span>{t.attachments.by(file.by.title)}</span>}
-          <Ago at={file.at} />
+          <RelativeTime at={file.at} />
           {file.on !== undefined && <RecordLink record={file.on}>{file.on.number ?? file.on.title}</RecordLink>}
         </span>
         {!ready && <DownloadProgress file={file} />}
@@ -150,7 +150,7 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
         ) : (
           file.state === 'elsewhere' && <FetchButton id={id} file={file} />
         )}
-        {!file.pending && <RemoveForGood record={id} field="attachments" item={file.item} what={file.name} />}
+        {!file.pending && <EraseButton record={id} field="attachments" item={file.item} what={file.name} />}
       </span>
     </li>
   );
@@ -160,7 +160,7 @@ function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show:
 function DownloadProgress({ file }: { file: Attachment }) {
   const t = useText();
   const language = useLanguage();
-  const [part, whole] = fileShare(file.received, file.size, language);
+  const [part, whole] = formatFileProgress(file.received, file.size, language);
   const why = {
     coming: t.attachments.coming,
     waiting: t.attachments.waiting(file.device.name),
@@ -200,7 +200,7 @@ function UploadRow({ one }: { one: PendingUpload }) {
   const t = useText();
   const client = useQueryClient();
   const language = useLanguage();
-  const [part, whole] = fileShare(one.sent, one.file.size, language);
+  const [part, whole] = formatFileProgress(one.sent, one.file.size, language);
   const failed = one.error !== null ? describeError(one.error) : null;
   return (
     <li className={classes.row}>

@@ -1,26 +1,26 @@
 import { ActionIcon, Button } from '@mantine/core';
 import { IconFile, IconPaperclip, IconX } from '@tabler/icons-react';
 import { useRef } from 'react';
-import { fileSize } from '@/lib/fileSize';
+import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
 import { toast } from '@/state/toasts';
 import classes from './attachments.module.css';
-import { type Incoming, useIncoming } from './useDroppedFiles';
+import { type NamedFile, useDroppedFiles } from './useDroppedFiles';
 
 interface PendingFilesProps {
-  files: readonly Incoming[];
-  onChange: (files: Incoming[]) => void;
+  files: readonly NamedFile[];
+  onChange: (files: NamedFile[]) => void;
 }
 
 /** Collects files in the form of a new record. The caller attaches them once the record exists. */
-export function WaitingFiles({ files, onChange }: PendingFilesProps) {
+export function PendingFiles({ files, onChange }: PendingFilesProps) {
   const t = useText();
   const language = useLanguage();
   const picker = useRef<HTMLInputElement>(null);
-  const addFiles = (more: Incoming[]) => {
+  const addFiles = (more: NamedFile[]) => {
     onChange([...files, ...more]);
   };
-  const isDraggingOver = useIncoming(t.attachments.screenshot, addFiles, () => {
+  const isDraggingOver = useDroppedFiles(t.attachments.screenshot, addFiles, () => {
     toast({ tone: 'bad', sentence: t.attachments.noFolder });
   });
   return (
@@ -55,7 +55,7 @@ export function WaitingFiles({ files, onChange }: PendingFilesProps) {
               <IconFile size={16} stroke={1.5} aria-hidden />
               <span>{name}</span>
               <span className={classes.actions}>
-                <span className="muted num">{fileSize(file.size, language)}</span>
+                <span className="muted num">{formatFileSize(file.size, language)}</span>
                 <ActionIcon
                   size={22}
                   aria-label={`${t.common.remove}: ${name}`}

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Attachment, Upload } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
 import { uploads } from '@/state/uploads';
-import { ana, problem, program, show } from '@test/world';
+import { ana, errorResponse, mockApi, renderWithProviders } from '@test/world';
 import { Attachments } from './Attachments';
 
 const makeAttachment = (part: Partial<Attachment> = {}): Attachment => ({
@@ -68,7 +68,7 @@ function mockUploadApi(files: Attachment[], fail?: { piece: number; answer: () =
     if (pathname.endsWith('/bytes')) {
       if (fail !== undefined && ++pieces === fail.piece) return Promise.resolve(fail.answer());
       if (body.offset !== received)
-        return Promise.resolve(problem(409, 'conflict', 'The piece is in the wrong place.'));
+        return Promise.resolve(errorResponse(409, 'conflict', 'The piece is in the wrong place.'));
       const bytes = atob(body.data ?? '').length;
       chunkSizes.push(bytes);
       received += bytes;
@@ -91,7 +91,7 @@ function mockUploadApi(files: Attachment[], fail?: { piece: number; answer: () =
 
 describe('the attachments of a record', () => {
   it("shows each file's type, uploader and download state", async () => {
-    program({
+    mockApi({
       [`GET ${path}`]: {
         attachments: [
           makeAttachment(),
@@ -107,7 +107,7 @@ describe('the attachments of a record', () => {
         ],
       },
     });
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     const rows = within(await screen.findByRole('list', { name: 'Attached files' })).getAllByRole('listitem');
     expect(rows[0]).toHaveTextContent('photo.png8 MBimage/pngby Ana Petrović');
     expect(rows[1]).toHaveTextContent("2.1 of 8 MB, waiting for Ana's laptop");
@@ -119,7 +119,7 @@ describe('the attachments of a record', () => {
   });
 
   it('previews images but no other files', async () => {
-    program({
+    mockApi({
       [`GET ${path}`]: {
         attachments: [
           makeAttachment(),
@@ -127,7 +127,7 @@ describe('the attachments of a record', () => {
         ],
       },
     });
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     expect(screen.queryByRole('button', { name: 'Show drawing.svg' })).toBeNull();
     await userEvent.click(await screen.findByRole('button', { name: 'Show photo.png' }));
     const dialog = await screen.findByRole('dialog', { name: 'photo.png' });
@@ -135,11 +135,11 @@ describe('the attachments of a record', () => {
   });
 
   it('fetches a file that is not stored on this device', async () => {
-    const requests = program({
+    const requests = mockApi({
       [`GET ${path}`]: { attachments: [makeAttachment({ state: 'elsewhere' })] },
       [`POST ${path}/f1/fetch`]: { attachments: [makeAttachment({ state: 'coming' })] },
     });
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     await userEvent.click(await screen.findByRole('button', { name: 'Fetch photo.png now' }));
     expect(await screen.findByText(/on its way/)).toBeVisible();
     expect(requests.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
@@ -147,7 +147,7 @@ describe('the attachments of a record', () => {
 
   it('uploads a pasted screenshot in chunks of 256 KiB', async () => {
     const chunkSizes = mockUploadApi([]);
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     const file = new File([new Uint8Array(600_000)], 'image.png', { type: 'image/png' });
     fireEvent.paste(window, { clipboardData: { files: [file], types: ['Files'] } });
     expect(await screen.findByText(/^Screenshot \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d\.png$/)).toBeVisible();
@@ -160,12 +160,12 @@ describe('the attachments of a record', () => {
 
   it('lets a permitted user erase a file permanently after giving a reason', async () => {
     const removed = vi.fn((one: { body: unknown }) => one.body);
-    program({
+    mockApi({
       [`GET ${path}`]: { attachments: [makeAttachment()] },
       'GET /me': { person: ana, site: 'LYO', may: { 'record.redact': true } },
       'POST /records/r1/remove': removed,
     });
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     await userEvent.click(await screen.findByRole('button', { name: 'Remove for good: photo.png' }));
     const dialog = await screen.findByRole('dialog', { name: 'Remove for good: photo.png' });
     expect(within(dialog).getByText(/cannot be undone/)).toBeVisible();
@@ -180,15 +180,15 @@ describe('the attachments of a record', () => {
   });
 
   it('hides the erase button from other users', async () => {
-    program({ [`GET ${path}`]: { attachments: [makeAttachment()] }, 'GET /me': { person: ana, site: 'LYO', may: {} } });
-    await show(<Attachments id="r1" />);
+    mockApi({ [`GET ${path}`]: { attachments: [makeAttachment()] }, 'GET /me': { person: ana, site: 'LYO', may: {} } });
+    await renderWithProviders(<Attachments id="r1" />);
     await screen.findByRole('button', { name: 'Show photo.png' });
     expect(screen.queryByRole('button', { name: /Remove for good/ })).toBeNull();
   });
 
   it('does not upload when text is pasted into a text field', async () => {
     mockUploadApi([]);
-    await show(
+    await renderWithProviders(
       <>
         <Attachments id="r1" />
         <textarea aria-label="note" />
@@ -202,7 +202,7 @@ describe('the attachments of a record', () => {
 
   it('uploads files that are dropped on the window', async () => {
     mockUploadApi([]);
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     const data = { types: ['Files'], items: [], files: [new File(['hello'], 'log.txt')] };
     fireEvent.dragOver(window, { dataTransfer: data });
     expect(await screen.findByText('Drop to attach')).toBeVisible();
@@ -214,9 +214,9 @@ describe('the attachments of a record', () => {
   it('keeps a failed upload, shows the error and resumes on retry', async () => {
     const chunkSizes = mockUploadApi([], {
       piece: 2,
-      answer: () => problem(507, 'disk_full', 'The disk is nearly full. Free some space.'),
+      answer: () => errorResponse(507, 'disk_full', 'The disk is nearly full. Free some space.'),
     });
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     const picker = document.querySelector<HTMLInputElement>('input[type=file]');
     expect(picker).not.toBeNull();
     await userEvent.upload(picker as HTMLInputElement, new File([new Uint8Array(300_000)], 'log.bin'));
@@ -228,7 +228,7 @@ describe('the attachments of a record', () => {
 
   it('opens the file chooser with a shortcut', async () => {
     mockUploadApi([]);
-    await show(<Attachments id="r1" />);
+    await renderWithProviders(<Attachments id="r1" />);
     window.addEventListener('keydown', handleKey);
     const click = vi.spyOn(HTMLInputElement.prototype, 'click').mockImplementation(() => undefined);
     await userEvent.keyboard('u');

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { screenshotName } from '@/lib/fileSize';
 
-export interface Incoming {
+export interface NamedFile {
   file: File;
   name: string;
 }
@@ -15,7 +15,7 @@ function isTextInput(target: EventTarget | null): boolean {
 }
 
 /** Gives a pasted image a screenshot name, because clipboard images have no useful name. */
-function withFileName(file: File, screenshot: string): Incoming {
+function withFileName(file: File, screenshot: string): NamedFile {
   const nameless = file.name === '' || /^image\.(png|jpe?g)$/i.test(file.name);
   return {
     file,
@@ -27,7 +27,7 @@ function withFileName(file: File, screenshot: string): Incoming {
  * Reports files that are pasted or dropped anywhere in the window while the component is mounted. Returns whether files are being dragged
  * over the window.
  */
-export function useIncoming(screenshot: string, take: (files: Incoming[]) => void, folder: () => void): boolean {
+export function useDroppedFiles(screenshot: string, take: (files: NamedFile[]) => void, folder: () => void): boolean {
   const [over, setOver] = useState(false);
   const latest = useRef({ screenshot, take, folder });
   useEffect(() => {

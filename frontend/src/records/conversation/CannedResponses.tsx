@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReadyReply } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { type Offer, useOffer } from './useSuggestions';
+import { type SuggestionList, useSuggestions } from './useSuggestions';
 
 /** Matches the search word after a "/" at the end of the text. */
 const triggerPattern = /(^|\s)\/([^\s/]*)$/;
@@ -10,12 +10,12 @@ const triggerPattern = /(^|\s)\/([^\s/]*)$/;
 const maxSuggestions = 8;
 
 /** Suggests canned responses when the user types "/". */
-export function useReadyReplies(
+export function useCannedResponses(
   id: string,
   note: boolean,
   text: string,
   onSelect: (text: string, reply: ReadyReply) => void,
-): Offer {
+): SuggestionList {
   const t = useText();
   const match = triggerPattern.exec(text);
   const words = (match?.[2] ?? '').toLowerCase();
@@ -23,7 +23,7 @@ export function useReadyReplies(
   const matches = (data?.replies ?? [])
     .filter((one) => (one.note === true) === note && t.common.word(one.label).toLowerCase().includes(words))
     .slice(0, maxSuggestions);
-  return useOffer(
+  return useSuggestions(
     text,
     t.ticket.readyReplies,
     match === null

@@ -9,9 +9,9 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import { useCaretAtEnd } from '@/ui/useCaretAtEnd';
-import { type Mention, mentioning, useMentions } from './mentions';
-import { Company } from './Presence';
-import { useReadyReplies } from './CannedResponses';
+import { type Mention, mentionMutations, useMentions } from './mentions';
+import { Presence } from './Presence';
+import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
 import { ComposerFiles } from './ComposerFiles';
 import { type DraftFile, useDraftFiles } from './useDraftFiles';
@@ -91,7 +91,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
       const updated = await say(
         kind,
         { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
-        [...(draft.along?.changes ?? []), ...mentioning(draft.text, draft.mentions ?? [])],
+        [...(draft.along?.changes ?? []), ...mentionMutations(draft.text, draft.mentions ?? [])],
       );
       updateCachedRecord(client, updated);
       pushIrreversible(kind, updated);
@@ -101,7 +101,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
     }
     setBusy(false);
   };
-  const cannedResponses = useReadyReplies(id, !reply, draft.text, (text, { changes, says }) => {
+  const cannedResponses = useCannedResponses(id, !reply, draft.text, (text, { changes, says }) => {
     const { along: _along, ...kept } = draft;
     setDraft({
       ...kept,
@@ -167,7 +167,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
         }}
       />
       {takesFiles && <ComposerFiles reply={reply} files={files} />}
-      <Company id={id} text={draft.text} />
+      <Presence id={id} text={draft.text} />
       {cannedResponses.list}
       {mentionSuggestions.list}
       {draft.along !== undefined && (

@@ -1,7 +1,7 @@
 import { ActionIcon, Button, FileButton } from '@mantine/core';
 import { IconPaperclip, IconX } from '@tabler/icons-react';
 import { useRef } from 'react';
-import { fileSize } from '@/lib/fileSize';
+import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
 import classes from './conversation.module.css';
 import type { DraftFiles } from './useDraftFiles';
@@ -23,7 +23,7 @@ export function ComposerFiles({ reply, files }: { reply: boolean; files: DraftFi
                 <IconPaperclip size={14} stroke={1.5} aria-hidden />
                 <span>{name}</span>
                 <span className={classes.composerHint}>
-                  {fileSize(size, language)}
+                  {formatFileSize(size, language)}
                   {inline && ` · ${t.inline}`}
                   {state === 'uploading' && ` · ${t.uploading}`}
                 </span>

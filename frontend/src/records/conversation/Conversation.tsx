@@ -3,13 +3,13 @@ import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
 import { useState } from 'react';
 import type { ChangeView, ConversationEntry } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { wasRemoved } from '@/lib/erased';
+import { isErased } from '@/lib/erased';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { EntryFiles } from './EntryFiles';
-import { EditLine, editsOf } from '../page/History';
+import { EditLine, groupByEdit } from '../page/History';
 import { Html } from '../Html';
-import { RemoveForGood } from '../EraseButton';
+import { EraseButton } from '../EraseButton';
 import { RecordLink } from '../links';
 import { Initials } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
@@ -19,17 +19,17 @@ import classes from './conversation.module.css';
 
 const hiddenFields = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
-export type Strand = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: ChangeView[] };
+export type TimelineItem = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: ChangeView[] };
 
 /** Merges replies, notes and history in chronological order, grouping consecutive history rows. */
-export function weave(entries: readonly ConversationEntry[], history: readonly ChangeView[]): Strand[] {
-  const messages: Strand[] = entries.map((entry) => ({ kind: 'said', entry }));
-  const events: Strand[] = history
+export function buildTimeline(entries: readonly ConversationEntry[], history: readonly ChangeView[]): TimelineItem[] {
+  const messages: TimelineItem[] = entries.map((entry) => ({ kind: 'said', entry }));
+  const events: TimelineItem[] = history
     .filter((row) => !hiddenFields.has(row.field ?? ''))
     .map((row) => ({ kind: 'events', rows: [row] }));
-  const at = (item: Strand) => Date.parse(item.kind === 'said' ? item.entry.at : (item.rows[0]?.at ?? ''));
+  const at = (item: TimelineItem) => Date.parse(item.kind === 'said' ? item.entry.at : (item.rows[0]?.at ?? ''));
   const all = [...messages, ...events].sort((a, b) => at(a) - at(b));
-  return all.reduce<Strand[]>((merged, item) => {
+  return all.reduce<TimelineItem[]>((merged, item) => {
     const last = merged.at(-1);
     if (item.kind === 'events' && last?.kind === 'events') last.rows.push(...item.rows);
     else merged.push(item);
@@ -47,7 +47,7 @@ interface ConversationProps {
 export function Conversation({ id, entries, answered }: ConversationProps) {
   const t = useText();
   const history = useQuery(queries.history(id));
-  const timeline = weave(entries, history.data?.changes ?? []);
+  const timeline = buildTimeline(entries, history.data?.changes ?? []);
   return (
     <>
       <ul className={classes.conversation} aria-label={t.ticket.conversation}>
@@ -87,10 +87,10 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
         <span className={classes.entryRight}>
           {entry.pending && <PendingDot />}
           <span title={entry.device ?? ''}>
-            <Ago at={entry.at} timed />
+            <RelativeTime at={entry.at} timed />
           </span>
-          {!entry.pending && !wasRemoved(entry.text) && (
-            <RemoveForGood
+          {!entry.pending && !isErased(entry.text) && (
+            <EraseButton
               record={entry.on?.id ?? id}
               field={reply ? 'replies' : 'notes'}
               item={entry.item}
@@ -99,7 +99,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
           )}
         </span>
       </div>
-      {wasRemoved(entry.text) ? (
+      {isErased(entry.text) ? (
         <span className="faint">{t.removal.removed}</span>
       ) : entry.takenBack === true ? (
         <span className="faint">{t.parts.takenBack}</span>
@@ -124,7 +124,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
 function EventGroup({ rows }: { rows: ChangeView[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const edits = editsOf(rows);
+  const edits = groupByEdit(rows);
   const Arrow = open ? IconChevronDown : IconChevronRight;
   return (
     <li className={classes.events}>

@@ -33,7 +33,7 @@ function trackMount(id: string): () => void {
 }
 
 /** Shows who else is viewing or typing on a record. Typing is only reported while someone else is present. */
-export function Company({ id, text }: { id: string; text: string }) {
+export function Presence({ id, text }: { id: string; text: string }) {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery({

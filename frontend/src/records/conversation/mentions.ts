@@ -6,8 +6,8 @@ import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
-import { offeredOf } from '../fields/refOptions';
-import { type Offer, useOffer } from './useSuggestions';
+import { pickerFilter } from '../fields/refOptions';
+import { type SuggestionList, useSuggestions } from './useSuggestions';
 
 /** A person who is mentioned in a reply or note. */
 export interface Mention {
@@ -21,16 +21,16 @@ const triggerPattern = /(^|\s)@([^\s@]{0,40}(?: [^\s@]+){0,2})$/;
 const maxSuggestions = 8;
 
 /** Suggests people when the user types "@". */
-export function useMentions(text: string, onSelect: (text: string, mention: Mention) => void): Offer {
+export function useMentions(text: string, onSelect: (text: string, mention: Mention) => void): SuggestionList {
   const t = useText();
   const match = triggerPattern.exec(text);
   const q = match?.[2] ?? '';
   const { data } = useQuery({
-    ...queries.list('person', { q, sort: 'title', limit: maxSuggestions, ...offeredOf('person', q) }),
+    ...queries.list('person', { q, sort: 'title', limit: maxSuggestions, ...pickerFilter('person', q) }),
     enabled: match !== null,
   });
   const people = match === null ? [] : (data?.rows ?? []);
-  return useOffer(
+  return useSuggestions(
     text,
     t.mentions.people,
     people.map((person) => ({
@@ -48,13 +48,13 @@ export function useMentions(text: string, onSelect: (text: string, mention: Ment
 }
 
 /** Returns the mutations that record the mentions. Mentions that were deleted from the text are skipped. */
-export function mentioning(text: string, mentions: readonly Mention[]): Mutation[] {
+export function mentionMutations(text: string, mentions: readonly Mention[]): Mutation[] {
   const mentionedIds = new Set(mentions.flatMap(({ id, name }) => (text.includes(`@${name}`) ? [id] : [])));
   return [...mentionedIds].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
 }
 
 /** Marks the current user's mention on a record as read. */
-export function useSeenMention(record: Pick<RecordView, 'id' | 'fields'>): void {
+export function useMarkMentionRead(record: Pick<RecordView, 'id' | 'fields'>): void {
   const me = useMyself()?.id;
   const field = record.fields.find(({ name }) => name === 'mentioned');
   const isUnread = me !== undefined && Array.isArray(field?.value) && field.value.includes(me);

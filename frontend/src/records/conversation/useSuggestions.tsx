@@ -1,14 +1,14 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import classes from './conversation.module.css';
 
-export interface Offer {
+export interface SuggestionList {
   /** the list to render below the text, or null if there are no suggestions */
   list: ReactNode;
   /** Handles the list's keys and returns whether it consumed the event. */
   onKey: (event: KeyboardEvent) => boolean;
 }
 
-export interface Offered {
+export interface TextSuggestion {
   key: string;
   title: string;
   hint: string;
@@ -16,12 +16,12 @@ export interface Offered {
 }
 
 /** Builds an autocomplete list that is controlled by a text field's keys. Escape hides it until the text changes. */
-export function useOffer(text: string, label: string, suggestions: readonly Offered[]): Offer {
+export function useSuggestions(text: string, label: string, suggestions: readonly TextSuggestion[]): SuggestionList {
   const [index, setIndex] = useState(0);
   const [dismissedText, setDismissedText] = useState('');
   if (dismissedText === text || suggestions.length === 0) return { list: null, onKey: () => false };
   const active = Math.min(index, suggestions.length - 1);
-  const choose = (one: Offered | undefined) => {
+  const choose = (one: TextSuggestion | undefined) => {
     if (one === undefined) return;
     setIndex(0);
     one.choose();

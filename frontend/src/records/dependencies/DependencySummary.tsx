@@ -6,14 +6,14 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RecordLink } from '../links';
 import { Section } from '@/ui/page';
-import { Picture } from '../RecordIcon';
+import { RecordIcon } from '../RecordIcon';
 import classes from './dependencies.module.css';
-import { WorkMark } from './OpenWorkBadge';
+import { OpenWorkBadge } from './OpenWorkBadge';
 
 const shownMax = 8;
 
 /** Shows a record's nearest dependencies, dependents and affected users, with a link to the dependency map. */
-export function Around({ id }: { id: string }) {
+export function DependencySummary({ id }: { id: string }) {
   const t = useText();
   const needs = useQuery(queries.impact(id, { direction: 'needs', depth: 20, limit: shownMax * 4 })).data;
   const breaks = useQuery(queries.impact(id, { direction: 'breaks', depth: 20, limit: 200 })).data;
@@ -84,9 +84,9 @@ function DependencyRow({ node }: { node: ImpactNode }) {
   const { record, workCount } = node;
   return (
     <li>
-      <Picture name={record.icon} kind={record.kind} size={15} />
+      <RecordIcon name={record.icon} kind={record.kind} size={15} />
       <RecordLink record={record} className="ellipsis" />
-      {workCount > 0 && <WorkMark node={node} />}
+      {workCount > 0 && <OpenWorkBadge node={node} />}
     </li>
   );
 }

@@ -2,13 +2,13 @@ import { Button } from '@mantine/core';
 import { IconGitMerge } from '@tabler/icons-react';
 import type { FieldValue, FieldView, Held } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
-import { toldApart } from '@/lib/diff';
+import { distinguishingLabels } from '@/lib/diff';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import classes from './property.module.css';
 import { TextMerge } from './TextMerge';
 
-export interface Side {
+export interface ConflictSide {
   key: string;
   value: FieldValue;
   display: string;
@@ -21,8 +21,8 @@ export interface Side {
 
 interface ConflictCardProps {
   label: string;
-  shown: Side;
-  others: Side[];
+  shown: ConflictSide;
+  others: ConflictSide[];
   settle: (value: FieldValue, display: string) => void;
   /** opens the field's editor so that the user can enter a different value */
   edit?: (() => void) | undefined;
@@ -56,7 +56,7 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
   }
   const sides = [shown, ...others];
   const values = sides.map((side) => (side.display === '' ? t.ticket.emptyValue : side.display));
-  const short = toldApart(values, shortMax);
+  const short = distinguishingLabels(values, shortMax);
   return (
     <div className={classes.card} role="group" aria-label={t.ticket.conflictTitle(label)}>
       <div className={classes.cardTitle}>
@@ -73,7 +73,7 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
                 {values[i]}
               </div>
               <div className={classes.heldMeta}>
-                {t.ticket.by(side.by)} · <Ago at={side.at} />
+                {t.ticket.by(side.by)} · <RelativeTime at={side.at} />
                 {side.device === '' ? '' : ` · ${t.ticket.on(side.device)}`}
               </div>
               <div className={classes.heldActions}>
@@ -101,17 +101,17 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
 }
 
 /** Returns a function that translates the display values of a field type, or undefined if they need no translation. */
-export function wordsOf(t: Catalogue, type: string): ((display: string) => string) | undefined {
+export function valueTranslator(t: Catalogue, type: string): ((display: string) => string) | undefined {
   if (type === 'choice') return t.common.word;
   return type === 'flag' ? (display) => (display === 'true' ? t.common.yes : t.common.no) : undefined;
 }
 
 /** Converts a concurrent value into one side of a conflict. */
-export function sideOf(
+export function toConflictSide(
   concurrent: Held,
   unknown: string,
   translate: (display: string) => string = (display) => display,
-): Side {
+): ConflictSide {
   return {
     key: concurrent.edit,
     value: concurrent.value,
@@ -139,7 +139,7 @@ export function FieldConflict({
 }) {
   const t = useText();
   if (field.conflicts.length === 0) return null;
-  const shown: Side = {
+  const shown: ConflictSide = {
     key: 'shown',
     value: field.value,
     display,
@@ -151,7 +151,9 @@ export function FieldConflict({
     <ConflictCard
       label={label}
       shown={shown}
-      others={field.conflicts.map((concurrent) => sideOf(concurrent, t.common.unknownPerson, wordsOf(t, field.type)))}
+      others={field.conflicts.map((concurrent) =>
+        toConflictSide(concurrent, t.common.unknownPerson, valueTranslator(t, field.type)),
+      )}
       settle={settle}
       edit={edit}
       text={field.rule === 'text'}

@@ -11,7 +11,7 @@ import type { PickerProps } from '@/ui/inputs/Picker';
 import { RefInput } from './RefInput';
 
 /** A reference picker that can also create the record, for kinds that only need a name. */
-export function AddingInput({ target, ...field }: PickerProps & { target: 'supplier' | 'plan_role' }) {
+export function CreatableRefInput({ target, ...field }: PickerProps & { target: 'supplier' | 'plan_role' }) {
   const t = useText();
   const client = useQueryClient();
   const kind = useKind(target);

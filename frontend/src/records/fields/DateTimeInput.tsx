@@ -2,17 +2,17 @@ import { Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import type { FieldValue } from '@/bridge/api.gen';
 import { fromLocalInput, parseInstant, toLocalInput } from '@/lib/time';
-import { dayMeant } from '@/lib/dateOnly';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { isDay } from '@/lib/days';
 import { useText } from '@/state/language';
 import { DateInput } from '@/ui/inputs/DateInput';
-import type { InputLook } from '@/ui/inputs/ParsedInput';
+import type { BaseInputProps } from '@/ui/inputs/ParsedInput';
 
 interface DateTimeInputProps {
   /** the field's label, from which the time input's label is derived */
   label: string;
   /** the props of the date input, including its label */
-  day: InputLook;
+  day: BaseInputProps;
   /** the field is a date without a time */
   alone?: boolean;
   value: FieldValue;
@@ -20,11 +20,11 @@ interface DateTimeInputProps {
 }
 
 /** A date with an optional time. A date alone is stored as midnight and displayed without a time. */
-export function InstantInput({ label, day, alone = false, value, onChange }: DateTimeInputProps) {
+export function DateTimeInput({ label, day, alone = false, value, onChange }: DateTimeInputProps) {
   const t = useText();
   const [pendingTime, setPendingTime] = useState(''); // a time that was typed before the date
   const given = parseInstant(typeof value === 'string' ? value : '');
-  const at = given !== null && alone ? dayMeant(given) : given;
+  const at = given !== null && alone ? storedDateToInstant(given) : given;
   const [date = '', clock = ''] = at === null ? ['', pendingTime] : toLocalInput(at).split('T');
   const shown = at !== null && clock === '00:00' ? '' : clock;
   const change = (nextDate: string, nextClock: string) => {

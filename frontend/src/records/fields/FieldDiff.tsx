@@ -1,19 +1,19 @@
 import type { DifferenceView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
-import { dayText, exactTime } from '@/lib/time';
+import { formatDate, formatDateTime } from '@/lib/time';
 import { diffWords } from '@/lib/wordDiff';
-import { dayMeant } from '@/lib/dateOnly';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
 import merge from './textMerge.module.css';
 
 /** Shows a word-level diff between the earlier and the current value of each field. */
-export function Differences({ changed }: { changed: readonly DifferenceView[] }) {
+export function FieldDiff({ changed }: { changed: readonly DifferenceView[] }) {
   const t = useText();
   const language = useLanguage();
   const format = (value: string, day = false) => {
-    if (day && value !== '') return dayText(dayMeant(new Date(value)), language);
-    if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return exactTime(new Date(value), language);
+    if (day && value !== '') return formatDate(storedDateToInstant(new Date(value)), language);
+    if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return formatDateTime(new Date(value), language);
     return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
   };
   return changed.map((one, i) => (

@@ -2,13 +2,13 @@ import { fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
-import { show } from '@test/world';
+import { renderWithProviders } from '@test/world';
 import type { FieldValue } from '@/bridge/api.gen';
 import { type Language, textsIn } from '@/lib/i18n';
 import { LanguageContext } from '@/state/language';
 import { FieldInput } from './FieldInput';
-import { type FieldSpec, valueText } from './spec';
-import { fieldLeftOpen } from './useSubmission';
+import { type FieldSpec, formatFieldValue } from './spec';
+import { findUnresolvedField } from './useSubmission';
 
 async function typeInto(type: FieldSpec['type'], language: Language, text: string) {
   const name = type === 'text' ? 'unit_worth' : 'n';
@@ -24,7 +24,7 @@ async function typeInto(type: FieldSpec['type'], language: Language, text: strin
       </LanguageContext>
     );
   };
-  await show(<Form />);
+  await renderWithProviders(<Form />);
   const input = screen.getByLabelText('N');
   if (type === 'instant') fireEvent.change(input, { target: { value: text } });
   else await userEvent.type(input, text);
@@ -43,7 +43,7 @@ it.each([
   const { input, saved } = await typeInto(type, language, text);
   expect(saved).toBe(want);
   expect(input).toHaveValue(text);
-  expect(fieldLeftOpen()).toBeNull();
+  expect(findUnresolvedField()).toBeNull();
 });
 
 it.each([
@@ -58,7 +58,7 @@ it.each([
     expect(saved).toBe('null');
     expect(input).toHaveValue(text);
     expect(screen.getByText(says)).toBeInTheDocument();
-    expect(fieldLeftOpen()).toBe(input);
+    expect(findUnresolvedField()).toBe(input);
   },
 );
 
@@ -68,5 +68,5 @@ it('spells a date out where the system writes dates in another language than the
 });
 
 it('shows an exchange rate that was entered in German with a decimal point in English', () => {
-  expect(valueText(textsIn('en'), 'en', { name: 'unit_worth', type: 'text', value: '1,085' }, [])).toBe('1.085');
+  expect(formatFieldValue(textsIn('en'), 'en', { name: 'unit_worth', type: 'text', value: '1,085' }, [])).toBe('1.085');
 });

@@ -4,14 +4,14 @@ import type { FieldValue } from '@/bridge/api.gen';
 import { rateField } from '@/lib/numbers';
 import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
-import { InstantInput } from './DateTimeInput';
-import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';
+import { DateTimeInput } from './DateTimeInput';
+import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
 import { AmountInput, MinutesInput, RateInput, WholeNumberInput } from '@/ui/inputs/NumberInputs';
-import { type Beyond, Picker, wordsOf } from '@/ui/inputs/Picker';
-import { fitting, withChosen } from '@/ui/inputs/pickerOptions';
+import { type FallbackAction, Picker, pickerSearchText } from '@/ui/inputs/Picker';
+import { filterOptions, withSelectedOptions } from '@/ui/inputs/pickerOptions';
 import { RefInput, RefsInput } from './RefInput';
 import type { FieldSpec } from './spec';
-import { AddingInput } from './CreatableRefInput';
+import { CreatableRefInput } from './CreatableRefInput';
 
 interface FieldInputProps {
   spec: FieldSpec;
@@ -22,7 +22,7 @@ interface FieldInputProps {
   /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
   /** an extra action for the typed text, such as creating a record */
-  beyond?: Beyond | undefined;
+  beyond?: FallbackAction | undefined;
   hideLabel?: boolean;
   autoFocus?: boolean;
   error?: string | undefined;
@@ -50,7 +50,7 @@ export function FieldInput(props: FieldInputProps) {
         open: props.autoFocus ?? false,
       };
       return spec.target === 'supplier' || spec.target === 'plan_role' ? (
-        <AddingInput {...field} target={spec.target} />
+        <CreatableRefInput {...field} target={spec.target} />
       ) : (
         <RefInput {...field} target={spec.target} />
       );
@@ -78,7 +78,7 @@ export function FieldInput(props: FieldInputProps) {
       return <AmountInput {...labelProps(props)} value={number(value)} onChange={onChange} />;
     case 'instant':
       return (
-        <InstantInput
+        <DateTimeInput
           label={spec.label}
           day={labelProps(props)}
           alone={spec.day ?? false}
@@ -138,7 +138,7 @@ function ChoiceInput(props: FieldInputProps) {
       open={props.autoFocus ?? false}
       typed={typed}
       onTyped={setTyped}
-      options={fitting(options, wordsOf(value, display, typed))}
+      options={filterOptions(options, pickerSearchText(value, display, typed))}
     />
   );
 }
@@ -183,16 +183,16 @@ function SetInput(props: FieldInputProps) {
   );
 }
 
-function ChoicesInput({ choices, ...field }: ManyPickerProps & { choices: FieldSpec['choices'] }) {
+function ChoicesInput({ choices, ...field }: MultiPickerProps & { choices: FieldSpec['choices'] }) {
   const [typed, setTyped] = useState('');
   const options = choices.map((one) => ({ value: one.key, label: one.label }));
   return (
-    <ManyPicker
+    <MultiPicker
       {...field}
       typed={typed}
       onTyped={setTyped}
-      options={withChosen(
-        fitting(options, typed),
+      options={withSelectedOptions(
+        filterOptions(options, typed),
         options.filter((one) => field.value.includes(one.value)),
       )}
     />

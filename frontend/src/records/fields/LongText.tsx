@@ -2,13 +2,13 @@ import { Button, Group } from '@mantine/core';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import type { FieldView } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
-import { wasRemoved } from '@/lib/erased';
+import { isErased } from '@/lib/erased';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { Html } from '../Html';
-import { MarkdownEditor, Preview } from './MarkdownEditor';
+import { MarkdownEditor, MarkdownPreview } from './MarkdownEditor';
 import { PendingDot } from '@/ui/PendingDot';
-import { RemoveForGood } from '../EraseButton';
+import { EraseButton } from '../EraseButton';
 import { FieldConflict } from './ConflictCard';
 import classes from './longText.module.css';
 import { useFieldEdit } from './useFieldEdit';
@@ -78,8 +78,8 @@ export function LongText({
             {t.common.edit}
           </Button>
         )}
-        {edit.editing === null && !readOnly && !field.pending && text !== '' && !wasRemoved(text) && (
-          <RemoveForGood record={recordId} field={field.name} what={label} />
+        {edit.editing === null && !readOnly && !field.pending && text !== '' && !isErased(text) && (
+          <EraseButton record={recordId} field={field.name} what={label} />
         )}
       </div>
       {edit.editing !== null ? (
@@ -109,10 +109,10 @@ export function LongText({
             {placeholder}
           </button>
         )
-      ) : wasRemoved(text) ? (
+      ) : isErased(text) ? (
         <span className="faint">{t.removal.removed}</span>
       ) : html === undefined || field.pending ? (
-        <Preview text={text} />
+        <MarkdownPreview text={text} />
       ) : (
         <Html html={html} />
       )}

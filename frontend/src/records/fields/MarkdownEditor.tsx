@@ -56,14 +56,14 @@ export function MarkdownEditor({
         <div className={classes.sides}>
           {area}
           <section className={classes.preview} aria-label={t.common.preview}>
-            <Preview text={value} />
+            <MarkdownPreview text={value} />
           </section>
         </div>
       ) : mode === 'write' ? (
         area
       ) : (
         <section className={classes.preview} aria-label={t.common.preview}>
-          <Preview text={value} />
+          <MarkdownPreview text={value} />
         </section>
       )}
       {/* Displayed above the text but placed after it in the DOM, so that Tab from the previous field lands in the text. */}
@@ -92,7 +92,7 @@ export function MarkdownEditor({
 const debounceMs = 150;
 
 /** Shows Markdown as the server renders it. */
-export function Preview({ text }: { text: string }) {
+export function MarkdownPreview({ text }: { text: string }) {
   const t = useText();
   const [debouncedText] = useDebouncedValue(text, debounceMs);
   const { data } = useQuery({ ...queries.preview(debouncedText), enabled: debouncedText.trim() !== '' });

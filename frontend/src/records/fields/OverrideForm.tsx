@@ -6,7 +6,7 @@ import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from './FieldInput';
-import { specOf } from './spec';
+import { resolveFieldSpec } from './spec';
 
 interface OverrideFormProps {
   title: string;
@@ -20,14 +20,14 @@ interface OverrideFormProps {
 }
 
 /** A dialog that overrides a derived field and requires a reason. */
-export function ReasonedForm({ title, action, record, edits, shown, reason, close }: OverrideFormProps) {
+export function OverrideForm({ title, action, record, edits, shown, reason, close }: OverrideFormProps) {
   const t = useText();
   const meta = useMeta();
   const [chosen, setChosen] = useState<FieldValue>(shown.value);
   const [why, setWhy] = useState<FieldValue>(reason.value);
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
-  const specs = [shown, reason].map((field) => ({ ...specOf(t, meta, record.kind, field), required: true }));
+  const specs = [shown, reason].map((field) => ({ ...resolveFieldSpec(t, meta, record.kind, field), required: true }));
   const values = [chosen, why];
   const isBlank = (value: FieldValue | undefined) => typeof value !== 'string' || value.trim() === '';
   const submit = async () => {

@@ -4,9 +4,9 @@ import type { Parked } from '@/bridge/api.gen';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { RecordLink } from '../links';
-import { Differences } from './FieldDiff';
+import { FieldDiff } from './FieldDiff';
 import { ProposedValues } from './ProposedValues';
 import classes from './property.module.css';
 
@@ -67,7 +67,7 @@ export function ParkedCard({
         <span>{title}</span>
       </div>
       <div>{t.errors.said(parked.reason.code, parked.reason.sentence)}</div>
-      <Differences changed={parked.changed ?? []} />
+      <FieldDiff changed={parked.changed ?? []} />
       <ProposedValues values={proposed} />
       {otherTexts.map((one, i) => (
         <div key={i} className={classes.held}>
@@ -77,7 +77,7 @@ export function ParkedCard({
       ))}
       {parked.kept && typed !== '' && <div>{t.waiting.keptAlready}</div>}
       <div className={classes.heldMeta}>
-        {t.ticket.by(parked.by?.title ?? t.common.unknownPerson)} · <Ago at={parked.at} /> ·{' '}
+        {t.ticket.by(parked.by?.title ?? t.common.unknownPerson)} · <RelativeTime at={parked.at} /> ·{' '}
         {t.ticket.on(parked.device)}
       </div>
       <Group gap={6}>

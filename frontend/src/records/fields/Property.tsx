@@ -12,9 +12,9 @@ import { FieldConflict } from './ConflictCard';
 import { FieldInput } from './FieldInput';
 import classes from './property.module.css';
 import { RefInput } from './RefInput';
-import { type FieldSpec, presumed, specOf, valueText } from './spec';
+import { type FieldSpec, withDefaultValue, resolveFieldSpec, formatFieldValue } from './spec';
 import { type FieldEdit, useFieldEdit } from './useFieldEdit';
-import { halfTyped } from './useSubmission';
+import { findIncompleteInput } from './useSubmission';
 import { PropertyValue } from './PropertyValue';
 
 interface PropertyProps {
@@ -42,11 +42,11 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
   const t = useText();
   const language = useLanguage();
   const meta = useMeta();
-  const field = presumed(kind, of.field);
-  const spec = specOf(t, meta, kind, field);
+  const field = withDefaultValue(kind, of.field);
+  const spec = resolveFieldSpec(t, meta, kind, field);
   const edit = useFieldEdit(recordId, field, edits);
   const fixed = field.readOnly === true || derivedRules.includes(spec.rule) || spec.type === 'entry';
-  const words = valueText(t, language, field, spec.choices);
+  const words = formatFieldValue(t, language, field, spec.choices);
   const begin = edit.begin;
   const handledSignal = useRef(openSignal);
   useEffect(() => {
@@ -144,7 +144,7 @@ function TypedEditor({ spec, edit }: { spec: FieldSpec; edit: FieldEdit }) {
   const box = useRef<HTMLDivElement>(null);
   const long = spec.type === 'markdown' || spec.rule === 'set';
   const commit = () => {
-    const unfinished = box.current === null ? null : halfTyped(box.current);
+    const unfinished = box.current === null ? null : findIncompleteInput(box.current);
     if (unfinished === null) void edit.commit();
     else unfinished.focus();
   };

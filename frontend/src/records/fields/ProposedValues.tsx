@@ -1,7 +1,7 @@
 import type { ProposedValue } from '@/bridge/api.gen';
-import { dayMeant } from '@/lib/dateOnly';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { fieldLabel } from '@/lib/i18n';
-import { dayText, exactTime } from '@/lib/time';
+import { formatDate, formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
 
@@ -11,7 +11,9 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
   const language = useLanguage();
   const formatValue = (one: ProposedValue, value: string) => {
     if (one.type === 'instant')
-      return one.day === true ? dayText(dayMeant(new Date(value)), language) : exactTime(new Date(value), language);
+      return one.day === true
+        ? formatDate(storedDateToInstant(new Date(value)), language)
+        : formatDateTime(new Date(value), language);
     if (one.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
     if (one.type === 'flag' || one.field === 'votes')
       return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : value;

@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { ana, mia, program, show } from '@test/world';
+import { ana, mia, mockApi, renderWithProviders } from '@test/world';
 import { RefsInput } from './RefInput';
 
 afterEach(() => {
@@ -25,9 +25,9 @@ function Watchers({ onChange }: { onChange: (ids: string[]) => void }) {
 }
 
 async function open(rows: unknown[]) {
-  program({ 'GET /people': { rows, total: rows.length }, 'GET /records/p-ana': ana, 'GET /records/p-mia': mia });
+  mockApi({ 'GET /people': { rows, total: rows.length }, 'GET /records/p-ana': ana, 'GET /records/p-mia': mia });
   const chosen = vi.fn();
-  await show(<Watchers onChange={chosen} />);
+  await renderWithProviders(<Watchers onChange={chosen} />);
   return chosen;
 }
 

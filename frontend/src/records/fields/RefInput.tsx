@@ -8,10 +8,10 @@ import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { recentlyOpened } from '@/state/recent';
 import { numberOf } from '../links';
-import { asOptions, offeredOf } from './refOptions';
-import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';
-import { Picker, type PickerProps, wordsOf } from '@/ui/inputs/Picker';
-import { byName, type Option, withChosen } from '@/ui/inputs/pickerOptions';
+import { asOptions, pickerFilter } from './refOptions';
+import { MultiPicker, type MultiPickerProps } from '@/ui/inputs/MultiPicker';
+import { Picker, type PickerProps, pickerSearchText } from '@/ui/inputs/Picker';
+import { rankByLabel, type Option, withSelectedOptions } from '@/ui/inputs/pickerOptions';
 
 const maxOptions = 30;
 
@@ -44,7 +44,7 @@ function useOptions(target: Target, typed: string): OptionResults {
       q,
       sort: 'title',
       limit: maxOptions,
-      ...offeredOf(kind, q),
+      ...pickerFilter(kind, q),
     }),
     enabled: isListKind(kind),
   });
@@ -58,11 +58,11 @@ function useOptions(target: Target, typed: string): OptionResults {
   // An empty query runs no search, so the previous result stays a placeholder indefinitely.
   const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
   if (isListKind(kind))
-    return { options: byName(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
+    return { options: rankByLabel(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
   // Label suppliers by name only, so that an exact match is not offered for creation.
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
-  if (kind !== '') return { options: byName((others.data?.records ?? []).map(toOption), q), settled };
+  if (kind !== '') return { options: rankByLabel((others.data?.records ?? []).map(toOption), q), settled };
   const hasTargetKind = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
   const options =
     q === ''
@@ -80,7 +80,7 @@ interface RefInputProps extends PickerProps {
 /** A picker that finds one record by name. */
 export function RefInput({ target, except, ...field }: RefInputProps) {
   const [typed, setTyped] = useState<string | null>(null);
-  const { options, settled } = useOptions(target, wordsOf(field.value, field.display, typed));
+  const { options, settled } = useOptions(target, pickerSearchText(field.value, field.display, typed));
   return (
     <Picker
       {...field}
@@ -98,7 +98,7 @@ export function useTitles(ids: readonly string[]): Map<string, string> {
   return new Map(ids.map((id, i) => [id, found[i]?.data?.title ?? '…']));
 }
 
-interface RefsInputProps extends ManyPickerProps {
+interface RefsInputProps extends MultiPickerProps {
   /** the kind of record that is referred to */
   target: string;
 }
@@ -110,6 +110,12 @@ export function RefsInput({ target, ...field }: RefsInputProps) {
   const { options, settled } = useOptions(target, typed);
   const chosen = field.value.map((id) => ({ value: id, label: titles.get(id) ?? id }));
   return (
-    <ManyPicker {...field} typed={typed} onTyped={setTyped} options={withChosen(options, chosen)} settled={settled} />
+    <MultiPicker
+      {...field}
+      typed={typed}
+      onTyped={setTyped}
+      options={withSelectedOptions(options, chosen)}
+      settled={settled}
+    />
   );
 }

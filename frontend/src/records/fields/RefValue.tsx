@@ -4,7 +4,7 @@ import { PersonName } from '@/ui/badges';
 import { useTitles } from './RefInput';
 
 /** Shows the titles of the records that a field refers to. */
-export function RefShow({ field, person }: { field: FieldView; /** the target is a person */ person: boolean }) {
+export function RefValue({ field, person }: { field: FieldView; /** the target is a person */ person: boolean }) {
   const ids = asList(field.value);
   const titles = useTitles(ids);
   if (Array.isArray(field.value)) return <span>{ids.map((id) => titles.get(id)).join(', ')}</span>;

@@ -1,8 +1,8 @@
-import type { Piece } from '@/lib/wordDiff';
+import type { DiffSegment } from '@/lib/wordDiff';
 import classes from './textMerge.module.css';
 
 /** Renders a diff with insertions and deletions highlighted. */
-export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
+export function TextDiff({ pieces }: { pieces: readonly DiffSegment[] }) {
   return pieces.map((piece, i) =>
     piece.op === '+' ? (
       <ins key={i} className={classes.added}>

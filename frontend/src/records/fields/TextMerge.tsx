@@ -1,20 +1,20 @@
 import { Button, Textarea } from '@mantine/core';
 import { useState } from 'react';
-import { diffWords, mergeWords, type Piece } from '@/lib/wordDiff';
+import { diffWords, mergeWords, type DiffSegment } from '@/lib/wordDiff';
 import { useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
-import type { Side } from './ConflictCard';
-import { Pieces } from './TextDiff';
+import { RelativeTime } from '@/ui/RelativeTime';
+import type { ConflictSide } from './ConflictCard';
+import { TextDiff } from './TextDiff';
 import classes from './textMerge.module.css';
 
 interface TextMergeProps {
   label: string;
-  shown: Side;
-  others: Side[];
+  shown: ConflictSide;
+  others: ConflictSide[];
   settle: (text: string) => void;
 }
 
-const textOf = (side: Side): string => (typeof side.value === 'string' ? side.value : '');
+const textOf = (side: ConflictSide): string => (typeof side.value === 'string' ? side.value : '');
 
 /** Shows conflicting versions of a long text as diffs against their base, with an editable merge. */
 export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
@@ -82,17 +82,27 @@ export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
   );
 }
 
-function Version({ side, current, pieces, take }: { side: Side; current: boolean; pieces: Piece[]; take: () => void }) {
+function Version({
+  side,
+  current,
+  pieces,
+  take,
+}: {
+  side: ConflictSide;
+  current: boolean;
+  pieces: DiffSegment[];
+  take: () => void;
+}) {
   const t = useText();
   return (
     <div className={classes.column}>
       <div className={classes.head}>
-        <b>{current ? t.ticket.shownNow : t.ticket.other}</b> {t.ticket.by(side.by)} · <Ago at={side.at} />
+        <b>{current ? t.ticket.shownNow : t.ticket.other}</b> {t.ticket.by(side.by)} · <RelativeTime at={side.at} />
         {side.device === '' ? '' : ` · ${t.ticket.on(side.device)}`}
       </div>
       <div className={classes.text}>
         {pieces.length === 0 && t.ticket.emptyValue}
-        <Pieces pieces={pieces} />
+        <TextDiff pieces={pieces} />
       </div>
       <Button size="compact-xs" className={classes.foot ?? ''} variant={current ? 'default' : 'filled'} onClick={take}>
         {current ? t.merge.keepOf(side.by) : t.merge.useOf(side.by)}

@@ -2,16 +2,16 @@ import { Button, Select } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
-import { exactTime, parseInstant } from '@/lib/time';
+import { formatDateTime, parseInstant } from '@/lib/time';
 import { type Version, versionsOf } from './textVersions';
 import { diffWords } from '@/lib/wordDiff';
 import { useLanguage, useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
-import { Pieces } from './TextDiff';
+import { TextDiff } from './TextDiff';
 import classes from './textMerge.module.css';
 
 /** A button that opens a side-by-side comparison of a text's versions. Hidden until there are two. */
-export function Versions({ id, field, label }: { id: string; field: string; label: string }) {
+export function CompareVersionsButton({ id, field, label }: { id: string; field: string; label: string }) {
   const t = useText();
   const [opened, setOpened] = useState(false);
   const { data } = useQuery(queries.history(id));
@@ -49,7 +49,7 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
   const [sides, setSides] = useState<[number, number]>([1, 0]);
   const data = versions.map(({ at, by }, i) => {
     const when = parseInstant(at);
-    return { value: String(i), label: `${when === null ? at : exactTime(when, language)} · ${by}` };
+    return { value: String(i), label: `${when === null ? at : formatDateTime(when, language)} · ${by}` };
   });
   const [older, newer] = sides.map((i) => versions[i]?.text ?? '') as [string, string];
   const pieces = diffWords(older, newer);
@@ -73,7 +73,7 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
             onChange={choose(side)}
           />
           <div className={classes.version}>
-            <Pieces pieces={pieces.filter((piece) => piece.op !== (side === 0 ? '+' : '-'))} />
+            <TextDiff pieces={pieces.filter((piece) => piece.op !== (side === 0 ? '+' : '-'))} />
           </div>
         </section>
       ))}

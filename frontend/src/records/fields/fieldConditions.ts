@@ -3,7 +3,7 @@ import type { Values } from '@/bridge/types';
 import { rawText } from '@/state/mutations';
 
 /** Reports whether a conditional field applies, given the other fields' values. A field without conditions always applies. */
-export function isAskedWith(conditions: readonly ShownWhen[] | null | undefined, values: Values): boolean {
+export function isFieldApplicable(conditions: readonly ShownWhen[] | null | undefined, values: Values): boolean {
   if (conditions === null || conditions === undefined || conditions.length === 0) return true;
   return conditions.some(({ field, values: wanted }) => wanted?.includes(rawText(values[field])) === true);
 }

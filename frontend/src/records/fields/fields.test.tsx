@@ -6,11 +6,11 @@ import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView } from '@/bridge/api.gen';
 import { readDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';
-import { field, meta, mia, problem, program, record, show } from '@test/world';
+import { makeField, meta, mia, errorResponse, mockApi, makeRecord, renderWithProviders } from '@test/world';
 import { LongText } from './LongText';
 import { ParkedCard } from './ParkedCard';
 import { Property } from './Property';
-import { presumed, valueText } from './spec';
+import { withDefaultValue, formatFieldValue } from './spec';
 import { TitleField } from './TitleField';
 import { textsIn } from '@/lib/i18n';
 
@@ -18,7 +18,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const location = field('location', { label: 'Location', value: 'Floor 2', display: 'Floor 2', seen: ['e1'] });
+const location = makeField('location', { label: 'Location', value: 'Floor 2', display: 'Floor 2', seen: ['e1'] });
 
 function Location({ with: shown }: { with: FieldView }) {
   return <Property recordId="r1" kind="incident" field={shown} edits={useRecordEdits('r1')} />;
@@ -32,8 +32,8 @@ const responses = (more: Record<string, unknown> = {}) => ({
 
 describe('a property', () => {
   it('is edited inline and saved with the edits that its author saw', async () => {
-    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
-    await show(<Location with={location} />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
+    await renderWithProviders(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     const box = screen.getByRole('textbox', { name: 'Location' });
     await userEvent.clear(box);
@@ -49,8 +49,8 @@ describe('a property', () => {
   });
 
   it('keeps a draft on Escape and indicates it', async () => {
-    program(responses());
-    await show(<Location with={location} />);
+    mockApi(responses());
+    await renderWithProviders(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Escape}');
     expect(screen.getByText('Draft kept on this device')).toBeVisible();
@@ -59,17 +59,17 @@ describe('a property', () => {
   });
 
   it('stays open with its text when saving fails', async () => {
-    program(responses({ 'POST /records/r1/changes': () => problem(507, 'disk_full', 'The disk is full.') }));
-    await show(<Location with={location} />);
+    mockApi(responses({ 'POST /records/r1/changes': () => errorResponse(507, 'disk_full', 'The disk is full.') }));
+    await renderWithProviders(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '!{Enter}');
     expect(await screen.findByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2!');
   });
 
   it('accepts a date with an optional time', async () => {
-    const review = field('own_review', { label: 'Review on', type: 'instant', value: null });
-    const requests = program(responses({ 'POST /records/r1/changes': record([review]) }));
-    await show(<Location with={review} />);
+    const review = makeField('own_review', { label: 'Review on', type: 'instant', value: null });
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([review]) }));
+    await renderWithProviders(<Location with={review} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Review on' }));
     await userEvent.type(screen.getByLabelText('Review on'), '2026-12-24');
     expect(screen.getByLabelText('Review on')).toHaveValue('2026-12-24');
@@ -83,12 +83,12 @@ describe('a property', () => {
   });
 
   it('reports as seen only the edits from when editing began', async () => {
-    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
-    const shown = await show(<Location with={location} />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
+    const shown = await renderWithProviders(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' west{Escape}');
     shown.unmount();
-    await show(<Location with={{ ...location, value: 'Cellar', display: 'Cellar', seen: ['e7'] }} />);
+    await renderWithProviders(<Location with={{ ...location, value: 'Cellar', display: 'Cellar', seen: ['e7'] }} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '{Enter}');
     await waitFor(() => {
@@ -100,8 +100,8 @@ describe('a property', () => {
   });
 
   it('marks an unsynced value and shows a read-only one without an editor', async () => {
-    program(responses());
-    await show(<Location with={{ ...location, pending: true, readOnly: true }} />);
+    mockApi(responses());
+    await renderWithProviders(<Location with={{ ...location, pending: true, readOnly: true }} />);
     expect(screen.getByRole('img', { name: 'Waiting to be shared' })).toBeVisible();
     expect(screen.queryByRole('button')).toBeNull();
   });
@@ -113,8 +113,8 @@ describe('a property', () => {
         { edit: 'e9', value: 'Roof', display: 'Roof', by: mia, at: '2026-03-10T11:00:00Z', device: 'mia-tablet' },
       ],
     };
-    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
-    await show(<Location with={conflicted} />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([location]) }));
+    await renderWithProviders(<Location with={conflicted} />);
     const card = screen.getByRole('group', { name: /Two people changed “Location”/ });
     expect(within(card).getByText(/by Mia Schneider/)).toHaveTextContent('on mia-tablet');
     expect(within(card).getByRole('button', { name: 'Keep “Floor 2”' })).toBeVisible();
@@ -126,7 +126,7 @@ describe('a property', () => {
   });
 });
 
-const text = field('description', {
+const text = makeField('description', {
   label: 'Description',
   type: 'markdown',
   rule: 'text',
@@ -148,14 +148,14 @@ function Description() {
 
 function Title() {
   return (
-    <TitleField recordId="r1" field={field('title', { value: 'VPN', seen: ['e1'] })} edits={useRecordEdits('r1')} />
+    <TitleField recordId="r1" field={makeField('title', { value: 'VPN', seen: ['e1'] })} edits={useRecordEdits('r1')} />
   );
 }
 
 describe('a text', () => {
   it('is saved with its base text', async () => {
-    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
-    await show(<Description />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
+    await renderWithProviders(<Description />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Description' }), '\nthree{Control>}{Enter}{/Control}');
     await waitFor(() => {
@@ -167,8 +167,8 @@ describe('a text', () => {
   });
 
   it('is previewed as the server renders it', async () => {
-    program(responses());
-    await show(<Description />);
+    mockApi(responses());
+    await renderWithProviders(<Description />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
     await userEvent.click(screen.getByRole('radio', { name: 'Preview' }));
     expect(await screen.findByText('shown')).toBeVisible();
@@ -178,9 +178,9 @@ describe('a text', () => {
 describe('a title', () => {
   it('is a heading and is saved optimistically on Enter', async () => {
     const client = newQueryClient();
-    client.setQueryData(keys.ticket('r1'), record([field('title', { value: 'VPN' })], { title: 'VPN' }));
-    const requests = program(responses({ 'POST /records/r1/changes': record([], { title: 'VPN down' }) }));
-    await show(<Title />, { client });
+    client.setQueryData(keys.ticket('r1'), makeRecord([makeField('title', { value: 'VPN' })], { title: 'VPN' }));
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([], { title: 'VPN down' }) }));
+    await renderWithProviders(<Title />, { client });
     expect(screen.getByRole('heading', { level: 1, name: 'VPN' })).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'VPN' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Title' }), ' down{Enter}');
@@ -217,8 +217,8 @@ describe('a long text that two people changed', () => {
   }
 
   it('shows the base and both diffs, and saves the edited merge', async () => {
-    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
-    await show(<ConflictingText />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
+    await renderWithProviders(<ConflictingText />);
     const card = screen.getByRole('group', { name: /Two people changed “Description”/ });
     expect(within(card).getByText(base)).toBeVisible();
     expect(
@@ -246,8 +246,8 @@ describe('a long text that two people changed', () => {
   });
 
   it('accepts either version with one click', async () => {
-    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
-    await show(<ConflictingText />);
+    const requests = mockApi(responses({ 'POST /records/r1/changes': makeRecord([text]) }));
+    await renderWithProviders(<ConflictingText />);
     await userEvent.click(screen.getByRole('button', { name: 'Use the text by Mia Schneider' }));
     expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
       action: 'settle',
@@ -271,10 +271,10 @@ describe('a parked edit', () => {
   };
 
   it('shows the reason and all typed text', async () => {
-    program(responses());
+    mockApi(responses());
     const dismiss = vi.fn();
     const take = vi.fn();
-    await show(<ParkedCard parked={parked} dismiss={dismiss} useText={take} />);
+    await renderWithProviders(<ParkedCard parked={parked} dismiss={dismiss} useText={take} />);
     const card = screen.getByRole('group', { name: '“resolve” could not be applied' });
     expect(card).toHaveTextContent('It was already on hold.');
     expect(card).toHaveTextContent('Replaced the token.');
@@ -289,10 +289,10 @@ describe('a parked edit', () => {
 
 it('treats a person as active by default', () => {
   const active = { name: 'active', value: null };
-  expect(presumed('person', active).value).toBe(true);
-  expect(presumed('person', { ...active, value: false }).value).toBe(false);
-  expect(presumed('contract', { name: 'notice_unit', value: null }).value).toBe('months');
-  expect(presumed('incident', { name: 'major', value: null }).value).toBeNull();
+  expect(withDefaultValue('person', active).value).toBe(true);
+  expect(withDefaultValue('person', { ...active, value: false }).value).toBe(false);
+  expect(withDefaultValue('contract', { name: 'notice_unit', value: null }).value).toBe('months');
+  expect(withDefaultValue('incident', { name: 'major', value: null }).value).toBeNull();
 });
 
 describe('valueText', () => {
@@ -306,6 +306,6 @@ describe('valueText', () => {
     [{ type: 'integer' as const, value: 12_000 }, '12,000'],
     [{ type: 'text' as const, value: null }, ''],
   ])('%j is "%s"', (value, words) => {
-    expect(valueText(t, 'en', value, [{ key: 'low', label: 'Low' }])).toBe(words);
+    expect(formatFieldValue(t, 'en', value, [{ key: 'low', label: 'Low' }])).toBe(words);
   });
 });

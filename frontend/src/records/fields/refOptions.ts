@@ -2,7 +2,7 @@ import type { Row } from '@/bridge/api.gen';
 import type { Option } from '@/ui/inputs/pickerOptions';
 
 /** Returns the list filter for a picker. Inactive people are excluded unless the user searches by name. */
-export function offeredOf(target: string, q: string): { active?: string[] } {
+export function pickerFilter(target: string, q: string): { active?: string[] } {
   return target === 'person' && q === '' ? { active: ['yes', '-'] } : {};
 }
 

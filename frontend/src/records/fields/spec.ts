@@ -1,10 +1,10 @@
 import type { Choice, FieldValue, FieldView, Meta } from '@/bridge/api.gen';
 import type { FieldRule, FieldType } from '@/bridge/types';
 import { type Catalogue, fieldLabel } from '@/lib/i18n';
-import { amountText } from '@/lib/money';
-import { rateField, rateText } from '@/lib/numbers';
-import { dateOrTime, dayText, parseInstant } from '@/lib/time';
-import { dayMeant } from '@/lib/dateOnly';
+import { formatAmount } from '@/lib/money';
+import { rateField, formatExchangeRate } from '@/lib/numbers';
+import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
 import { asList, rawText } from '@/state/mutations';
 import { choicesOf, targetOf } from '@/state/metadata';
@@ -35,7 +35,7 @@ interface PartialField {
 }
 
 /** Builds a field's spec, filling gaps from the kind's definition. */
-export function specOf(t: Catalogue, meta: Meta | undefined, kind: string, field: PartialField): FieldSpec {
+export function resolveFieldSpec(t: Catalogue, meta: Meta | undefined, kind: string, field: PartialField): FieldSpec {
   const defined = meta?.kinds.find((one) => one.name === kind)?.fields.find((one) => one.name === field.name);
   const own = field.choices ?? [];
   const known = (own.length > 0 ? own : choicesOf(meta, kind, field.name)).map((one) => ({
@@ -76,13 +76,13 @@ const defaultValues: Record<string, Record<string, FieldValue>> = {
 };
 
 /** Returns the field with its implied default if it is unset. For example, a person is active by default. */
-export function presumed<Field extends Pick<FieldView, 'name' | 'value'>>(kind: string, field: Field): Field {
+export function withDefaultValue<Field extends Pick<FieldView, 'name' | 'value'>>(kind: string, field: Field): Field {
   const value = defaultValues[kind]?.[field.name];
   return value !== undefined && field.value === null ? { ...field, value } : field;
 }
 
 /** Formats a field's value for display. References use the display name from the server. */
-export function valueText(
+export function formatFieldValue(
   t: Catalogue,
   language: string,
   field: Pick<FieldView, 'type' | 'value' | 'display' | 'day'> & { name?: string },
@@ -94,7 +94,7 @@ export function valueText(
     return display !== undefined && display !== ''
       ? display
       : asList(value)
-          .map((one) => labelOf(choices, one))
+          .map((one) => choiceLabel(choices, one))
           .join(', ');
   switch (type) {
     case 'flag':
@@ -102,22 +102,22 @@ export function valueText(
     case 'instant': {
       const at = parseInstant(rawText(value));
       if (at === null) return rawText(value);
-      return field.day === true ? dayText(dayMeant(at), language) : dateOrTime(at, language);
+      return field.day === true ? formatDate(storedDateToInstant(at), language) : formatDateOrTime(at, language);
     }
     case 'money':
-      return amountText(Number(value), language);
+      return formatAmount(Number(value), language);
     case 'integer':
       return Number(value).toLocaleString(language);
     case 'choice':
-      return display !== undefined && display !== '' ? t.common.word(display) : labelOf(choices, rawText(value));
+      return display !== undefined && display !== '' ? t.common.word(display) : choiceLabel(choices, rawText(value));
     case 'ref':
       return display ?? '';
     default:
-      return field.name === rateField ? rateText(rawText(value), language) : rawText(value);
+      return field.name === rateField ? formatExchangeRate(rawText(value), language) : rawText(value);
   }
 }
 
-export function labelOf(choices: readonly Choice[], key: string): string {
+export function choiceLabel(choices: readonly Choice[], key: string): string {
   return choices.find((one) => one.key === key)?.label ?? key;
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { FieldValue, FieldView } from '@/bridge/api.gen';
 import type { Seen } from '@/bridge/types';
-import { wasRemoved } from '@/lib/erased';
+import { isErased } from '@/lib/erased';
 import type { Baseline } from '@/state/mutations';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
@@ -56,7 +56,7 @@ export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEd
       isFieldDraft(draft)
         ? { value: draft.value, display: undefined, before: { value: draft.before, seen: draft.seen } }
         : {
-            value: wasRemoved(field.value) ? '' : field.value,
+            value: isErased(field.value) ? '' : field.value,
             display: field.display,
             before: { value: field.value, seen: field.seen },
           },

@@ -4,18 +4,18 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
  * Returns the first input with incomplete content, such as a date without a year, and has the browser show its validation message. Such an
  * input's value is empty, so the content would be lost.
  */
-export function halfTyped(within: ParentNode): HTMLElement | null {
+export function findIncompleteInput(within: ParentNode): HTMLElement | null {
   const input = [...within.querySelectorAll('input')].find((one) => one.validity.badInput || one.validity.customError);
   input?.reportValidity();
   return input ?? null;
 }
 
 /** Returns the first form field on the page that has unmatched picker text or incomplete content. */
-export function fieldLeftOpen(): HTMLElement | null {
+export function findUnresolvedField(): HTMLElement | null {
   const forms = [...document.querySelectorAll('form')];
   return (
     document.querySelector<HTMLElement>('form [data-left-open]') ??
-    forms.reduce<HTMLElement | null>((found, form) => found ?? halfTyped(form), null)
+    forms.reduce<HTMLElement | null>((found, form) => found ?? findIncompleteInput(form), null)
   );
 }
 

@@ -13,10 +13,10 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { pushIrreversible } from '@/state/undo';
 import classes from './CreateForm.module.css';
-import { isAskedWith } from '../fields/fieldConditions';
+import { isFieldApplicable } from '../fields/fieldConditions';
 import { FieldInput } from '../fields/FieldInput';
-import { type FieldSpec, specOf } from '../fields/spec';
-import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
+import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
+import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useKind } from '../kinds';
 import { MarkdownEditor } from '../fields/MarkdownEditor';
 
@@ -94,9 +94,9 @@ export function CreateForm({
   const shown = [...fields, ...more.filter((name) => expanded || !isBlank(draft.values[name]))];
   const specs = shown.flatMap((name) => {
     const field = defined.find((one) => one.name === name);
-    return field === undefined || !isAskedWith(field.shownWhen, { ...initial, ...draft.values })
+    return field === undefined || !isFieldApplicable(field.shownWhen, { ...initial, ...draft.values })
       ? []
-      : [specOf(t, meta, kind, { ...field, required: required.includes(name) })];
+      : [resolveFieldSpec(t, meta, kind, { ...field, required: required.includes(name) })];
   });
   const templates = useKind(kind).detail?.templates ?? [];
   const tasks = templates.find((one) => one.key === draft.template)?.tasks ?? [];
@@ -132,7 +132,7 @@ export function CreateForm({
     const off = specs.filter((spec) => spec.required && spec.type === 'flag').map(({ name }) => [name, false] as const);
     const values: Values = { ...Object.fromEntries(off), ...initial, ...draft.values };
     if (busy || specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
-    const unfinished = fieldLeftOpen();
+    const unfinished = findUnresolvedField();
     if (unfinished !== null) {
       unfinished.focus();
       return;

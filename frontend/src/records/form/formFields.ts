@@ -25,7 +25,7 @@ function isFormField(field: FieldMeta): boolean {
  * Returns a predicate for a kind's key fields: required, custom, filterable and conditional fields, and choices that no transition
  * requires.
  */
-export function mattering(kind: KindDetail): (field: FieldMeta) => boolean {
+export function keyFieldPredicate(kind: KindDetail): (field: FieldMeta) => boolean {
   const later = new Set(kind.states.flatMap((state) => state.steps.flatMap((step) => step.required)));
   return (field) =>
     field.required ||
@@ -43,7 +43,7 @@ export function mattering(kind: KindDetail): (field: FieldMeta) => boolean {
 export function formFields(kind: KindDetail): FormFields {
   const fields = kind.fields.filter(isFormField);
   const description = fields.find((field) => field.type === 'markdown');
-  const isKeyField = mattering(kind);
+  const isKeyField = keyFieldPredicate(kind);
   const first =
     fields.length <= shortFormMaxFields ? fields : fields.filter((field) => field === description || isKeyField(field));
   const title = fields.filter((field) => field.name === kind.title);

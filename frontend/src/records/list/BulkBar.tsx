@@ -14,11 +14,11 @@ import { RefInput } from '@/records/fields/RefInput';
 import { useKind } from '@/records/kinds';
 import { MergeForm } from '@/records/page/MergeForm';
 import { ProblemForm } from '@/records/page/ProblemForm';
-import { toastDone, useUndo } from '@/records/useUndo';
-import { BulkChange } from './BulkEdit';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
+import { BulkEdit } from './BulkEdit';
 import { BulkMacro } from './BulkMacro';
 import { BulkReply } from './BulkReply';
-import type { ListWords } from './listDefinition';
+import type { ListLabels } from './listDefinition';
 import classes from './records.module.css';
 
 export type BulkDialog = 'assign' | 'tag' | 'change' | 'reply' | 'macro' | 'merge' | 'problem' | null;
@@ -40,7 +40,7 @@ interface BulkProps {
   /** the assignee or owner field; without it, assigning is not offered */
   whose: string | undefined;
   tagged: boolean;
-  words: ListWords;
+  words: ListLabels;
 }
 
 /** The toolbar and dialogs for bulk actions on the selected rows or the whole list. */
@@ -73,7 +73,7 @@ export function BulkBar(props: BulkProps) {
         action,
         ...(along ?? { changes }),
       });
-      if (changed > 0) toastDone(t, words.bulkDone(changed), undo);
+      if (changed > 0) toastWithUndo(t, words.bulkDone(changed), undo);
       if (refused > 0) toast({ tone: 'bad', sentence: words.bulkFailed(refused) });
     } catch (error) {
       toastError(error);
@@ -192,12 +192,7 @@ export function BulkBar(props: BulkProps) {
           onClose={closeDialog}
           title={words.bulkPreview(size, t.records.bulkChange)}
         >
-          <BulkChange
-            kind={kind}
-            meant={target}
-            words={words}
-            submit={(action, changes) => void run(action, changes)}
-          />
+          <BulkEdit kind={kind} meant={target} words={words} submit={(action, changes) => void run(action, changes)} />
         </Dialog>
       )}
     </>

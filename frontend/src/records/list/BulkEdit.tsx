@@ -10,13 +10,13 @@ import { asList } from '@/state/mutations';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
-import { specOf } from '@/records/fields/spec';
-import type { ListWords } from './listDefinition';
+import { resolveFieldSpec } from '@/records/fields/spec';
+import type { ListLabels } from './listDefinition';
 
 interface BulkEditProps {
   kind: KindDetail;
   meant: BulkTarget;
-  words: ListWords;
+  words: ListLabels;
   submit: (action: string, changes: readonly Mutation[]) => void;
 }
 
@@ -49,7 +49,7 @@ function additionalRequiredFields(kind: KindDetail, field: FieldMeta | undefined
 }
 
 /** Edits one field or the state of many records, previewing how many will be updated and why others will not. */
-export function BulkChange({ kind, meant, words, submit }: BulkEditProps) {
+export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
   const [name, setName] = useState<string | null>(null);
@@ -103,7 +103,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkEditProps) {
       {field !== undefined && (
         <FieldInput
           key={field.name}
-          spec={specOf(t, meta, kind.name, {
+          spec={resolveFieldSpec(t, meta, kind.name, {
             ...field,
             ...(field.rule === 'state'
               ? { choices: kind.states.map((state) => ({ key: state.key, label: state.label })) }
@@ -122,7 +122,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkEditProps) {
       {extraFields.map((one) => (
         <FieldInput
           key={one.name}
-          spec={specOf(t, meta, kind.name, { ...one, required: !isStatus })}
+          spec={resolveFieldSpec(t, meta, kind.name, { ...one, required: !isStatus })}
           value={extraValues[one.name] ?? null}
           onChange={(next) => {
             setExtraValues({ ...extraValues, [one.name]: next });
@@ -131,7 +131,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkEditProps) {
           {...(isStatus ? { description: t.records.bulkOnlyEmpty } : {})}
         />
       ))}
-      {changes.length > 0 && plan.data !== undefined && <Preview plan={plan.data} words={words} />}
+      {changes.length > 0 && plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
       <Group gap={8}>
         <Button type="submit" disabled={changes.length === 0 || plan.data?.changed === 0} loading={plan.isFetching}>
           {t.records.bulkGo}
@@ -177,7 +177,7 @@ function Effect({ effect }: { effect: FieldEffect }) {
   );
 }
 
-export function Preview({ plan, words }: { plan: ManyChanged; words: ListWords }) {
+export function BulkPreview({ plan, words }: { plan: ManyChanged; words: ListLabels }) {
   const t = useText();
   return (
     <div role="status">

@@ -6,13 +6,13 @@ import type { Macro } from '@/bridge/api.gen';
 import type { BulkTarget } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { MacroList } from '@/records/macros/MacroList';
-import { Preview } from './BulkEdit';
-import type { ListWords } from './listDefinition';
+import { BulkPreview } from './BulkEdit';
+import type { ListLabels } from './listDefinition';
 
 interface BulkMacroProps {
   macros: readonly Macro[];
   meant: BulkTarget;
-  words: ListWords;
+  words: ListLabels;
   submit: (macro: string) => void;
 }
 
@@ -41,7 +41,7 @@ export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
           setChosen(macro.key);
         }}
       />
-      {plan.data !== undefined && <Preview plan={plan.data} words={words} />}
+      {plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
       <Group gap={8}>
         <Button
           ref={applyButton}

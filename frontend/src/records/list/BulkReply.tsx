@@ -5,14 +5,14 @@ import { api } from '@/bridge/api';
 import type { BulkTarget } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { Preview } from './BulkEdit';
-import type { ListWords } from './listDefinition';
+import { BulkPreview } from './BulkEdit';
+import type { ListLabels } from './listDefinition';
 
 interface BulkReplyProps {
   /** the ID of one selected record, used to preview the responses */
   id: string;
   meant: BulkTarget;
-  words: ListWords;
+  words: ListLabels;
   submit: (reply: string) => void;
 }
 
@@ -51,7 +51,7 @@ export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
           {reply.says.length > 0 && <p>{reply.says.map(t.common.word).join(' · ')}</p>}
         </div>
       )}
-      {plan.data !== undefined && <Preview plan={plan.data} words={words} />}
+      {plan.data !== undefined && <BulkPreview plan={plan.data} words={words} />}
       <Group gap={8}>
         <Button type="submit" disabled={key === null || plan.data?.changed === 0} loading={plan.isFetching}>
           {t.records.bulkSend}

@@ -23,7 +23,7 @@ function formatFilterDay(language: string, day: string): string {
 }
 
 /** Formats a date range for display. */
-export function spanWords(t: Catalogue, language: string, span: string): string {
+export function formatDateRange(t: Catalogue, language: string, span: string): string {
   const known = presetNames.find((name) => presetRanges[name] === span);
   if (known !== undefined) return t.records.date[known];
   const [from = '', to = from] = span.split('..');
@@ -61,7 +61,7 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
           rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
           maw={300}
         >
-          {span === '' ? label : `${label}: ${spanWords(t, language, span)}`}
+          {span === '' ? label : `${label}: ${formatDateRange(t, language, span)}`}
         </Button>
       </Popover.Target>
       <Popover.Dropdown p={10}>

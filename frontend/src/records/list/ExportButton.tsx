@@ -6,7 +6,7 @@ import { siteZone } from '@/lib/zone';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { useAllKinds } from '../kinds';
-import { readerOf } from '../pdf/readerLocale';
+import { buildReaderLocale } from '../pdf/readerLocale';
 import type { RecordColumn } from './columns';
 
 interface ExportButtonProps {
@@ -20,7 +20,7 @@ interface ExportButtonProps {
 const formats = ['xlsx', 'csv', 'pdf'] as const;
 
 /** Exports the whole filtered list with its visible columns as XLSX, CSV or PDF. */
-export function SaveTable({ title, kinds, request, columns }: ExportButtonProps) {
+export function ExportButton({ title, kinds, request, columns }: ExportButtonProps) {
   const t = useText();
   const language = useLanguage();
   const known = useAllKinds().filter((kind) => kinds.includes(kind.kind));
@@ -28,7 +28,7 @@ export function SaveTable({ title, kinds, request, columns }: ExportButtonProps)
     // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
     const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
     const written = identifiesKind ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
-    const readers = known.map((kind) => readerOf(t, language, kind.detail, kind.one[language]));
+    const readers = known.map((kind) => buildReaderLocale(t, language, kind.detail, kind.one[language]));
     const address = api.exportUrl({
       ...request,
       title,

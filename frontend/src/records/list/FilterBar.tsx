@@ -8,7 +8,7 @@ import { isFiltered, type RecordQuery, withFilter } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { DateFilter } from './DateFilter';
 import { FacetFilter } from './FacetFilter';
-import { FigureFilter } from './NumberRangeFilter';
+import { NumberRangeFilter } from './NumberRangeFilter';
 import { RefFilter } from './RefFilter';
 import classes from './records.module.css';
 
@@ -119,7 +119,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
           );
         if (numberFields.includes(field))
           return (
-            <FigureFilter
+            <NumberRangeFilter
               key={field}
               label={filterName(t, kind, field)}
               span={query.filters[field]?.[0] ?? ''}

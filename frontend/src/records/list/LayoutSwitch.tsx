@@ -8,7 +8,7 @@ import { filterName } from './FilterBar';
 /**
  * Returns the fields that can define board columns or list groups: the state first, then other single-valued choice and reference fields.
  */
-export function columnFields(kind: KindDetail | undefined): string[] {
+export function groupableFields(kind: KindDetail | undefined): string[] {
   const fields = (kind?.fields ?? []).filter(
     (field) =>
       kind?.filters.includes(field.name) === true &&
@@ -31,11 +31,11 @@ interface LayoutSwitchProps {
 }
 
 /** A menu for choosing the list, card, board or calendar layout and the field to group by. */
-export function Shapes({ kind, cards, query, onQuery }: LayoutSwitchProps) {
+export function LayoutSwitch({ kind, cards, query, onQuery }: LayoutSwitchProps) {
   const t = useText();
   const current: Layout = query.as ?? 'list';
   const LayoutIcon = icons[current];
-  const fields = columnFields(kind);
+  const fields = groupableFields(kind);
   const dates = kind?.dates ?? [];
   const { as: _as, by: _by, group: _group, ...plain } = query;
   const item = (label: string, chosen: boolean, next: RecordQuery) => (

@@ -4,9 +4,9 @@ import { queries } from '@/bridge/queries';
 import { isFiltered } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
-import type { ShownRecords } from './RecordsFrame';
+import type { ListLayoutProps } from './RecordsFrame';
 
-type NoRecordsProps = Pick<ShownRecords, 'listing' | 'query' | 'onQuery' | 'create' | 'words'>;
+type NoRecordsProps = Pick<ListLayoutProps, 'listing' | 'query' | 'onQuery' | 'create' | 'words'>;
 
 /** The empty state of a list, with an explanation and a suggested action. */
 export function NoRecords({ listing: { kinds }, query, onQuery, create, words }: NoRecordsProps) {

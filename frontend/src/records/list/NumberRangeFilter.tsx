@@ -9,7 +9,7 @@ import { useLanguage, useText } from '@/state/language';
 const noValue = '-';
 
 /** Formats a number range for display. */
-export function figureWords(t: Catalogue, language: string, span: string): string {
+export function formatNumberRange(t: Catalogue, language: string, span: string): string {
   if (span === noValue) return t.records.noFigure;
   const format = (figure: string) => Number(figure).toLocaleString(language);
   const [from = '', to = from] = span.split('..');
@@ -19,7 +19,7 @@ export function figureWords(t: Catalogue, language: string, span: string): strin
 }
 
 /** Converts localised input to the API's number format. Returns null if it is not a number. */
-export function figureTyped(text: string, language: string): string | null {
+export function parseRangeBound(text: string, language: string): string | null {
   const hundredths = parseAmount(text, language);
   if (hundredths === null) return text.trim() === '' ? '' : null;
   return String(hundredths / moneyScale);
@@ -35,7 +35,7 @@ interface NumberRangeFilterProps {
 }
 
 /** Filters a list by a range of numbers or amounts. */
-export function FigureFilter({ label, span, onChange, open = false }: NumberRangeFilterProps) {
+export function NumberRangeFilter({ label, span, onChange, open = false }: NumberRangeFilterProps) {
   const t = useText();
   const language = useLanguage();
   return (
@@ -47,7 +47,7 @@ export function FigureFilter({ label, span, onChange, open = false }: NumberRang
           rightSection={<IconChevronDown size={14} stroke={1.5} aria-hidden />}
           maw={300}
         >
-          {span === '' ? label : `${label}: ${figureWords(t, language, span)}`}
+          {span === '' ? label : `${label}: ${formatNumberRange(t, language, span)}`}
         </Button>
       </Popover.Target>
       <Popover.Dropdown p={10}>
@@ -65,10 +65,10 @@ function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>)
   const [typed, setTyped] = useState([shown(first), shown(last)] as const);
   const type = (from: string, to: string) => {
     setTyped([from, to]);
-    const [least, most] = [figureTyped(from, language), figureTyped(to, language)];
+    const [least, most] = [parseRangeBound(from, language), parseRangeBound(to, language)];
     if (least !== null && most !== null) onChange(least === '' && most === '' ? '' : `${least}..${most}`);
   };
-  const errorFor = (text: string) => (figureTyped(text, language) === null ? t.records.noNumber : undefined);
+  const errorFor = (text: string) => (parseRangeBound(text, language) === null ? t.records.noNumber : undefined);
   return (
     <Stack gap={6} role="group" aria-label={label}>
       <Group gap={8} wrap="nowrap" align="start">

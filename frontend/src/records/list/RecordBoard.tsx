@@ -7,17 +7,17 @@ import { queries } from '@/bridge/queries';
 import { type RecordQuery, recordRequest, withFilter } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import { rememberNeighbours } from '@/state/listMemory';
-import { useKind, usePathOf } from '@/records/kinds';
-import { numberOf, openedBy } from '@/records/links';
-import { Initials, PriorityMark, StatusMark } from '@/ui/badges';
+import { useKind, useRecordPath } from '@/records/kinds';
+import { numberOf, rowClickTarget } from '@/records/links';
+import { Initials, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import classes from './board.module.css';
-import { Due } from './columns';
-import { readMoved, useMoves, type Way, wayTo } from './boardMoves';
+import { DueDate } from './columns';
+import { fetchRecordToMove, useBoardMoves, type MoveCheck, checkMove } from './boardMoves';
 import { NoRecords } from './NoRecords';
-import { RecordsFrame, type ShownRecords } from './RecordsFrame';
-import { columnFields } from './LayoutSwitch';
+import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
+import { groupableFields } from './LayoutSwitch';
 
 type Column = Board['columns'][number];
 
@@ -34,15 +34,15 @@ interface DraggedCard {
 }
 
 /** A Kanban board with one column for each value of a field. Cards are moved by mouse or keyboard. */
-export function RecordBoard(props: ShownRecords) {
+export function RecordBoard(props: ListLayoutProps) {
   const { listing, kind, words, query, title } = props;
   const t = useText();
   const searchBox = useRef<HTMLInputElement>(null);
-  const by = query.by ?? columnFields(kind)[0] ?? 'status';
+  const by = query.by ?? groupableFields(kind)[0] ?? 'status';
   const { group: _group, ...request } = recordRequest(query);
   const board = useQuery(queries.board(listing.kinds, { ...request, by, limit: firstCards }));
   const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
-  const moves = useMoves(by);
+  const moves = useBoardMoves(by);
   const [held, setHeld] = useState<DraggedCard | null>(null);
   const [focused, setFocused] = useState<string | null>(null);
   const frame = useRef<HTMLDivElement>(null);
@@ -50,22 +50,22 @@ export function RecordBoard(props: ShownRecords) {
 
   const take = async (row: Row) => {
     setHeld({ row, record: null });
-    const record = await readMoved(row.id);
+    const record = await fetchRecordToMove(row.id);
     setHeld((now) => (now?.row.id === row.id ? (record === null ? null : { row, record }) : now));
     return record;
   };
   const put = async (row: Row, column: Column) => {
-    const record = held?.row.id === row.id && held.record !== null ? held.record : await readMoved(row.id);
+    const record = held?.row.id === row.id && held.record !== null ? held.record : await fetchRecordToMove(row.id);
     setHeld(null);
     setFocused(row.id);
     if (record !== null) await moves.put(record, column);
   };
   /** Moves a card to the nearest allowed column on the given side. */
   const shift = async (row: Row, from: number, side: 1 | -1) => {
-    const record = await readMoved(row.id);
+    const record = await fetchRecordToMove(row.id);
     if (record === null) return;
     const beside = side === 1 ? columns.slice(from + 1) : columns.slice(0, from).reverse();
-    const to = beside.find((column) => wayTo(t, record, by, column.key).allowed) ?? beside[0];
+    const to = beside.find((column) => checkMove(t, record, by, column.key).allowed) ?? beside[0];
     setHeld(null);
     setFocused(row.id);
     if (to !== undefined) await moves.put(record, to);
@@ -140,7 +140,7 @@ export function RecordBoard(props: ShownRecords) {
             kinds={listing.kinds}
             label={`${title}: ${t.common.word(column.label)}, ${words.resultCount(column.count)}`}
             rows={rowsOf}
-            way={held?.record === undefined || held.record === null ? null : wayTo(t, held.record, by, column.key)}
+            way={held?.record === undefined || held.record === null ? null : checkMove(t, held.record, by, column.key)}
             home={held !== null && column.records.some((row) => row.id === held.row.id)}
             held={held?.row.id}
             take={(row) => void take(row)}
@@ -167,7 +167,7 @@ interface ColumnProps {
   /** the map in which the board looks up a card's record */
   rows: RefObject<Map<string, Row>>;
   /** whether the dragged card may move to this column */
-  way: Way | null;
+  way: MoveCheck | null;
   home: boolean;
   held: string | undefined;
   take: (row: Row) => void;
@@ -180,7 +180,7 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const staffed = useKind(kinds[0] ?? '').detail?.traits.includes('staffed') === true;
   const [pages, setPages] = useState(0);
   const { group: _group, ...request } = recordRequest(withFilter(query, by, [column.key]));
@@ -200,7 +200,7 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
     void navigate({ to: pathOf(row) });
   };
   const press = (row: Row) => (event: MouseEvent) => {
-    const where = openedBy(event);
+    const where = rowClickTarget(event);
     if (where === 'here') open(row);
     else if (where === 'tab') openTab(pathOf(row));
   };
@@ -225,7 +225,7 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
     >
       <header className={classes.columnHead}>
         {column.phase !== undefined && column.phase !== '' ? (
-          <StatusMark status={column.key} label={column.label} phase={column.phase} />
+          <StatusBadge status={column.key} label={column.label} phase={column.phase} />
         ) : (
           <strong className="ellipsis">{t.common.word(column.label)}</strong>
         )}
@@ -281,7 +281,7 @@ function CardFace({ row, staffed }: CardFaceProps) {
     <>
       <span className={classes.cardHead}>
         {row.priority !== null && row.priority !== '' && (
-          <PriorityMark priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
+          <PriorityBadge priority={row.priority} label={row.priorityLabel ?? row.priority} bare />
         )}
         <span className="muted num">{numberOf(row)}</span>
         {row.pending && <PendingDot />}
@@ -298,7 +298,7 @@ function CardFace({ row, staffed }: CardFaceProps) {
             <span className="ellipsis">{person.title}</span>
           </span>
         )}
-        {row.due !== null && <Due at={row.due} />}
+        {row.due !== null && <DueDate at={row.due} />}
       </span>
     </>
   );

@@ -6,21 +6,21 @@ import { type KeyboardEvent, type MouseEvent, useEffect, useRef, useState } from
 import type { Calendar } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { openTab } from '@/bridge/window';
-import { dayOf, dayWords, isDay, onDay, plusDays, plusMonths, shownDays } from '@/lib/days';
+import { dayOf, formatCalendarDay, isDay, withDay, plusDays, plusMonths, calendarRange } from '@/lib/days';
 import { recordRequest, withFilter } from '@/lib/recordQuery';
-import { dayStoredAs } from '@/lib/dateOnly';
+import { storedDateToDay } from '@/lib/dateOnly';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { fixedNeighbours, rememberNeighbours } from '@/state/listMemory';
 import { toast } from '@/state/toasts';
-import { usePathOf } from '@/records/kinds';
-import { numberOf, openedBy } from '@/records/links';
-import { PriorityMark } from '@/ui/badges';
+import { useRecordPath } from '@/records/kinds';
+import { numberOf, rowClickTarget } from '@/records/links';
+import { PriorityBadge } from '@/ui/badges';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import classes from './calendar.module.css';
 import { filterName } from './FilterBar';
 import { isMovable, setDate } from './boardMoves';
-import { RecordsFrame, type ShownRecords } from './RecordsFrame';
+import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
 
 type Entry = Calendar['days'][number]['records'][number];
 
@@ -29,13 +29,13 @@ const maxPerDayInWeek = 30;
 const steps: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
 /** A month or week calendar that places records by one of their date fields. */
-export function RecordCalendar(props: ShownRecords) {
+export function RecordCalendar(props: ListLayoutProps) {
   const { listing, kind, query, onQuery } = props;
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const today = dayOf(useNow());
   const searchBox = useRef<HTMLInputElement>(null);
   const grid = useRef<HTMLDivElement>(null);
@@ -45,7 +45,7 @@ export function RecordCalendar(props: ShownRecords) {
   const by = query.by ?? kind?.dates?.[0] ?? 'due';
   const span = query.span ?? 'month';
   const at = query.at !== undefined && isDay(query.at) ? query.at : today;
-  const { first, count } = shownDays(at, span);
+  const { first, count } = calendarRange(at, span);
   const { group: _group, ...request } = recordRequest(query);
   const limit = span === 'month' ? maxPerDayInMonth : maxPerDayInWeek;
   const calendar = useQuery(queries.calendar(listing.kinds, { ...request, by, from: first, days: count, limit }));
@@ -77,17 +77,17 @@ export function RecordCalendar(props: ShownRecords) {
     const dateOnly = kind?.fields.some((field) => field.name === by && field.day === true) ?? false;
     const moved = dateOnly
       ? day
-      : onDay(from, day)
+      : withDay(from, day)
           .toISOString()
           .replace(/\.\d+Z$/, 'Z');
-    if (day !== (dateOnly ? dayStoredAs(from) : dayOf(from))) void setDate(client, entry.id, by, moved);
+    if (day !== (dateOnly ? storedDateToDay(from) : dayOf(from))) void setDate(client, entry.id, by, moved);
   };
   const open = (entry: Entry) => {
     rememberNeighbours(fixedNeighbours(days.flatMap((day) => day.records.map((one) => one.id))));
     void navigate({ to: pathOf(entry) });
   };
   const press = (entry: Entry) => (event: MouseEvent) => {
-    const where = openedBy(event);
+    const where = rowClickTarget(event);
     if (where === 'here') open(entry);
     else if (where === 'tab') openTab(pathOf(entry));
   };
@@ -142,8 +142,8 @@ export function RecordCalendar(props: ShownRecords) {
         </ActionIcon>
         <h2 aria-live="polite">
           {span === 'month'
-            ? dayWords(at, language, { month: 'long', year: 'numeric' })
-            : `${dayWords(first, language, { day: 'numeric', month: 'short' })} – ${dayWords(plusDays(first, 6), language, { day: 'numeric', month: 'short', year: 'numeric' })}`}
+            ? formatCalendarDay(at, language, { month: 'long', year: 'numeric' })
+            : `${formatCalendarDay(first, language, { day: 'numeric', month: 'short' })} – ${formatCalendarDay(plusDays(first, 6), language, { day: 'numeric', month: 'short', year: 'numeric' })}`}
         </h2>
         <Button
           variant="default"
@@ -184,7 +184,7 @@ export function RecordCalendar(props: ShownRecords) {
         ))}
       <div className={classes.weekdays} aria-hidden>
         {days.slice(0, 7).map(({ day }) => (
-          <span key={day}>{dayWords(day, language, { weekday: 'short' })}</span>
+          <span key={day}>{formatCalendarDay(day, language, { weekday: 'short' })}</span>
         ))}
       </div>
       {/* Key events bubble up from the entries, which are links. */}
@@ -196,7 +196,7 @@ export function RecordCalendar(props: ShownRecords) {
           <section
             key={day}
             className={classes.day}
-            aria-label={`${dayWords(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.words.resultCount(all)}`}
+            aria-label={`${formatCalendarDay(day, language, { weekday: 'long', day: 'numeric', month: 'long' })}: ${props.words.resultCount(all)}`}
             data-day={day}
             data-today={day === today}
             data-beside={span === 'month' && day.slice(0, 7) !== at.slice(0, 7)}
@@ -236,7 +236,7 @@ export function RecordCalendar(props: ShownRecords) {
                     }}
                   >
                     {entry.priority !== null && entry.priority !== '' && (
-                      <PriorityMark priority={entry.priority} label={entry.priorityLabel ?? entry.priority} bare />
+                      <PriorityBadge priority={entry.priority} label={entry.priorityLabel ?? entry.priority} bare />
                     )}
                     <span className="ellipsis" dir="auto">
                       {entry.title === '' ? t.ticket.noTitle : entry.title}

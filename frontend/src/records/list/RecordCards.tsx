@@ -8,23 +8,23 @@ import { recordRequest } from '@/lib/recordQuery';
 import { rememberNeighbours } from '@/state/listMemory';
 import { pageRows } from '@/state/pages';
 import type { RowProps } from '@/records/feature';
-import { usePathOf } from '@/records/kinds';
-import { openedBy } from '@/records/links';
+import { useRecordPath } from '@/records/kinds';
+import { rowClickTarget } from '@/records/links';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import classes from './cards.module.css';
 import { NoRecords } from './NoRecords';
-import { RecordsFrame, type ShownRecords } from './RecordsFrame';
-import { SaveTable } from './ExportButton';
+import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
+import { ExportButton } from './ExportButton';
 import { useColumns } from './useColumns';
 
 /** The distance in pixels from the end at which more cards are loaded. */
 const loadAheadPx = 600;
 
 /** Shows records, such as catalogue items, as a grid of cards with arrow key navigation. */
-export function RecordCards({ card: Card, ...props }: ShownRecords & { card: ComponentType<RowProps> }) {
+export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: ComponentType<RowProps> }) {
   const { title, listing, query } = props;
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const searchBox = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLUListElement>(null);
   const [pages, setPages] = useState(0);
@@ -38,7 +38,7 @@ export function RecordCards({ card: Card, ...props }: ShownRecords & { card: Com
   const rows = [first, ...more].flatMap((page) => page.data?.rows ?? []);
 
   const press = (row: Row) => (event: MouseEvent) => {
-    const where = openedBy(event);
+    const where = rowClickTarget(event);
     if (where === 'tab') openTab(pathOf(row));
     if (where !== 'here') return;
     rememberNeighbours({ ids: rows.map((one) => one.id), first: 0, total: total ?? 0, request, kinds });
@@ -71,7 +71,7 @@ export function RecordCards({ card: Card, ...props }: ShownRecords & { card: Com
       facets={first.data?.facets ?? {}}
       leftOut={first.data?.leftOut ?? []}
       searchBox={searchBox}
-      actions={rows.length > 0 && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
+      actions={rows.length > 0 && <ExportButton title={title} kinds={kinds} request={request} columns={seen} />}
     >
       {total === undefined &&
         (first.error === null ? (

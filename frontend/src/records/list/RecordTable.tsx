@@ -11,20 +11,20 @@ import { type Neighbours, positionIn, rememberNeighbours, rememberPosition } fro
 import { usePagedRecords } from '@/state/pages';
 import { usePrefs } from '@/state/prefs';
 import { useShortcuts } from '@/state/shortcuts';
-import { usePathOf } from '@/records/kinds';
+import { useRecordPath } from '@/records/kinds';
 import { ErrorState, LoadingLines } from '@/ui/states';
 import { rowHeight } from '@/ui/tokens';
-import { shownFrom, useRows } from '@/ui/useVirtualRows';
+import { initialVisibleRange, useVirtualRows } from '@/ui/useVirtualRows';
 import { BulkBar, type BulkDialog } from './BulkBar';
 import type { RecordColumn } from './columns';
 import { filterName } from './FilterBar';
 import classes from './records.module.css';
 import { NoRecords } from './NoRecords';
-import { RecordsFrame, type ShownRecords } from './RecordsFrame';
+import { RecordsFrame, type ListLayoutProps } from './RecordsFrame';
 import { rowId, Rows } from './Rows';
-import { SaveTable } from './ExportButton';
+import { ExportButton } from './ExportButton';
 import { useColumns } from './useColumns';
-import { useListPlace } from './useListState';
+import { useListSelection } from './useListState';
 
 const headerHeight = 31;
 
@@ -38,18 +38,18 @@ function loadedNeighbours(rowAt: (index: number) => Row | undefined, index: numb
 }
 
 /** A virtualised table of records with sorting, selection and keyboard navigation. */
-export function RecordTable(props: ShownRecords) {
+export function RecordTable(props: ListLayoutProps) {
   const { title, listing, kind, words, start, query, onQuery } = props;
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const { kinds } = listing;
   const list = `${listing.address}${formatSearch(recordParams(query))}`;
   const size = rowHeight[usePrefs().density];
   const scroller = useRef<HTMLDivElement>(null);
   const searchBox = useRef<HTMLInputElement>(null);
-  const [shown, setShown] = useState(() => shownFrom(positionIn(list).scroll, size));
+  const [shown, setShown] = useState(() => initialVisibleRange(positionIn(list).scroll, size));
   const [dialog, setDialog] = useState<BulkDialog>(null);
   const [fullySelectedList, setFullySelectedList] = useState('');
   const { columns, seen, ids, fields, choose } = useColumns(props);
@@ -63,8 +63,8 @@ export function RecordTable(props: ShownRecords) {
     [t, language, seen, grouped, groups],
   );
   const total = pages.total ?? 0;
-  const place = useListPlace(list, rowAt);
-  const rows = useRows({ scroller, count: total, size, head: headerHeight, shown, setShown });
+  const place = useListSelection(list, rowAt);
+  const rows = useVirtualRows({ scroller, count: total, size, head: headerHeight, shown, setShown });
   const hasRows = total > 0;
   useEffect(() => {
     scroller.current?.scrollTo({ top: positionIn(list).scroll });
@@ -192,7 +192,7 @@ export function RecordTable(props: ShownRecords) {
       searchBox={searchBox}
       actions={
         <>
-          {hasRows && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
+          {hasRows && <ExportButton title={title} kinds={kinds} request={request} columns={seen} />}
           <ColumnChooser columns={columns} seen={seen} onChange={choose} />
         </>
       }

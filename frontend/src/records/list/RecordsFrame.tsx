@@ -2,26 +2,26 @@ import { Button } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import type { ReactNode, RefObject } from 'react';
 import type { FacetCount, KindDetail } from '@/bridge/api.gen';
-import type { RecordQuery, Start } from '@/lib/recordQuery';
+import type { RecordQuery, ListDefaults } from '@/lib/recordQuery';
 import { useLanguage, useText } from '@/state/language';
 import type { SavedView } from '@/state/savedViews';
 import { useShortcuts } from '@/state/shortcuts';
 import { Page } from '@/ui/page';
 import { FilterBar, filterName } from './FilterBar';
-import type { Listing, ListWords } from './listDefinition';
+import type { ListDefinition, ListLabels } from './listDefinition';
 import classes from './records.module.css';
-import { Shapes } from './LayoutSwitch';
+import { LayoutSwitch } from './LayoutSwitch';
 import { Views } from './Views';
 
 /** The props that all list layouts share. */
-export interface ShownRecords {
+export interface ListLayoutProps {
   title: string;
-  listing: Listing;
+  listing: ListDefinition;
   /** the list's initial view */
-  start: Start;
+  start: ListDefaults;
   /** the server's definition of the kind; undefined while loading */
   kind: KindDetail | undefined;
-  words: ListWords;
+  words: ListLabels;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
   /** switches to a saved view */
@@ -33,7 +33,7 @@ export interface ShownRecords {
   gone: readonly string[];
 }
 
-interface FrameProps extends ShownRecords {
+interface FrameProps extends ListLayoutProps {
   total: number | undefined;
   facets: Record<string, FacetCount[]>;
   /** filters that the server ignored because they are no longer valid */
@@ -87,7 +87,7 @@ export function RecordsFrame(props: FrameProps) {
       actions={
         <>
           {Beside !== undefined && <Beside />}
-          <Shapes kind={kind} cards={listing.card !== undefined} query={query} onQuery={onQuery} />
+          <LayoutSwitch kind={kind} cards={listing.card !== undefined} query={query} onQuery={onQuery} />
           {props.actions}
           {create !== undefined && (
             <Button leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />} variant="default" onClick={create}>

@@ -1,21 +1,29 @@
 import { useQuery } from '@tanstack/react-query';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import { isPlain, isSame, noView, type RecordQuery, type Start, untouched, usualStart } from '@/lib/recordQuery';
+import {
+  isUnmodifiedQuery,
+  isSameQuery,
+  noView,
+  type RecordQuery,
+  type ListDefaults,
+  resetQuery,
+  standardListDefaults,
+} from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { type SavedView, useSavedViews } from '@/state/savedViews';
 import { Page } from '@/ui/page';
 import { LoadingLines } from '@/ui/states';
-import type { Listing } from './listDefinition';
+import type { ListDefinition } from './listDefinition';
 import { RecordBoard } from './RecordBoard';
 import { RecordCalendar } from './RecordCalendar';
 import { RecordCards } from './RecordCards';
-import type { ShownRecords } from './RecordsFrame';
+import type { ListLayoutProps } from './RecordsFrame';
 import { RecordTable } from './RecordTable';
 
 export interface RecordsScreenProps {
   title: string;
-  listing: Listing;
+  listing: ListDefinition;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
   /** opens the creation form; if omitted, the list has no create button */
@@ -33,10 +41,10 @@ function findDefaultView(views: readonly SavedView[]): SavedView | undefined {
 }
 
 /** Removes sort and grouping fields that the kind no longer has from a query, and returns their names. */
-export function withoutGone(
+export function dropUnknownFields(
   query: RecordQuery,
   kind: KindDetail | undefined,
-  start: Start = usualStart,
+  start: ListDefaults = standardListDefaults,
 ): { query: RecordQuery; gone: string[] } {
   if (kind === undefined) return { query, gone: [] };
   const known = { ...query };
@@ -62,8 +70,8 @@ export function RecordsScreen({ title, listing, query: asked, onQuery, ...others
   const t = useText();
   const kind = useQuery(queries.kinds()).data?.find((one) => one.name === listing.kinds[0]);
   const saved = useSavedViews();
-  const { start = usualStart } = listing;
-  const plain = isPlain(asked, start);
+  const { start = standardListDefaults } = listing;
+  const plain = isUnmodifiedQuery(asked, start);
   if (saved === undefined && plain)
     return (
       <Page title={title} bare>
@@ -82,16 +90,16 @@ export function RecordsScreen({ title, listing, query: asked, onQuery, ...others
           ...(asked.at === undefined ? {} : { at: asked.at }),
           ...(asked.span === undefined ? {} : { span: asked.span }),
         };
-  const { query, gone } = withoutGone(wanted, kind, start);
+  const { query, gone } = dropUnknownFields(wanted, kind, start);
   // If a saved view is unmodified, the URL holds only its ID. Clearing everything leaves the view.
   const change = (next: RecordQuery) => {
     const of = views.find((one) => one.id === next.saved);
-    if (of !== undefined && isSame(next, of.query)) onQuery({ ...untouched(next, start), saved: of.id });
-    else if (isPlain(next, start) && (of !== undefined || usual !== undefined))
-      onQuery({ ...untouched(next, start), saved: noView });
+    if (of !== undefined && isSameQuery(next, of.query)) onQuery({ ...resetQuery(next, start), saved: of.id });
+    else if (isUnmodifiedQuery(next, start) && (of !== undefined || usual !== undefined))
+      onQuery({ ...resetQuery(next, start), saved: noView });
     else onQuery(next);
   };
-  const shown: ShownRecords = {
+  const shown: ListLayoutProps = {
     title,
     listing,
     start,

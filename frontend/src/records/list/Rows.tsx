@@ -4,14 +4,14 @@ import { memo, type MouseEvent, type RefObject, useEffect, useMemo, useRef } fro
 import type { RecordRow } from '@/bridge/api.gen';
 import { openTab } from '@/bridge/window';
 import { useText } from '@/state/language';
-import { usePathOf } from '@/records/kinds';
-import { openedBy } from '@/records/links';
-import type { DrawnRows, PlacedRow } from '@/ui/useVirtualRows';
-import { gridOf, type RecordColumn } from './columns';
+import { useRecordPath } from '@/records/kinds';
+import { rowClickTarget } from '@/records/links';
+import type { VirtualRows, VirtualRow } from '@/ui/useVirtualRows';
+import { computeGridLayout, type RecordColumn } from './columns';
 import classes from './records.module.css';
 
 interface RowsProps {
-  drawn: DrawnRows;
+  drawn: VirtualRows;
   /** the first rows of the list, which determine the column widths */
   first: readonly RecordRow[];
   rowAt: (index: number) => RecordRow | undefined;
@@ -43,7 +43,7 @@ export function Rows(props: RowsProps) {
   const t = useText();
   const loaded = useLoadedRows(rowAt, items[0]?.index ?? 0, items.at(-1)?.index ?? -1);
   const { first, sort } = props;
-  const { template, minWidth } = useMemo(() => gridOf(columns, first, sort), [columns, first, sort]);
+  const { template, minWidth } = useMemo(() => computeGridLayout(columns, first, sort), [columns, first, sort]);
   const allChosen = all || (loaded.length > 0 && loaded.every((row) => selected.has(row.id)));
   const acts = useRef<RowHandlers>(props);
   useEffect(() => {
@@ -109,7 +109,7 @@ function preventMouseDefaults(event: MouseEvent): void {
   if (event.button === 1 || event.shiftKey) event.preventDefault();
 }
 
-interface RowLayout extends PlacedRow {
+interface RowLayout extends VirtualRow {
   template: string;
   minWidth: number;
 }
@@ -144,13 +144,13 @@ interface TableRowProps extends RowLayout {
 const ListedRow = memo(function ListedRow(props: TableRowProps) {
   const { row: data, columns, index, cursor, selected, acts } = props;
   const t = useText();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const press = (event: MouseEvent) => {
     if (event.shiftKey && (event.target as Element).closest('a, button, input, label') === null) {
       acts.current.onSelect(data, index, true);
       return;
     }
-    const where = openedBy(event);
+    const where = rowClickTarget(event);
     if (where === 'here') acts.current.onOpen(data, index);
     else if (where === 'tab') openTab(pathOf(data));
   };

@@ -2,14 +2,14 @@ import { Button, Checkbox, Group, Menu, SegmentedControl, Stack, TextInput } fro
 import { IconCheck, IconChevronDown, IconPencil, IconTrash } from '@tabler/icons-react';
 import { type SubmitEvent, useState } from 'react';
 import {
-  isPlain,
-  isSame,
+  isUnmodifiedQuery,
+  isSameQuery,
   noView,
   type RecordQuery,
-  type Start,
-  type StandingView,
-  standingViews,
-  untouched,
+  type ListDefaults,
+  type BuiltInView,
+  builtInViews,
+  resetQuery,
 } from '@/lib/recordQuery';
 import type { KindDetail } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
@@ -21,19 +21,19 @@ import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
 
 /** Returns the label of a built-in view. */
-function viewName(t: Catalogue, kind: KindDetail | undefined, view: StandingView): string {
+function viewName(t: Catalogue, kind: KindDetail | undefined, view: BuiltInView): string {
   // Records without states are never closed, so "open" means all.
   if (view === 'open' && kind?.states.length === 0) return t.tickets.all;
-  const others: Partial<Record<StandingView, string>> = { team: t.tickets.myTeam, overdue: t.tickets.late };
+  const others: Partial<Record<BuiltInView, string>> = { team: t.tickets.myTeam, overdue: t.tickets.late };
   return others[view] ?? t.tickets[view];
 }
 
 /** Returns the built-in views that apply to a kind. For example, a location has no assignee and a person is never overdue. */
-function applicableViews(kind: KindDetail | undefined, start: Start): readonly StandingView[] {
-  if (kind === undefined) return standingViews;
+function applicableViews(kind: KindDetail | undefined, start: ListDefaults): readonly BuiltInView[] {
+  if (kind === undefined) return builtInViews;
   const hasStates = kind.states.length > 0;
   const hasAssignee = ['assignee', 'owner'].some((field) => kind.filters.includes(field));
-  const applies: Partial<Record<StandingView, boolean>> = {
+  const applies: Partial<Record<BuiltInView, boolean>> = {
     open: hasStates || start.view === 'open',
     all: hasStates || start.view === 'all',
     mine: hasAssignee,
@@ -41,14 +41,14 @@ function applicableViews(kind: KindDetail | undefined, start: Start): readonly S
     team: kind.filters.includes('team'),
     overdue: kind.dates?.includes('due') === true,
   };
-  return standingViews.filter((view) => applies[view] !== false);
+  return builtInViews.filter((view) => applies[view] !== false);
 }
 
 interface ViewsProps {
   kinds: readonly string[];
   kind: KindDetail | undefined;
   /** the list's initial view */
-  start: Start;
+  start: ListDefaults;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
   /** switches to another view and discards unsaved modifications */
@@ -67,7 +67,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
   const maySave = useMay('ticket.edit') || shown?.for === 'person';
   const [dialog, setDialog] = useState<'new' | 'edit' | null>(null);
   const name = shown?.title ?? viewName(t, kind, query.view);
-  const changed = shown !== undefined && !isSame(query, shown.query);
+  const changed = shown !== undefined && !isSameQuery(query, shown.query);
   const groups = [
     { label: t.records.view.mine, members: views.filter((view) => view.for === 'person') },
     ...[...new Set(views.filter((view) => view.for === 'team').map((view) => view.teamName))].map((team) => ({
@@ -80,11 +80,11 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
     const now = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
     if (await edits.change(view.id, now)) {
       toast({ tone: 'good', sentence: t.records.view.saved(view.title) });
-      onView({ ...untouched(query, start), saved: view.id });
+      onView({ ...resetQuery(query, start), saved: view.id });
     }
   };
   const remove = async (view: SavedView) => {
-    if (await edits.remove(view.id)) onView(untouched(query, start));
+    if (await edits.remove(view.id)) onView(resetQuery(query, start));
   };
   return (
     <>
@@ -106,7 +106,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
               key={view}
               onClick={() => {
                 if (shown === undefined) onQuery({ ...query, view });
-                else onView({ ...untouched(query, start), view, saved: noView });
+                else onView({ ...resetQuery(query, start), view, saved: noView });
               }}
             >
               {viewName(t, kind, view)}
@@ -120,7 +120,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
                   key={view.id}
                   {...(view.id === shown?.id ? { rightSection: <IconCheck size={14} stroke={1.5} aria-hidden /> } : {})}
                   onClick={() => {
-                    onView({ ...untouched(query, start), saved: view.id });
+                    onView({ ...resetQuery(query, start), saved: view.id });
                   }}
                 >
                   {view.title}
@@ -161,7 +161,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
           {t.records.view.save}
         </Button>
       )}
-      {(changed || (shown === undefined && !isPlain(query, start))) && (
+      {(changed || (shown === undefined && !isUnmodifiedQuery(query, start))) && (
         <Button
           size="compact-sm"
           variant="subtle"
@@ -191,7 +191,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
             if (stored === null || stored === false) return;
             setDialog(null);
             toast({ tone: 'good', sentence: t.records.view.saved(settings.title) });
-            if (dialog === 'new') onView({ ...untouched(query, start), saved: stored });
+            if (dialog === 'new') onView({ ...resetQuery(query, start), saved: stored });
           }}
         />
       </Dialog>

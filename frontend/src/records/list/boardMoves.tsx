@@ -7,15 +7,15 @@ import { mutationsFor } from '@/state/mutations';
 import { saveEdit, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { asksFirst, TransitionForm } from '@/records/workflow/TransitionForm';
+import { needsTransitionForm, TransitionForm } from '@/records/workflow/TransitionForm';
 
 /** Whether a record may move to a column, and if not, why. */
-export type Way = { allowed: true; step?: Step } | { allowed: false; why: string };
+export type MoveCheck = { allowed: true; step?: Step } | { allowed: false; why: string };
 
 const emptyColumnKey = '-';
 
 /** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
-export function wayTo(t: Catalogue, record: RecordDetail, field: string, key: string): Way {
+export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
   const state = record.fields.find((one) => one.name === field);
   if (state === undefined) return { allowed: false, why: t.records.boardNoWay };
   if (state.rule === 'state') {
@@ -32,27 +32,27 @@ interface PendingTransition {
   step: Step;
 }
 
-export interface Moves {
+export interface BoardMoves {
   /** Moves a record to a column. It asks for the transition's required fields, or shows why the move is not allowed. */
   put: (record: RecordDetail, column: { key: string; label: string }) => Promise<void>;
   /** the dialog for a transition that needs input */
   form: React.ReactNode;
 }
 
-export function useMoves(field: string): Moves {
+export function useBoardMoves(field: string): BoardMoves {
   const t = useText();
   const client = useQueryClient();
   const [pending, setPending] = useState<PendingTransition | null>(null);
   return {
     put: async (record, { key, label }) => {
-      const check = wayTo(t, record, field, key);
+      const check = checkMove(t, record, field, key);
       const state = record.fields.find((one) => one.name === field);
       if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
       if (!check.allowed) {
         toast({ tone: 'bad', sentence: t.records.boardRefused(t.common.word(label), check.why) });
         return;
       }
-      if (check.step !== undefined && asksFirst(check.step)) {
+      if (check.step !== undefined && needsTransitionForm(check.step)) {
         setPending({ record, from: typeof state.value === 'string' ? state.value : '', step: check.step });
         return;
       }
@@ -76,7 +76,7 @@ function MoveTransitionForm({ record, from, step, close }: PendingTransition & {
 }
 
 /** Fetches a record that is about to be moved. On failure it shows a toast and returns null. */
-export async function readMoved(id: string): Promise<RecordDetail | null> {
+export async function fetchRecordToMove(id: string): Promise<RecordDetail | null> {
   try {
     return await api.record(id);
   } catch (error) {
@@ -91,7 +91,7 @@ export const isMovable = (kind: KindDetail | undefined, date: string): boolean =
 
 /** Sets a date field, using a freshly fetched copy of the record as the baseline. */
 export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
-  const record = await readMoved(id);
+  const record = await fetchRecordToMove(id);
   const now = record?.fields.find((one) => one.name === field);
   if (now !== undefined) await saveEdit(client, id, 'edit', mutationsFor(now, now, value));
 }

@@ -6,13 +6,13 @@ import { textWidth } from '@/lib/textWidth';
 import { parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
-import { valueText } from '@/records/fields/spec';
-import { useShownKind } from '@/records/kinds';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { formatFieldValue } from '@/records/fields/spec';
+import { useKindConfig } from '@/records/kinds';
 import { numberOf, RecordLink, RowLink } from '@/records/links';
-import { PersonName, PriorityMark, StatusMark } from '@/ui/badges';
+import { PersonName, PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
-import { hasPicture, Picture } from '@/records/RecordIcon';
+import { hasAssetIcon, RecordIcon } from '@/records/RecordIcon';
 import classes from './records.module.css';
 
 /** A column of a list of records. */
@@ -45,7 +45,7 @@ const numberWidth = (number: string) => textWidth(number.replaceAll(/\d/g, '0'))
 const titlePreferredWidth = 230;
 const titleMinWidth = 150;
 /** The list's width in a 1280 px window, less the sidebar and scroll bar. Columns are sized to fit in it if possible. */
-export const smallList = 1045;
+export const smallListWidth = 1045;
 /** The minimum and maximum widths of a text column. */
 const textMinWidth = 88;
 const textMaxWidth = 280;
@@ -59,7 +59,7 @@ const sum = (widths: readonly number[]): number => widths.reduce((all, width) =>
  * Computes the CSS grid template that fits the given rows, and the width below which the list scrolls horizontally. The title takes the
  * remaining space; numbers and dates are never truncated.
  */
-export function gridOf(
+export function computeGridLayout(
   columns: readonly RecordColumn[],
   rows: readonly RecordRow[],
   sort = '',
@@ -76,7 +76,7 @@ export function gridOf(
     return { id, most, least: untruncatedColumns.includes(id) ? most : Math.max(head, Math.min(most, textMinWidth)) };
   });
   const others = sized.filter(({ id }) => id !== 'title');
-  const left = (taken: readonly number[]) => smallList - checkWidth - sum(taken);
+  const left = (taken: readonly number[]) => smallListWidth - checkWidth - sum(taken);
   const title = Math.max(
     titleMinWidth,
     Math.min(
@@ -97,7 +97,7 @@ export function gridOf(
 const riskMs = 4 * 3_600_000;
 
 /** Shows a due date, highlighted if it has passed or is near. */
-export function Due({ at }: { at: string | null }) {
+export function DueDate({ at }: { at: string | null }) {
   const t = useText();
   const now = useNow();
   const instant = parseInstant(at);
@@ -107,14 +107,14 @@ export function Due({ at }: { at: string | null }) {
   return (
     <span className={`${classes.due ?? ''} ${tone ?? ''}`}>
       {left < 0 && <IconAlertTriangle size={14} stroke={1.5} aria-label={t.tickets.overdue} />}
-      <Ago at={at} />
+      <RelativeTime at={at} />
     </span>
   );
 }
 
 function Title({ row }: { row: RecordRow }) {
   const t = useText();
-  const Face = useShownKind(row.kind)?.face;
+  const Face = useKindConfig(row.kind)?.face;
   return (
     <span className={classes.titleCell}>
       {Face !== undefined && <Face row={row} />}
@@ -169,7 +169,7 @@ const isRelativeTime = (field: FieldMeta): boolean =>
 
 function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
   const value = row.values[field.name] ?? null;
-  return valueText(
+  return formatFieldValue(
     t,
     language,
     { type: field.type, value, display: row.words[field.name] ?? '', day: field.day === true },
@@ -181,14 +181,14 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
   const language = useLanguage();
   const value = row.values[field.name] ?? null;
-  if (isRelativeTime(field)) return <Ago at={typeof value === 'string' ? value : null} />;
+  if (isRelativeTime(field)) return <RelativeTime at={typeof value === 'string' ? value : null} />;
   const text = cellText(t, language, row, field);
   if (text === '') return <span className="faint">{t.common.unset}</span>;
   const picture = field.choices?.find((choice) => choice.key === value)?.icon;
-  if (!hasPicture(picture)) return text;
+  if (!hasAssetIcon(picture)) return text;
   return (
     <span className={classes.pictured}>
-      <Picture name={picture} kind={row.kind} size={15} />
+      <RecordIcon name={picture} kind={row.kind} size={15} />
       <span className="ellipsis">{text}</span>
     </span>
   );
@@ -217,7 +217,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
       r.status === undefined || r.status === '' ? (
         unset
       ) : (
-        <StatusMark status={r.status} label={r.statusLabel ?? r.status} phase={r.statusPhase ?? ''} />
+        <StatusBadge status={r.status} label={r.statusLabel ?? r.status} phase={r.statusPhase ?? ''} />
       ),
   };
   const columns: RecordColumn[] = [
@@ -247,7 +247,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
         r.priority === null || r.priority === '' ? (
           unset
         ) : (
-          <PriorityMark priority={r.priority} label={r.priorityLabel ?? r.priority} />
+          <PriorityBadge priority={r.priority} label={r.priorityLabel ?? r.priority} />
         ),
     },
     { id: 'assignee', label: t.tickets.assignee, ...person((r) => r.assignee) },
@@ -264,20 +264,20 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
       reads: (r) => time(r.due),
       room: iconWidth,
       shown: true,
-      cell: (r) => <Due at={r.due} />,
+      cell: (r) => <DueDate at={r.due} />,
     },
     {
       id: 'changedAt',
       label: t.tickets.changed,
       reads: (r) => time(r.changedAt),
       shown: true,
-      cell: (r) => <Ago at={r.changedAt} className="muted" />,
+      cell: (r) => <RelativeTime at={r.changedAt} className="muted" />,
     },
     {
       id: 'createdAt',
       label: t.tickets.created,
       reads: (r) => time(r.createdAt),
-      cell: (r) => <Ago at={r.createdAt} className="muted" />,
+      cell: (r) => <RelativeTime at={r.createdAt} className="muted" />,
     },
     {
       id: 'category',
@@ -303,7 +303,7 @@ export function namedColumns(t: Catalogue, language: Language, names: readonly s
 }
 
 /** Returns the columns that a feature configured for a kind, all visible by default. They can be any of its fields. */
-export function chosenColumns(
+export function configuredColumns(
   t: Catalogue,
   language: Language,
   kind: KindDetail,
@@ -343,7 +343,7 @@ export function columnsOf(
             isRelativeTime(field)
               ? widestTimeText(language, row.values[field.name])
               : cellText(t, language, row, field),
-          room: (field.choices ?? []).some((choice) => hasPicture(choice.icon)) ? iconWidth : 0,
+          room: (field.choices ?? []).some((choice) => hasAssetIcon(choice.icon)) ? iconWidth : 0,
           cell: (row) => <Value row={row} field={field} />,
         },
     );

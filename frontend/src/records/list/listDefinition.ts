@@ -1,11 +1,11 @@
 import type { ComponentType } from 'react';
 import type { Catalogue, Language } from '@/lib/i18n';
-import type { Start } from '@/lib/recordQuery';
+import type { ListDefaults } from '@/lib/recordQuery';
 import type { RowProps } from '@/records/feature';
 import type { RecordColumn } from './columns';
 
 /** The texts that a list uses for its records. */
-export type ListWords = Pick<
+export type ListLabels = Pick<
   Catalogue['records'],
   | 'resultCount'
   | 'newOne'
@@ -23,7 +23,7 @@ export type ListWords = Pick<
 >;
 
 /** A feature's configuration of a list. Everything else is derived from the kind's definition. */
-export interface Listing {
+export interface ListDefinition {
   /** the kinds that are listed together; the first one defines the fields */
   kinds: readonly string[];
   /** the list's base URL */
@@ -32,9 +32,9 @@ export interface Listing {
   name?: string;
   /** custom columns, which come first and are available before the kind's definition has loaded */
   columns?: (t: Catalogue, language: Language) => RecordColumn[];
-  words?: (t: Catalogue) => Partial<ListWords>;
+  words?: (t: Catalogue) => Partial<ListLabels>;
   /** the initial view */
-  start?: Start | undefined;
+  start?: ListDefaults | undefined;
   /** shows a state switcher above the list */
   byState?: true | undefined;
   /** the filters that are always shown */

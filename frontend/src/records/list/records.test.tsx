@@ -1,11 +1,11 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { program, show } from '@test/world';
+import { mockApi, renderWithProviders } from '@test/world';
 import { textsIn } from '@/lib/i18n';
-import { readRecordQuery, type RecordQuery, type Start } from '@/lib/recordQuery';
-import { gridOf } from './columns';
-import { figureTyped, figureWords } from './NumberRangeFilter';
+import { readRecordQuery, type RecordQuery, type ListDefaults } from '@/lib/recordQuery';
+import { computeGridLayout } from './columns';
+import { parseRangeBound, formatNumberRange } from './NumberRangeFilter';
 import { RecordsScreen } from './RecordsScreen';
 
 const kind = {
@@ -64,13 +64,13 @@ afterEach(() => {
 });
 
 it('lists a kind that no feature registers, with its columns and filters', async () => {
-  program({
+  mockApi({
     'GET /kinds': { kinds: [kind] },
     'GET /prefs': { density: 'comfortable' },
     'GET /records': { records: [row], total: 1, offset: 0, next: null, counts, revision: '1' },
   });
   const emittedQueries: RecordQuery[] = [];
-  await show(
+  await renderWithProviders(
     <RecordsScreen
       title="Licences"
       listing={{ kinds: ['licence'], address: '/records/licence' }}
@@ -94,7 +94,7 @@ it('lists a kind that no feature registers, with its columns and filters', async
 });
 
 it('shows records as cards and filters them by state and number range', async () => {
-  program({
+  mockApi({
     'GET /kinds': { kinds: [kind] },
     'GET /prefs': { density: 'comfortable' },
     'GET /records': {
@@ -106,9 +106,9 @@ it('shows records as cards and filters them by state and number range', async ()
       revision: '1',
     },
   });
-  const start: Start = { view: 'all', sort: 'title', as: 'cards' };
+  const start: ListDefaults = { view: 'all', sort: 'title', as: 'cards' };
   const emittedQueries: RecordQuery[] = [];
-  await show(
+  await renderWithProviders(
     <RecordsScreen
       title="Licences"
       listing={{
@@ -142,10 +142,10 @@ it('shows records as cards and filters them by state and number range', async ()
 it('formats number ranges and rejects invalid bounds', () => {
   const t = textsIn('de');
   expect(
-    ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => figureWords(t, 'de', span.replace(',', '.'))),
+    ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => formatNumberRange(t, 'de', span.replace(',', '.'))),
   ).toEqual(['12', 'ab 1.500', 'bis 2,5', '1 – 2', 'Ohne Zahl']);
   const typed = ['12,50', ' -3 ', '', 'ten', '1.5.2', '1.800'];
-  expect(typed.map((one) => figureTyped(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
+  expect(typed.map((one) => parseRangeBound(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
 });
 
 it('sizes a column to its content and header, and gives the rest to the title', () => {
@@ -155,11 +155,11 @@ it('sizes a column to its content and header, and gives the rest to the title', 
     { id: 'known', label: 'Bekannter Fehler', reads: () => 'Ja', cell: () => null },
     { id: 'team', label: 'Team', reads: () => 'Network and Security', cell: () => null },
   ];
-  const widths = gridOf(columns, [row]).template.match(/\d+px|1fr/g);
+  const widths = computeGridLayout(columns, [row]).template.match(/\d+px|1fr/g);
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
 
 it('never truncates a date, and measures it with tabular digits', () => {
   const columns = [{ id: 'changedAt', label: 'Changed', reads: () => 'Dec 31, 2025', cell: () => null }];
-  expect(gridOf(columns, [row]).template).toBe('36px minmax(113px, 113px)');
+  expect(computeGridLayout(columns, [row]).template).toBe('36px minmax(113px, 113px)');
 });

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useLanguage, useText } from '@/state/language';
 import { columnsOf, type RecordColumn } from './columns';
-import type { ShownRecords } from './RecordsFrame';
+import type { ListLayoutProps } from './RecordsFrame';
 import { isShown, useColumnChoice } from './useListState';
 
 interface Columns {
@@ -16,7 +16,7 @@ interface Columns {
 }
 
 /** Returns a list's columns and their visibility, taken from the saved view or else from the user's choice on this device. */
-export function useColumns({ listing, kind, query, onQuery }: ShownRecords): Columns {
+export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): Columns {
   const t = useText();
   const language = useLanguage();
   const [choice, choose] = useColumnChoice(listing.name ?? listing.kinds[0] ?? '');

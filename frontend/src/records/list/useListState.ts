@@ -27,7 +27,7 @@ export const isShown = (column: RecordColumn, choice: Visibility): boolean =>
   column.always === true || (choice[column.id] ?? column.shown === true);
 
 /** Tracks the active and selected rows, and remembers them for when the list is reopened. */
-export function useListPlace(list: string, rowAt: (index: number) => Row | undefined) {
+export function useListSelection(list: string, rowAt: (index: number) => Row | undefined) {
   const [state, setState] = useState(() => ({ list, ...positionIn(list) }));
   if (state.list !== list) setState({ list, ...positionIn(list) });
   const update = (part: { cursor?: number; selected?: ReadonlySet<string> }) => {

@@ -9,7 +9,7 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { toastDone, useUndo } from '@/records/useUndo';
+import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { MacroList } from './MacroList';
 
 /** Opens the list of macros for a record. A macro applies several edits and a text at once, and a digit runs it. */
@@ -30,7 +30,7 @@ export function MacroButton({ record }: { record: { id: string; kind: string; ar
       if (refused !== undefined)
         toast({ tone: 'bad', sentence: t.macros.refused(label, t.errors.said(refused.code, refused.sentence)) });
       else if (done.changed === 0) toast({ tone: 'idle', sentence: t.macros.same(label) });
-      else toastDone(t, t.macros.did(label), undo);
+      else toastWithUndo(t, t.macros.did(label), undo);
     } catch (error) {
       toastError(error);
     }

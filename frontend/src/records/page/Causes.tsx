@@ -13,7 +13,7 @@ interface CausesProps {
 }
 
 /** Suggests records as possible causes or effects of a record, each with a button that links it. */
-export function Causes({ id, as, proposed }: CausesProps) {
+export function SuggestedCauses({ id, as, proposed }: CausesProps) {
   const t = useText();
   const link = useLinking(id);
   return (

@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query';
 import type { ChangeView, NewestChange, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
-import { didLabel, fieldLabel } from '@/lib/i18n';
-import { wasRemoved } from '@/lib/erased';
-import { dateOrTime, dayText, parseInstant } from '@/lib/time';
-import { fromDifference, shortened } from '@/lib/truncate';
-import { unmarked } from '@/lib/plainText';
-import { dayMeant } from '@/lib/dateOnly';
+import { pastActionLabel, fieldLabel } from '@/lib/i18n';
+import { isErased } from '@/lib/erased';
+import { formatDateOrTime, formatDate, parseInstant } from '@/lib/time';
+import { trimToFirstDifference, truncate } from '@/lib/truncate';
+import { markdownToPlainText } from '@/lib/plainText';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { useLanguage, useText } from '@/state/language';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { authorOf } from '../authorOf';
 import classes from './History.module.css';
 import { RecordLink } from '../links';
@@ -39,8 +39,8 @@ const instant = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$/;
 /** Shortens a value to fit on one line and formats timestamps. */
 function formatShort(text: string, language: string): string {
   const at = instant.test(text) ? parseInstant(text) : null;
-  if (at !== null) return dateOrTime(at, language);
-  return shortened(text, shownMax);
+  if (at !== null) return formatDateOrTime(at, language);
+  return truncate(text, shownMax);
 }
 
 /** Reports whether a row is worth showing. Internal data, such as log positions or data encrypted for the recovery key, is not. */
@@ -59,12 +59,12 @@ function isDisplayable(row: ChangeView): boolean {
 }
 
 /** Groups history rows by edit. An import is one edit with many authors and times, so it is split by those as well. */
-export function editsOf(rows: readonly ChangeView[]): ChangeView[][] {
+export function groupByEdit(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) => [row.edit, row.at, row.by?.id ?? ''].join(' '));
 }
 
 /** Groups the history rows of many records by edit, collapsing consecutive imports by one person into a single entry. */
-export function workOf(rows: readonly ChangeView[]): ChangeView[][] {
+export function groupActivity(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) =>
     row.action === 'import' ? `import ${row.by?.id ?? ''}` : [row.edit, row.at, row.by?.id ?? ''].join(' '),
   );
@@ -108,7 +108,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeVi
           <span className={classes.who}>{authorOf(t, first.by)}</span>{' '}
           <span className={classes.what}>
             {only === undefined
-              ? didLabel(t, first.action)
+              ? pastActionLabel(t, first.action)
               : removal
                 ? t.removal.did(fieldLabel(t, only.field ?? '', only.label ?? ''))
                 : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
@@ -119,7 +119,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeVi
         <span className={classes.meta}>
           <ResultNote row={first} />
           <span title={`${t.ticket.device}: ${first.device.name}`}>
-            <Ago at={first.at} timed />
+            <RelativeTime at={first.at} timed />
           </span>
         </span>
       </div>
@@ -162,12 +162,16 @@ function FieldChange({ row, name }: { row: ChangeView; name: string }) {
   const format = (display: string | undefined, value: unknown) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
     const text = displayText(display, value);
-    if (wasRemoved(text)) return t.removal.removed;
+    if (isErased(text)) return t.removal.removed;
     const stored = row.day === true ? parseInstant(text) : null;
-    if (stored !== null) return dayText(dayMeant(stored), language);
-    return markdownFields.has(row.field ?? '') ? unmarked(text) : translate(text);
+    if (stored !== null) return formatDate(storedDateToInstant(stored), language);
+    return markdownFields.has(row.field ?? '') ? markdownToPlainText(text) : translate(text);
   };
-  const [before, after] = fromDifference(format(row.fromDisplay, row.from), format(row.toDisplay, row.to), shownMax);
+  const [before, after] = trimToFirstDifference(
+    format(row.fromDisplay, row.from),
+    format(row.toDisplay, row.to),
+    shownMax,
+  );
   const from = formatShort(before, language);
   const to = formatShort(after, language);
   return (
@@ -194,7 +198,7 @@ export function History({ id }: { id: string }) {
   return (
     <Loaded query={query} lines={4}>
       {({ changes }) => {
-        const edits = editsOf([...(changes ?? [])].sort((a, b) => b.at.localeCompare(a.at)));
+        const edits = groupByEdit([...(changes ?? [])].sort((a, b) => b.at.localeCompare(a.at)));
         if (edits.length === 0) return <Empty compact title={t.ticket.historyEmpty} />;
         return (
           <ul className={classes.list}>

@@ -12,11 +12,11 @@ import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { RefInput } from '../fields/RefInput';
-import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
+import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
 import { useAllKinds, useKind } from '../kinds';
 import { numberOf, RecordLink } from '../links';
-import { StatusMark } from '@/ui/badges';
-import { Picture } from '../RecordIcon';
+import { StatusBadge } from '@/ui/badges';
+import { RecordIcon } from '../RecordIcon';
 import classes from './Links.module.css';
 
 const linked = 'linked';
@@ -148,10 +148,14 @@ function LinkedRecord({ other }: { other: LinkedView }) {
   return (
     <RecordLink record={other} className={classes.line ?? ''}>
       <span className={classes.first}>
-        <Picture name={other.icon} kind={other.kind} size={14} />
+        <RecordIcon name={other.icon} kind={other.kind} size={14} />
         <span className="num">{numberOf(other)}</span>
         {other.status !== undefined && other.status !== '' && (
-          <StatusMark status={other.status} label={other.statusLabel ?? other.status} phase={other.statusPhase ?? ''} />
+          <StatusBadge
+            status={other.status}
+            label={other.statusLabel ?? other.status}
+            phase={other.statusPhase ?? ''}
+          />
         )}
       </span>
       <span dir="auto" className={classes.title}>
@@ -181,7 +185,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
   const submit = async () => {
     setTried(true);
     if (other === null || busy) {
-      fieldLeftOpen()?.focus();
+      findUnresolvedField()?.focus();
       return;
     }
     setBusy(true);

@@ -11,7 +11,7 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { RefInput } from '../fields/RefInput';
 import { numberOf } from '../links';
-import { toastDone, useUndo } from '../useUndo';
+import { toastWithUndo, useUndo } from '../useUndo';
 
 /** How many of the selected tickets are fetched to find the oldest. */
 const maxCandidates = 20;
@@ -49,7 +49,7 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     try {
       const { changed } = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
       close(true);
-      toastDone(t, t.merging.done(changed, target === undefined ? '' : numberOf(target)), undo);
+      toastWithUndo(t, t.merging.done(changed, target === undefined ? '' : numberOf(target)), undo);
     } catch (error) {
       toastError(error);
     }

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useLanguage, useText } from '@/state/language';
-import { mayCreate, newOf, useKind } from '@/records/kinds';
+import { mayCreate, newRecordLabel, useKind } from '@/records/kinds';
 
 /** Links to a kind's creation form if the user may create such records. */
 export function NewButton({ of, first = false }: { of: string; first?: boolean }) {
@@ -11,7 +11,7 @@ export function NewButton({ of, first = false }: { of: string; first?: boolean }
   if (kind.form === undefined || !mayCreate(kind)) return null;
   return (
     <Button component={Link} to={kind.form.to} variant={first ? 'filled' : 'default'}>
-      {newOf(t, language, kind)}
+      {newRecordLabel(t, language, kind)}
     </Button>
   );
 }

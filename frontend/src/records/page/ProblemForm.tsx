@@ -7,21 +7,21 @@ import { keys } from '@/bridge/keys';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { fieldLeftOpen } from '../fields/useSubmission';
+import { findUnresolvedField } from '../fields/useSubmission';
 import { RefInput } from '../fields/RefInput';
-import { usePathOf } from '../kinds';
+import { useRecordPath } from '../kinds';
 
 /** Links several tickets to an existing problem, or creates a problem from them. */
 export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const [existing, setExisting] = useState<{ id: string; name: string } | null>(null);
   const [busy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const unfinished = fieldLeftOpen();
+    const unfinished = findUnresolvedField();
     unfinished?.focus();
     if (busy || unfinished !== null) return;
     setBusy(true);

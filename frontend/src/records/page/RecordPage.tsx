@@ -10,17 +10,17 @@ import { useText } from '@/state/language';
 import { lastAddressOf } from '@/state/listMemory';
 import { rememberOpened } from '@/state/recent';
 import { useShortcuts } from '@/state/shortcuts';
-import { Ago } from '@/ui/RelativeTime';
-import { Beside } from './RecordPager';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { RecordPager } from './RecordPager';
 import { Property } from '../fields/Property';
 import { TitleField } from '../fields/TitleField';
 import { History } from './History';
-import type { Address } from '../feature';
+import type { RouteTarget } from '../feature';
 import { useKind } from '../kinds';
 import { numberOf } from '../links';
-import { NeedsNewer } from '../UpdateRequired';
+import { UpdateRequired } from '../UpdateRequired';
 import { MacroButton } from '../macros/MacroButton';
-import { PaperMenu } from '../pdf/PdfMenu';
+import { PdfMenu } from '../pdf/PdfMenu';
 import { PendingDot } from '@/ui/PendingDot';
 import { Links } from './Links';
 import classes from './RecordPage.module.css';
@@ -28,7 +28,7 @@ import classes from './RecordPage.module.css';
 interface RecordPageProps {
   record: RecordView;
   /** the destination of Escape and the back button */
-  back: Address;
+  back: RouteTarget;
   /** under the title */
   lead?: ReactNode;
   /** on the right, above the properties */
@@ -82,7 +82,7 @@ export function RecordPage({
         {record.archived && <span className="muted">{t.common.archived}</span>}
         <span className={classes.topRight}>
           <span className="faint">
-            <Ago at={record.changedAt} />
+            <RelativeTime at={record.changedAt} />
           </span>
           {may && (
             <Button
@@ -101,8 +101,12 @@ export function RecordPage({
             </Button>
           )}
           {may && <MacroButton record={record} />}
-          <PaperMenu record={record} />
-          <Beside record={record} words={t.record} usual={{ kinds: [record.kind], request: { sort: defaultSort } }} />
+          <PdfMenu record={record} />
+          <RecordPager
+            record={record}
+            words={t.record}
+            usual={{ kinds: [record.kind], request: { sort: defaultSort } }}
+          />
         </span>
       </div>
       <div className={classes.columns}>
@@ -113,7 +117,7 @@ export function RecordPage({
                 <TitleField recordId={record.id} field={title} edits={edits} />
               </div>
             )}
-            <NeedsNewer record={record} />
+            <UpdateRequired record={record} />
             {lead}
             {children(edits)}
             {history && (

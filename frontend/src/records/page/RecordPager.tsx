@@ -3,7 +3,7 @@ import { IconChevronDown, IconChevronUp } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { type Neighbours, useNeighbours } from '@/state/listMemory';
 import { useShortcuts } from '@/state/shortcuts';
-import { usePathOf } from '../kinds';
+import { useRecordPath } from '../kinds';
 
 interface RecordPagerProps {
   record: { id: string; kind: string };
@@ -14,9 +14,9 @@ interface RecordPagerProps {
 }
 
 /** Shows a record's position in its list, with buttons for the previous and next record. */
-export function Beside({ record, usual, words }: RecordPagerProps) {
+export function RecordPager({ record, usual, words }: RecordPagerProps) {
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const { before, after, place, total } = useNeighbours(record.id, usual);
   const go = (id: string | undefined) => {
     if (id !== undefined) void navigate({ to: pathOf({ kind: record.kind, id }) });

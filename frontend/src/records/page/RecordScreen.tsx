@@ -10,25 +10,25 @@ import { writeDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { ApprovalCard } from '../approval/ApprovalCard';
-import { SinceDecided } from '../approval/EditsSinceDecision';
+import { EditsSinceDecision } from '../approval/EditsSinceDecision';
 import { Attachments } from '../attachments/Attachments';
 import { Composer, type ComposerKind, type NewEntry } from '../conversation/Composer';
 import { Conversation } from '../conversation/Conversation';
-import { useSeenMention } from '../conversation/mentions';
+import { useMarkMentionRead } from '../conversation/mentions';
 import { LongText } from '../fields/LongText';
 import { ParkedCard } from '../fields/ParkedCard';
 import { History } from './History';
-import { Around } from '../dependencies/DependencySummary';
-import { type KnownKind, useKind } from '../kinds';
+import { DependencySummary } from '../dependencies/DependencySummary';
+import { type ResolvedKind, useKind } from '../kinds';
 import { RecordLink } from '../links';
 import { RecordPage } from './RecordPage';
 import { Loaded } from '@/ui/states';
 import { groupFields } from './groupFields';
 import classes from './record.module.css';
 import { OnSite } from '../visits/OnSite';
-import { Side } from './RecordSidebar';
+import { RecordSidebar } from './RecordSidebar';
 import { Tasks } from './Tasks';
 
 /** The generic record page, built from the kind's definition. */
@@ -62,7 +62,7 @@ function LoadedRecordScreen({
   detail,
 }: {
   record: RecordDetail;
-  kind: KnownKind;
+  kind: ResolvedKind;
   detail: KindDetail;
 }) {
   const t = useText();
@@ -89,7 +89,7 @@ function LoadedRecordScreen({
     writeDraft(`${record.id}/note`, { item: newId(), text });
     setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
   };
-  useSeenMention(record);
+  useMarkMentionRead(record);
   const saveEntry = (entryKind: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
     api.edit(record.id, {
       action: entryKind,
@@ -131,7 +131,7 @@ function LoadedRecordScreen({
       history={!hasNotes}
       lead={<CreationInfo record={record} />}
       side={
-        <Side
+        <RecordSidebar
           record={record}
           kind={detail}
           edits={edits}
@@ -154,7 +154,7 @@ function LoadedRecordScreen({
               here
             />
           ))}
-          <SinceDecided changed={record.sinceDecided ?? []} />
+          <EditsSinceDecision changed={record.sinceDecided ?? []} />
           {(kind.foremost ?? []).map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
@@ -188,7 +188,7 @@ function LoadedRecordScreen({
               ))}
             </div>
           )}
-          {detail.traits.includes('related') && <Around id={record.id} />}
+          {detail.traits.includes('related') && <DependencySummary id={record.id} />}
           {sections.map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
@@ -238,7 +238,7 @@ function CreationInfo({ record }: { record: RecordDetail }) {
   return (
     <div className={classes.opened}>
       <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
-      <Ago at={record.createdAt} />
+      <RelativeTime at={record.createdAt} />
       {record.duplicateOf.map((one) => (
         <span key={one.id}>
           {t.ticket.duplicate} <RecordLink record={one}>{one.number ?? one.title}</RecordLink>

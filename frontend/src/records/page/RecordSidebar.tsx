@@ -11,7 +11,7 @@ import { useMay } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
 import { FieldConflict } from '../fields/ConflictCard';
 import { Property } from '../fields/Property';
-import { RefShow } from '../fields/RefValue';
+import { RefValue } from '../fields/RefValue';
 import { RecordLink } from '../links';
 import { PendingDot } from '@/ui/PendingDot';
 import { Priority } from '../workflow/Priority';
@@ -32,7 +32,16 @@ interface RecordSidebarProps {
 }
 
 /** The sidebar of a record page: state and transitions, priority, people and other fields. */
-export function Side({ record, kind, edits, people, facts, more, statusOpen, setStatusOpen }: RecordSidebarProps) {
+export function RecordSidebar({
+  record,
+  kind,
+  edits,
+  people,
+  facts,
+  more,
+  statusOpen,
+  setStatusOpen,
+}: RecordSidebarProps) {
   const t = useText();
   const [expanded, setExpanded] = useState(false);
   const mayOverride = useMay(`${kind.name}.override`);
@@ -149,7 +158,7 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
       kind={record.kind}
       field={field}
       edits={edits}
-      {...(refers ? { show: <RefShow field={field} person={person} /> } : {})}
+      {...(refers ? { show: <RefValue field={field} person={person} /> } : {})}
       {...(field.names === undefined || field.names === null
         ? {}
         : {

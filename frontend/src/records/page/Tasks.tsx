@@ -7,14 +7,14 @@ import type { RecordView, TaskView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
-import { dateOrTime, parseInstant } from '@/lib/time';
+import { formatDateOrTime, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useDraft } from '@/state/drafts';
 import { saveEdit, useRecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
+import { RelativeTime } from '@/ui/RelativeTime';
 import { Property } from '../fields/Property';
 import { useKind } from '../kinds';
 import { RecordLink } from '../links';
@@ -25,10 +25,11 @@ import classes from './Tasks.module.css';
 const task = 'task';
 const failed = 'failed';
 
-export const isOver = ({ statusPhase }: TaskView): boolean => statusPhase === 'closed' || statusPhase === 'resolved';
+export const isTaskFinished = ({ statusPhase }: TaskView): boolean =>
+  statusPhase === 'closed' || statusPhase === 'resolved';
 
 /** Completes or reopens a task. The task is fetched first, so that undo knows its previous state. */
-export async function tick(client: QueryClient, one: Pick<TaskView, 'id' | 'status'>): Promise<void> {
+export async function toggleTask(client: QueryClient, one: Pick<TaskView, 'id' | 'status'>): Promise<void> {
   try {
     await client.fetchQuery(queries.detail(one.id));
     const from = one.status ?? '';
@@ -71,7 +72,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
   return (
     <Section
       title={t.tasks.title}
-      hint={tasks.length === 0 ? undefined : t.tasks.progress(tasks.filter(isOver).length, tasks.length)}
+      hint={tasks.length === 0 ? undefined : t.tasks.progress(tasks.filter(isTaskFinished).length, tasks.length)}
     >
       {tasks.length > 0 && (
         <ul className={classes.lines} aria-label={t.tasks.title}>
@@ -109,7 +110,7 @@ function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
   const client = useQueryClient();
   const [open, setOpen] = useState(false);
   const due = parseInstant(one.dueOn);
-  const finished = isOver(one);
+  const finished = isTaskFinished(one);
   const who = [one.assignee?.title, one.team?.title].filter(Boolean).join(' · ');
   return (
     <li className={finished ? classes.over : one.status === 'waiting' ? classes.waiting : undefined}>
@@ -119,7 +120,7 @@ function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
           checked={finished}
           disabled={!may || one.status === 'waiting'}
           aria-label={t.tasks.done(one.title)}
-          onChange={() => void tick(client, one)}
+          onChange={() => void toggleTask(client, one)}
         />
         <RecordLink record={one} className={classes.title ?? ''} />
         {one.on !== undefined && <span className="muted">{one.on.number ?? one.on.title}</span>}
@@ -133,11 +134,13 @@ function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
         {!finished && one.after.length > 0 && <span className={classes.after}>{t.tasks.after(one.after)}</span>}
         {who !== '' && !finished && <span className="muted">{who}</span>}
         {finished && one.steppedAt !== null && (
-          <span className="muted">{t.tasks.by(dateOrTime(new Date(one.steppedAt), language), one.steppedBy)}</span>
+          <span className="muted">
+            {t.tasks.by(formatDateOrTime(new Date(one.steppedAt), language), one.steppedBy)}
+          </span>
         )}
         {due !== null && !finished && (
           <span className={due < now ? classes.late : 'muted'}>
-            <Ago at={one.dueOn} />
+            <RelativeTime at={one.dueOn} />
           </span>
         )}
         {may && (

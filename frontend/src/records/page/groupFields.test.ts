@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FieldMeta, KindDetail } from '@/bridge/api.gen';
-import { field } from '@test/world';
+import { makeField } from '@test/world';
 import { formFields } from '../form/formFields';
 import { groupFields } from './groupFields';
 
@@ -59,7 +59,7 @@ const problem: KindDetail = {
 
 const fieldWithValue = (name: string, value: string | null = null) => {
   const { type, rule, readOnly } = problem.fields.find((one) => one.name === name) ?? defined(name);
-  return field(name, { type, rule, readOnly, value });
+  return makeField(name, { type, rule, readOnly, value });
 };
 const names = (fields: readonly { name: string }[]) => fields.map((one) => one.name);
 
@@ -83,7 +83,10 @@ it('shows applicable conditional fields and watchers without expanding', () => {
   const watchers = defined('watchers', { type: 'ref', rule: 'set', target: 'person' });
   const asset: KindDetail = { ...problem, fields: [...problem.fields, defined('class'), disk, watchers] };
   const shown = (value: string) =>
-    groupFields([field('class', { value }), field('own_disk'), field('watchers', { type: 'ref', value: [] })], asset);
+    groupFields(
+      [makeField('class', { value }), makeField('own_disk'), makeField('watchers', { type: 'ref', value: [] })],
+      asset,
+    );
   expect(names(shown('laptop').facts)).toEqual(['class', 'own_disk']);
   expect(names(shown('laptop').people)).toEqual(['watchers']);
   expect(names([...shown('screen').facts, ...shown('screen').more])).toEqual(['class']);

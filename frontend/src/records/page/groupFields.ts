@@ -1,7 +1,7 @@
 import type { FieldView, KindDetail } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
-import { isAskedWith } from '../fields/fieldConditions';
-import { mattering } from '../form/formFields';
+import { isFieldApplicable } from '../fields/fieldConditions';
+import { keyFieldPredicate } from '../form/formFields';
 
 /** A record's fields, grouped by their position on the page. */
 export interface GroupedFields {
@@ -42,14 +42,14 @@ export function groupFields(
   kind: KindDetail,
   shows: readonly string[] = [],
 ): GroupedFields {
-  const isKeyField = mattering(kind);
+  const isKeyField = keyFieldPredicate(kind);
   const values: Values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const groups: GroupedFields = { texts: [], unwritten: [], people: [], facts: [], more: [] };
   for (const field of fields) {
     const defined = kind.fields.find((one) => one.name === field.name);
     const fixed = field.readOnly === true || defined?.readOnly === true;
     if (hasDedicatedControl(field, kind) || (fixed && isEmpty(field))) continue;
-    if (isEmpty(field) && field.conflicts.length === 0 && !isAskedWith(defined?.shownWhen, values)) continue;
+    if (isEmpty(field) && field.conflicts.length === 0 && !isFieldApplicable(defined?.shownWhen, values)) continue;
     if (field.type === 'markdown') {
       const first = groups.texts.length + groups.unwritten.length === 0;
       (first || !isEmpty(field) || field.conflicts.length > 0 ? groups.texts : groups.unwritten).push(field);

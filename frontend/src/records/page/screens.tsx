@@ -4,16 +4,16 @@ import { Navigate, useNavigate } from '@tanstack/react-router';
 import { type ComponentType, type ReactNode, useMemo } from 'react';
 import type { KindDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
-import type { Language, Words } from '@/lib/i18n';
-import { readRecordQuery, recordParams, usualStart } from '@/lib/recordQuery';
+import type { Language, LocalisedText } from '@/lib/i18n';
+import { readRecordQuery, recordParams, standardListDefaults } from '@/lib/recordQuery';
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import { CreateForm } from '../form/CreateForm';
-import type { Screen, ScreenProps, ShownKind } from '../feature';
-import { type KnownKind, mayCreate, newOf, useKind, usePathOf } from '../kinds';
+import type { ScreenRoute, ScreenProps, KindConfig } from '../feature';
+import { type ResolvedKind, mayCreate, newRecordLabel, useKind, useRecordPath } from '../kinds';
 import { Page } from '@/ui/page';
-import { chosenColumns } from '../list/columns';
-import type { Listing } from '../list/listDefinition';
+import { configuredColumns } from '../list/columns';
+import type { ListDefinition } from '../list/listDefinition';
 import { RecordsScreen } from '../list/RecordsScreen';
 import { Empty, Loaded } from '@/ui/states';
 import { formFields } from '../form/formFields';
@@ -21,17 +21,17 @@ import { RecordScreen } from './RecordScreen';
 
 interface ScreenOverrides {
   /** the list's title, if it differs from the kind's plural label */
-  title?: Words;
+  title?: LocalisedText;
   list?: ComponentType<ScreenProps>;
   page?: ComponentType<{ id: string }>;
   form?: ComponentType;
 }
 
 /** Returns the list, form and page routes of a kind. A feature can override each of the generic screens. */
-export function recordScreens({ kind, list, page, form }: ShownKind, own: ScreenOverrides = {}): Screen[] {
+export function recordScreens({ kind, list, page, form }: KindConfig, own: ScreenOverrides = {}): ScreenRoute[] {
   const { page: Own, form: OwnForm } = own;
   return [
-    { path: list.to, show: own.list ?? ((props) => <ListOf kind={kind} title={own.title} {...props} />) },
+    { path: list.to, show: own.list ?? ((props) => <KindList kind={kind} title={own.title} {...props} />) },
     ...(form === undefined
       ? []
       : [{ path: form.to, show: () => (OwnForm === undefined ? <NewRecordScreen kind={kind} /> : <OwnForm />) }]),
@@ -43,12 +43,12 @@ export function recordScreens({ kind, list, page, form }: ShownKind, own: Screen
 }
 
 /** The routes for kinds that no feature registers. Registered kinds are redirected to their own routes. */
-export const otherScreens: Screen[] = [
+export const genericScreens: ScreenRoute[] = [
   {
     path: '/records/$kind',
     show: (props) => (
       <GenericKindRoute kind={props.params['kind']} elsewhere={(kind) => kind.list}>
-        {(kind) => <ListOf kind={kind} {...props} />}
+        {(kind) => <KindList kind={kind} {...props} />}
       </GenericKindRoute>
     ),
   },
@@ -75,7 +75,7 @@ export const otherScreens: Screen[] = [
 
 interface GenericKindRouteProps {
   kind: string | undefined;
-  elsewhere: (kind: ShownKind) => ShownKind['list'];
+  elsewhere: (kind: KindConfig) => KindConfig['list'];
   children: (kind: string) => ReactNode;
 }
 
@@ -92,7 +92,7 @@ function WithKindDefinition({
   children,
 }: {
   kind: string;
-  children: (kind: KnownKind, detail: KindDetail) => ReactNode;
+  children: (kind: ResolvedKind, detail: KindDetail) => ReactNode;
 }) {
   const t = useText();
   const query = useQuery(queries.kinds());
@@ -110,10 +110,10 @@ function WithKindDefinition({
   );
 }
 
-type ListProps = Pick<ScreenProps, 'search' | 'setSearch'> & { title?: Words | undefined };
+type ListProps = Pick<ScreenProps, 'search' | 'setSearch'> & { title?: LocalisedText | undefined };
 
 /** The generic list screen of a kind. */
-export function ListOf({ kind: name, ...address }: ListProps & { kind: string }) {
+export function KindList({ kind: name, ...address }: ListProps & { kind: string }) {
   return (
     <WithKindDefinition kind={name}>
       {(kind, detail) => <LoadedKindList kind={kind} detail={detail} {...address} />}
@@ -127,10 +127,10 @@ function LoadedKindList({
   title = kind.many,
   search,
   setSearch,
-}: ListProps & { kind: KnownKind; detail: KindDetail }) {
+}: ListProps & { kind: ResolvedKind; detail: KindDetail }) {
   const language = useLanguage();
   const navigate = useNavigate();
-  const { form, list, start = usualStart } = kind;
+  const { form, list, start = standardListDefaults } = kind;
   const listing = useMemo(() => buildListDefinition(kind, detail, language), [kind, detail, language]);
   return (
     <RecordsScreen
@@ -148,17 +148,17 @@ function LoadedKindList({
 }
 
 /** Builds a list definition from a kind's configuration and labels. */
-function buildListDefinition(kind: KnownKind, detail: KindDetail, language: Language): Listing {
+function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: Language): ListDefinition {
   const { columns, empty, list, start, byState, filters, beside, head, card } = kind;
   return {
     kinds: [kind.kind],
     address: `${list.to}${formatSearch(list.search ?? {})}`,
     words: (t) => ({
-      newOne: newOf(t, language, kind),
+      newOne: newRecordLabel(t, language, kind),
       emptyTitle: t.records.noneOf(kind.many[language]),
       ...(empty === undefined ? {} : { emptyHint: empty[language] }),
     }),
-    ...(columns === undefined ? {} : { columns: (t) => chosenColumns(t, language, detail, columns) }),
+    ...(columns === undefined ? {} : { columns: (t) => configuredColumns(t, language, detail, columns) }),
     start,
     byState,
     filters,
@@ -172,7 +172,7 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   return (
     <WithKindDefinition kind={name}>
       {(kind, detail) => {
@@ -184,7 +184,7 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
         const first = asks?.filter((name) => all.includes(name) || counters.includes(name)) ?? usual.first;
         const more = all.filter((name) => !first.includes(name));
         return (
-          <Page title={newOf(t, language, kind)} narrow>
+          <Page title={newRecordLabel(t, language, kind)} narrow>
             {mayCreate(kind) ? (
               <CreateForm
                 kind={name}

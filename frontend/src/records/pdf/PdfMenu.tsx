@@ -6,17 +6,17 @@ import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { useKind } from '../kinds';
 import { numberOf } from '../links';
-import { readerOf } from './readerLocale';
-import { savePaper } from './savePdf';
+import { buildReaderLocale } from './readerLocale';
+import { savePdf } from './savePdf';
 
 /** A menu to save a record as a PDF, with or without internal notes, or to print it. */
-export function PaperMenu({ record }: { record: RecordView }) {
+export function PdfMenu({ record }: { record: RecordView }) {
   const t = useText();
   const language = useLanguage();
   const { detail, one } = useKind(record.kind);
   const save = (notes: boolean) => {
-    const reader = readerOf(t, language, detail, one[language]);
-    void savePaper(t, `${numberOf(record)} ${record.title}`, api.pdfUrl(record.id, { ...reader, notes }));
+    const reader = buildReaderLocale(t, language, detail, one[language]);
+    void savePdf(t, `${numberOf(record)} ${record.title}`, api.pdfUrl(record.id, { ...reader, notes }));
   };
   const print = () => {
     window.print();

@@ -3,7 +3,7 @@ import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
 import { siteZone } from '@/lib/zone';
 
 /** The locale in which the server renders a document. `words` holds translations as "server term=displayed term". */
-export interface Reader {
+export interface ReaderLocale {
   [name: string]: string | string[];
   language: Language;
   zone: string;
@@ -11,7 +11,7 @@ export interface Reader {
 }
 
 /** Builds the locale for a document request: the language, the time zone and the translated labels of a kind. */
-export function readerOf(t: Catalogue, language: Language, kind?: KindDetail, name = ''): Reader {
+export function buildReaderLocale(t: Catalogue, language: Language, kind?: KindDetail, name = ''): ReaderLocale {
   const words = new Map<string, string>([
     ['true', t.common.yes],
     ['false', t.common.no],

@@ -6,7 +6,7 @@ import { toast, toastError } from '@/state/toasts';
 const invalidFileNameChars = /[<>:"/\\|?*~]/g;
 
 /** Saves a document that the server generates, a PDF by default. */
-export async function savePaper(
+export async function savePdf(
   t: Catalogue,
   name: string,
   address: string,

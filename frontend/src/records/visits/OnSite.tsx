@@ -7,7 +7,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
 import { Section } from '@/ui/page';
-import { minutesText, nextStep } from './steps';
+import { formatMinutes, nextStep } from './steps';
 import { useVisitStep } from './useVisit';
 
 /** Summarises a record's on-site visits, with a shortcut for the next step of the user's visit. Renders nothing until there is a visit. */
@@ -19,8 +19,8 @@ export function OnSite({ record }: { record: RecordView }) {
   useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void recordStep(nextStep(mine)) }]);
   if (data === undefined || data.visits.length === 0) return null;
   const sums = [
-    [t.visits.travel, minutesText(data.travel)],
-    [t.visits.work, minutesText(data.work)],
+    [t.visits.travel, formatMinutes(data.travel)],
+    [t.visits.work, formatMinutes(data.work)],
   ].flatMap(([name = '', sum = '']) => (sum === '' ? [] : [`${name} ${sum}`]));
   return (
     <Section

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { VisitView } from '@/bridge/api.gen';
-import { isUnderWay, minutesText, nextStep } from './steps';
+import { isVisitInProgress, formatMinutes, nextStep } from './steps';
 
 const visit = (times: Partial<Pick<VisitView, 'setOff' | 'arrived' | 'left'>>): VisitView => ({
   id: 'v',
@@ -23,9 +23,9 @@ it('goes from departure to arrival to leaving, then starts a new visit', () => {
   expect(nextStep(visit({ setOff: at }))).toBe('arrived_at');
   expect(nextStep(visit({ arrived: at }))).toBe('left_at');
   expect(nextStep(visit({ arrived: at, left: at }))).toBe('set_off_at');
-  expect([null, visit({ setOff: at }), visit({ left: at })].map(isUnderWay)).toEqual([false, true, false]);
+  expect([null, visit({ setOff: at }), visit({ left: at })].map(isVisitInProgress)).toEqual([false, true, false]);
 });
 
 it('formats minutes as hours and minutes', () => {
-  expect([0, 25, 60, 65].map(minutesText)).toEqual(['', '25 min', '1 h', '1 h 5 min']);
+  expect([0, 25, 60, 65].map(formatMinutes)).toEqual(['', '25 min', '1 h', '1 h 5 min']);
 });

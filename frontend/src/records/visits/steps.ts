@@ -9,10 +9,10 @@ export function nextStep(visit: VisitView | null): VisitStep {
   return visit.arrived === null ? 'arrived_at' : 'left_at';
 }
 
-export const isUnderWay = (visit: VisitView | null): boolean => visit !== null && visit.left === null;
+export const isVisitInProgress = (visit: VisitView | null): boolean => visit !== null && visit.left === null;
 
 /** Formats minutes like "1 h 5 min". Returns an empty string for zero. */
-export function minutesText(minutes: number): string {
+export function formatMinutes(minutes: number): string {
   if (minutes === 0) return '';
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
   return [hours > 0 ? `${String(hours)} h` : '', rest > 0 ? `${String(rest)} min` : ''].filter(Boolean).join(' ');

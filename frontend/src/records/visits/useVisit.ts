@@ -8,7 +8,7 @@ import { newId } from '@/lib/ids';
 import { saveEdit } from '@/state/edits';
 import { useMyself } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
-import { isUnderWay, type VisitStep } from './steps';
+import { isVisitInProgress, type VisitStep } from './steps';
 
 const visitKind = 'visit';
 
@@ -28,7 +28,7 @@ export function useVisitStep(job: JobRecord, visit: VisitView | null): (step: Vi
     busy.current = true;
     const now = new Date().toISOString();
     try {
-      if (visit !== null && isUnderWay(visit)) {
+      if (visit !== null && isVisitInProgress(visit)) {
         const record = await client.fetchQuery(queries.detail(visit.id));
         const seen = record.fields.find((field) => field.name === step)?.seen ?? [];
         await saveEdit(client, visit.id, 'edit', [{ op: 'set', field: step, value: now, seen }]);

@@ -1,7 +1,7 @@
 import type { Freed } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
-import { isAskedWith } from '../fields/fieldConditions';
+import { isFieldApplicable } from '../fields/fieldConditions';
 import classes from './LinkedIncidentsNotice.module.css';
 import { numberOf } from '../links';
 
@@ -9,9 +9,9 @@ import { numberOf } from '../links';
  * Previews what resolving a problem does to its open incidents: which are resolved with it, whose requesters will read the resolution, and
  * which stay open.
  */
-export function FreedIncidents({ freed, values }: { freed: Freed; values: Values }) {
+export function LinkedIncidentsNotice({ freed, values }: { freed: Freed; values: Values }) {
   const t = useText();
-  if (!isAskedWith(freed.when, values)) return null;
+  if (!isFieldApplicable(freed.when, values)) return null;
   return (
     <div className={classes.freed}>
       {freed.solved.length > 0 && (

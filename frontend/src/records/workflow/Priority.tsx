@@ -4,8 +4,8 @@ import type { PriorityView, RecordView } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { ReasonedForm } from '../fields/OverrideForm';
-import { PriorityMark } from '@/ui/badges';
+import { OverrideForm } from '../fields/OverrideForm';
+import { PriorityBadge } from '@/ui/badges';
 import classes from './status.module.css';
 
 interface PriorityProps {
@@ -52,7 +52,7 @@ export function Priority({
       {priority.key === '' ? (
         <span className="faint">{`${t.fields.priority}: ${t.common.noValue}`}</span>
       ) : (
-        <PriorityMark priority={priority.key} label={`${t.fields.priority}: ${t.common.word(priority.label)}`} />
+        <PriorityBadge priority={priority.key} label={`${t.fields.priority}: ${t.common.word(priority.label)}`} />
       )}
       <span className={classes.reason}>
         {priority.overridden
@@ -81,7 +81,7 @@ export function Priority({
         </Group>
       )}
       {open && priorityField !== undefined && reason !== undefined && (
-        <ReasonedForm
+        <OverrideForm
           title={t.ticket.priorityChoose}
           action="override"
           record={record}

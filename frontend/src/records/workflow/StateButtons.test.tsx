@@ -3,20 +3,20 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Step } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
-import { field, program, record, show } from '@test/world';
+import { makeField, mockApi, makeRecord, renderWithProviders } from '@test/world';
 import { StateButtons } from './StateButtons';
 
 afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const stage = field('stage', { rule: 'state', value: 'live', display: 'Live' });
+const stage = makeField('stage', { rule: 'state', value: 'live', display: 'Live' });
 const step = (to: string, label: string): Step => ({ to, label, allowed: true, required: [] });
 
 function Service({ next }: { next: Step[] }) {
   return (
     <StateButtons
-      record={record([stage])}
+      record={makeRecord([stage])}
       field={stage}
       next={next}
       edits={useRecordEdits('r1')}
@@ -26,8 +26,8 @@ function Service({ next }: { next: Step[] }) {
 }
 
 async function open(next: Step[]) {
-  const requests = program({ 'POST /records/r1/changes': record([stage]) });
-  await show(<Service next={next} />);
+  const requests = mockApi({ 'POST /records/r1/changes': makeRecord([stage]) });
+  await renderWithProviders(<Service next={next} />);
   return () => requests.filter((one) => one.method === 'POST').length;
 }
 

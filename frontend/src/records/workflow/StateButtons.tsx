@@ -6,11 +6,11 @@ import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { FieldConflict } from '../fields/ConflictCard';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './StateButtons.module.css';
-import { asksFirst, TransitionForm } from './TransitionForm';
-import { isRepeated, useSteps } from './useTransitions';
+import { needsTransitionForm, TransitionForm } from './TransitionForm';
+import { isRepeatedClick, useTransitions } from './useTransitions';
 
 /** Retiring takes a record out of use, so it needs confirmation and is never the primary button. */
 const retired = 'retired';
@@ -29,11 +29,11 @@ interface StateButtonsProps {
 export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Step | null>(null);
-  const transitions = useSteps(record.id);
+  const transitions = useTransitions(record.id);
   const currentState = typeof field.value === 'string' ? field.value : '';
   const shown = field.display !== undefined && field.display !== '' ? field.display : currentState;
   const move = (step: Step) => {
-    if (asksFirst(step)) setChosen(step);
+    if (needsTransitionForm(step)) setChosen(step);
     else
       transitions.take(() =>
         edits.save('transition', [{ op: 'transition', to: step.to, from: currentState, with: {} }]),
@@ -42,7 +42,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
   return (
     <div className={classes.states}>
       <div className={classes.line}>
-        <StatusMark status={currentState} label={shown} phase="" filled />
+        <StatusBadge status={currentState} label={shown} phase="" filled />
         {field.pending && <PendingDot />}
       </div>
       <div className={classes.line}>
@@ -66,7 +66,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               disabled={!step.allowed || transitions.busy}
               title={step.allowed ? undefined : t.errors.said('', step.reason ?? '')}
               onClick={(click) => {
-                if (!isRepeated(click)) move(step);
+                if (!isRepeatedClick(click)) move(step);
               }}
             >
               {label(step.to, step.label)}

@@ -5,9 +5,9 @@ import type { RecordView, Step } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { StatusMark } from '@/ui/badges';
-import { asksFirst, TransitionForm } from './TransitionForm';
-import { isRepeated, useSteps } from './useTransitions';
+import { StatusBadge } from '@/ui/badges';
+import { needsTransitionForm, TransitionForm } from './TransitionForm';
+import { isRepeatedClick, useTransitions } from './useTransitions';
 import classes from './status.module.css';
 
 interface StatusControlProps {
@@ -24,9 +24,9 @@ interface StatusControlProps {
 export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Step | null>(null);
-  const transitions = useSteps(record.id);
+  const transitions = useTransitions(record.id);
   const move = (next: Step) => {
-    if (asksFirst(next)) setChosen(next);
+    if (needsTransitionForm(next)) setChosen(next);
     else
       transitions.take(() =>
         edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
@@ -58,7 +58,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
             rightSection={<IconChevronDown size={16} stroke={1.5} aria-hidden />}
             aria-label={`${t.ticket.changeStatus}: ${t.common.word(status.label)}`}
           >
-            <StatusMark status={status.key} label={status.label} phase={status.phase} />
+            <StatusBadge status={status.key} label={status.label} phase={status.phase} />
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
@@ -67,7 +67,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
               key={next.to}
               disabled={!next.allowed || transitions.busy}
               onClick={(click) => {
-                if (!isRepeated(click)) move(next);
+                if (!isRepeatedClick(click)) move(next);
               }}
             >
               {t.common.word(next.label)}

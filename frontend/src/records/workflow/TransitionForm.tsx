@@ -10,9 +10,9 @@ import { useMeta } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '../fields/FieldInput';
-import { specOf } from '../fields/spec';
-import { fieldLeftOpen, useSubmission } from '../fields/useSubmission';
-import { FreedIncidents } from './LinkedIncidentsNotice';
+import { resolveFieldSpec } from '../fields/spec';
+import { findUnresolvedField, useSubmission } from '../fields/useSubmission';
+import { LinkedIncidentsNotice } from './LinkedIncidentsNotice';
 
 function isValues(value: unknown): value is Values {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -29,7 +29,7 @@ function initialValues(record: RecordView, asked: readonly FormField[]): Values 
 }
 
 /** Reports whether a transition needs a dialog, because it requires fields or would leave tasks open. */
-export const asksFirst = (next: Step): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
+export const needsTransitionForm = (next: Step): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
 
 interface TransitionFormProps {
   record: RecordView;
@@ -44,8 +44,13 @@ interface TransitionFormProps {
 export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
   const t = useText();
   const meta = useMeta();
-  const requiredSpecs = next.required.map((field) => specOf(t, meta, record.kind, { ...field, required: true }));
-  const specs = [...requiredSpecs, ...(next.offered ?? []).map((field) => specOf(t, meta, record.kind, field))];
+  const requiredSpecs = next.required.map((field) =>
+    resolveFieldSpec(t, meta, record.kind, { ...field, required: true }),
+  );
+  const specs = [
+    ...requiredSpecs,
+    ...(next.offered ?? []).map((field) => resolveFieldSpec(t, meta, record.kind, field)),
+  ];
   const [values, setValues, dropDraft] = useDraft<Values>(
     `${record.id}/to-${next.to}`,
     initialValues(record, [...next.required, ...(next.offered ?? [])]),
@@ -59,7 +64,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
   const submit = async () => {
     setTried(true);
     if (missing.length > 0 || submitted.current) return;
-    const unfinished = fieldLeftOpen();
+    const unfinished = findUnresolvedField();
     if (unfinished !== null) {
       unfinished.focus();
       return;
@@ -109,7 +114,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
         {isTicketKind(record.kind) && specs.some(({ name }) => name === 'hold_reason') && (
           <p className="muted">{t.ticket.holdEnds}</p>
         )}
-        {next.frees !== undefined && <FreedIncidents freed={next.frees} values={values} />}
+        {next.frees !== undefined && <LinkedIncidentsNotice freed={next.frees} values={values} />}
         <Group gap={8}>
           <Button type="submit" loading={busy}>
             {t.ticket.transitionGo(t.common.word(next.label))}

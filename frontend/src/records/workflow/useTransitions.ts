@@ -10,7 +10,7 @@ interface TransitionRunner {
 }
 
 /** Allows one transition of a record at a time, because the buttons are stale until the record has been fetched again. */
-export function useSteps(id: string): TransitionRunner {
+export function useTransitions(id: string): TransitionRunner {
   const client = useQueryClient();
   const inFlight = useRef(false);
   const [busy, setBusy] = useState(false);
@@ -34,6 +34,6 @@ export function useSteps(id: string): TransitionRunner {
 }
 
 /** Reports whether a click is the second of a double click, which could hit a button that has just appeared. */
-export function isRepeated(click: { detail: number }): boolean {
+export function isRepeatedClick(click: { detail: number }): boolean {
   return click.detail > 1;
 }

@@ -1,10 +1,10 @@
 import { Input } from '@mantine/core';
 import type { ReactNode } from 'react';
-import { dayWords, isFullDay } from '@/lib/days';
+import { formatCalendarDay, isFullDay } from '@/lib/days';
 import { useLanguage, useText } from '@/state/language';
-import { type InputLook, ParsedInput } from './ParsedInput';
+import { type BaseInputProps, ParsedInput } from './ParsedInput';
 
-interface DateInputProps extends InputLook {
+interface DateInputProps extends BaseInputProps {
   /** such as 2026-12-24; empty for none */
   value: string;
   /** gets an empty text while the date is incomplete */
@@ -22,7 +22,9 @@ export function DateInput({ value, onChange, ...input }: DateInputProps) {
   const withSpelledOutDate = (field: ReactNode) => (
     <>
       {field}
-      {spelledOut && <Input.Description mt={4}>{dayWords(value, language, { dateStyle: 'long' })}</Input.Description>}
+      {spelledOut && (
+        <Input.Description mt={4}>{formatCalendarDay(value, language, { dateStyle: 'long' })}</Input.Description>
+      )}
     </>
   );
   return (

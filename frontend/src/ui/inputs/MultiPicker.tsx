@@ -1,9 +1,9 @@
 import { MultiSelect } from '@mantine/core';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useText } from '@/state/language';
-import { meantBy, onlyBegun, type Option } from './pickerOptions';
+import { findUnambiguousMatch, findUniquePrefixMatch, type Option } from './pickerOptions';
 
-export interface ManyPickerProps {
+export interface MultiPickerProps {
   label: string;
   hideLabel?: boolean;
   required?: boolean;
@@ -16,7 +16,7 @@ export interface ManyPickerProps {
   autoFocus?: boolean;
 }
 
-interface SearchedPickerProps extends ManyPickerProps {
+interface SearchedPickerProps extends MultiPickerProps {
   typed: string;
   onTyped: (typed: string) => void;
   /** the options that match the typed text, plus the selected ones for their labels */
@@ -26,7 +26,7 @@ interface SearchedPickerProps extends ManyPickerProps {
 }
 
 /** A searchable multi-select. Tab and Enter select an unambiguous match; ambiguous text stays in the field with an error. */
-export function ManyPicker({
+export function MultiPicker({
   label,
   hideLabel = false,
   required = false,
@@ -48,7 +48,7 @@ export function ManyPicker({
   const words = typed.trim();
   const selectMatch = () => {
     const offered = options.filter((option) => !value.includes(option.value));
-    const match = meantBy(words, offered) ?? (entered ? onlyBegun(words, offered) : undefined);
+    const match = findUnambiguousMatch(words, offered) ?? (entered ? findUniquePrefixMatch(words, offered) : undefined);
     if (match === undefined) return;
     onTyped('');
     onChange([...value, match.value]);

@@ -1,10 +1,10 @@
-import { typedMinutes } from '@/lib/minutes';
-import { amountText, parseAmount } from '@/lib/money';
-import { formatNumber, parseNumber, rateText } from '@/lib/numbers';
+import { parseMinutes } from '@/lib/minutes';
+import { formatAmount, parseAmount } from '@/lib/money';
+import { formatNumber, parseNumber, formatExchangeRate } from '@/lib/numbers';
 import { useLanguage, useText } from '@/state/language';
-import { type InputLook, ParsedInput } from './ParsedInput';
+import { type BaseInputProps, ParsedInput } from './ParsedInput';
 
-interface NumberInputProps<T = number> extends InputLook {
+interface NumberInputProps<T = number> extends BaseInputProps {
   value: T | null;
   /** gets null while the input is empty or cannot be read */
   onChange: (value: T | null) => void;
@@ -40,7 +40,7 @@ export function AmountInput({ value, onChange, ...input }: NumberInputProps) {
       value={value}
       onChange={onChange}
       parse={(typed) => parseAmount(typed, language)}
-      format={(cents) => amountText(cents, language)}
+      format={(cents) => formatAmount(cents, language)}
       refusal={t.common.notAmount}
     />
   );
@@ -62,7 +62,7 @@ export function RateInput({ value, onChange, ...input }: NumberInputProps<string
       value={value}
       onChange={onChange}
       parse={parse}
-      format={(stored) => rateText(stored, language)}
+      format={(stored) => formatExchangeRate(stored, language)}
       refusal={t.common.notRate}
     />
   );
@@ -76,7 +76,7 @@ export function MinutesInput({ value, onChange, ...input }: NumberInputProps) {
       input={{ placeholder: '90, 4 h, 2 d', ...input }}
       value={value}
       onChange={onChange}
-      parse={typedMinutes}
+      parse={parseMinutes}
       format={String}
       refusal={t.plans.noSpan}
     />

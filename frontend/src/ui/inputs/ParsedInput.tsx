@@ -1,10 +1,10 @@
 import { TextInput, type TextInputProps } from '@mantine/core';
 import { useLayoutEffect, useRef, useState } from 'react';
 
-export type InputLook = Omit<TextInputProps, 'value' | 'onChange'>;
+export type BaseInputProps = Omit<TextInputProps, 'value' | 'onChange'>;
 
 interface ParsedInputProps<T> {
-  input: InputLook;
+  input: BaseInputProps;
   value: T | null;
   /** gets null while the input is empty or cannot be read */
   onChange: (value: T | null) => void;

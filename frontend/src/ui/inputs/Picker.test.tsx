@@ -2,9 +2,9 @@ import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { describe, expect, it, vi } from 'vitest';
-import { show } from '@test/world';
-import { type Beyond, Picker, wordsOf } from './Picker';
-import { byName, fitting, meantBy, meantRather } from './pickerOptions';
+import { renderWithProviders } from '@test/world';
+import { type FallbackAction, Picker, pickerSearchText } from './Picker';
+import { rankByLabel, filterOptions, findUnambiguousMatch, findSoleOptionMatch } from './pickerOptions';
 
 const channels = ['Phone', 'Web form', 'Person at the desk', 'E-mail'].map((label) => ({
   value: label.toLowerCase(),
@@ -19,7 +19,7 @@ function Channel({
 }: {
   onChange: (value: string | null) => void;
   onLeftOpen?: (typed: string) => void;
-  beyond?: Beyond;
+  beyond?: FallbackAction;
   settled?: boolean;
 }) {
   const [typed, setTyped] = useState<string | null>(null);
@@ -35,7 +35,7 @@ function Channel({
       display=""
       typed={typed}
       onTyped={setTyped}
-      options={settled ? fitting(channels, wordsOf(value, '', typed)) : []}
+      options={settled ? filterOptions(channels, pickerSearchText(value, '', typed)) : []}
       settled={settled}
       onChange={choose}
       onLeftOpen={onLeftOpen}
@@ -51,27 +51,29 @@ describe('matching typed text to an option', () => {
   const weiss = named('Jörg Weiß', 'Add “…” to People');
 
   it.each(['jörg weiß', 'Jorg Weiss', 'joerg weiss'])('matches the spelling %s', (typed) => {
-    expect(meantBy(typed, weiss)?.value).toBe('Jörg Weiß');
+    expect(findUnambiguousMatch(typed, weiss)?.value).toBe('Jörg Weiß');
   });
 
   it('prefers the exact spelling when two options differ only by an accent', () => {
-    expect(meantBy('Muller', named('Müller', 'Muller'))?.value).toBe('Muller');
-    expect(meantBy('mueller', named('Müller', 'Muller'))?.value).toBe('Müller');
-    expect(meantBy('mülle', named('Müller', 'Muller'))).toBeUndefined();
+    expect(findUnambiguousMatch('Muller', named('Müller', 'Muller'))?.value).toBe('Muller');
+    expect(findUnambiguousMatch('mueller', named('Müller', 'Muller'))?.value).toBe('Müller');
+    expect(findUnambiguousMatch('mülle', named('Müller', 'Muller'))).toBeUndefined();
   });
 
   it('prefers the only prefix match to creating a new record', () => {
-    expect(meantRather('weiss jo', named('Jörg Weiß'))?.value).toBe('Jörg Weiß');
-    expect(meantRather('Hugo', [{ value: 'h', label: 'Hugo Marchand (inactive)', left: true }])).toBeUndefined();
-    expect(meantRather('Jonas Wober', named('Jonas Weber'))).toBeUndefined();
-    expect(meantRather('Jonas', named('Jonas Weber', 'Jonas Weiß'))).toBeUndefined();
+    expect(findSoleOptionMatch('weiss jo', named('Jörg Weiß'))?.value).toBe('Jörg Weiß');
+    expect(
+      findSoleOptionMatch('Hugo', [{ value: 'h', label: 'Hugo Marchand (inactive)', left: true }]),
+    ).toBeUndefined();
+    expect(findSoleOptionMatch('Jonas Wober', named('Jonas Weber'))).toBeUndefined();
+    expect(findSoleOptionMatch('Jonas', named('Jonas Weber', 'Jonas Weiß'))).toBeUndefined();
   });
 });
 
 describe('Picker', () => {
   it('selects the first match on Enter', async () => {
     const chosen = vi.fn();
-    await show(<Channel onChange={chosen} />);
+    await renderWithProviders(<Channel onChange={chosen} />);
     await userEvent.type(field(), 'p');
     expect(screen.getAllByRole('option').map((one) => one.textContent)).toEqual(['Phone', 'Person at the desk']);
     await userEvent.keyboard('{Enter}');
@@ -81,7 +83,7 @@ describe('Picker', () => {
 
   it('highlights the first option on the arrow key that opens the list, and the second on the next', async () => {
     const chosen = vi.fn();
-    await show(<Channel onChange={chosen} />);
+    await renderWithProviders(<Channel onChange={chosen} />);
     await userEvent.tab();
     await userEvent.keyboard('{ArrowDown}{Enter}');
     expect(chosen).toHaveBeenLastCalledWith('phone');
@@ -91,7 +93,7 @@ describe('Picker', () => {
 
   it('selects an unambiguous match on Tab and keeps ambiguous text', async () => {
     const [chosen, open] = [vi.fn(), vi.fn()];
-    await show(<Channel onChange={chosen} onLeftOpen={open} />);
+    await renderWithProviders(<Channel onChange={chosen} onLeftOpen={open} />);
     await userEvent.type(field(), 'P');
     await userEvent.tab();
     expect(field()).toHaveValue('P');
@@ -105,7 +107,7 @@ describe('Picker', () => {
 
   it('offers the fallback action for text that is not in the list', async () => {
     const take = vi.fn();
-    await show(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await renderWithProviders(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
     await userEvent.type(field(), 'phone');
     expect(screen.queryByRole('option', { name: 'Add phone' })).toBeNull();
     await userEvent.clear(field());
@@ -117,7 +119,7 @@ describe('Picker', () => {
 
   it('selects the only prefix match on Tab instead of the fallback action', async () => {
     const [take, chosen] = [vi.fn(), vi.fn()];
-    await show(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
+    await renderWithProviders(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
     await userEvent.type(field(), 'person at');
     expect(screen.getByRole('option', { name: 'Add person at' })).toBeVisible();
     await userEvent.tab();
@@ -147,7 +149,7 @@ describe('Picker', () => {
         </>
       );
     }
-    await show(<Late />);
+    await renderWithProviders(<Late />);
     await userEvent.type(field(), 'mail{Enter}');
     expect(chosen).not.toHaveBeenCalled();
     await userEvent.click(screen.getByRole('button', { name: 'arrive' }));
@@ -157,5 +159,5 @@ describe('Picker', () => {
 
 it('ranks name matches before other search results', () => {
   const found = ['Backup and restore', 'File storage'].map((label) => ({ value: label, label }));
-  expect(byName(found, 'file st').map(({ label }) => label)).toEqual(['File storage', 'Backup and restore']);
+  expect(rankByLabel(found, 'file st').map(({ label }) => label)).toEqual(['File storage', 'Backup and restore']);
 });

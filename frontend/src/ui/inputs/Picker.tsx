@@ -1,10 +1,10 @@
 import { Combobox, InputBase, ScrollArea, useCombobox } from '@mantine/core';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { useText } from '@/state/language';
-import { isCalled, meantBy, meantRather, type Option } from './pickerOptions';
+import { hasExactLabel, findUnambiguousMatch, findSoleOptionMatch, type Option } from './pickerOptions';
 
 /** An extra option that acts on the typed text when no option matches, for example by creating a record. */
-export interface Beyond {
+export interface FallbackAction {
   label: (typed: string) => string;
   take: (typed: string) => void;
   /** the action takes effect at once, so it needs an explicit choice and is not triggered on blur */
@@ -26,7 +26,7 @@ export interface PickerProps {
   onChange: (value: string | null, label: string) => void;
   /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
-  beyond?: Beyond | undefined;
+  beyond?: FallbackAction | undefined;
   clearable?: boolean;
   autoFocus?: boolean;
   /** opens the list initially */
@@ -47,7 +47,7 @@ interface SearchedPickerProps extends PickerProps {
 const fallbackKey = ' beyond';
 
 /** Returns the text to search for, which is empty while the field shows its selected value. */
-export function wordsOf(value: string | null, display: string, typed: string | null): string {
+export function pickerSearchText(value: string | null, display: string, typed: string | null): string {
   const shownValue = (value ?? '') !== '' && (typed === null || typed === display);
   return shownValue ? '' : (typed ?? display).trim();
 }
@@ -93,9 +93,9 @@ export function Picker(props: SearchedPickerProps) {
       : display !== ''
         ? display
         : (options.find((option) => option.value === value)?.label ?? '');
-  const query = wordsOf(value, valueLabel, typed);
+  const query = pickerSearchText(value, valueLabel, typed);
   const offered =
-    beyond === undefined || query === '' || options.some((option) => isCalled(option, query))
+    beyond === undefined || query === '' || options.some((option) => hasExactLabel(option, query))
       ? options
       : [...options, { value: fallbackKey, label: beyond.label(query) }];
   // Once the user has typed something, the first match is highlighted.
@@ -124,8 +124,8 @@ export function Picker(props: SearchedPickerProps) {
   };
   const leave = () => {
     const unambiguous =
-      meantBy(query, beyond?.deliberate === true ? options : offered) ??
-      (beyond === undefined ? undefined : meantRather(query, options));
+      findUnambiguousMatch(query, beyond?.deliberate === true ? options : offered) ??
+      (beyond === undefined ? undefined : findSoleOptionMatch(query, options));
     setPendingAction(null);
     if (query === '') {
       const emptied = typed !== null && typed.trim() === '' && (value ?? '') !== '' && clearable;

@@ -2,7 +2,7 @@ import { type PointerEvent, type Ref, useEffect, useImperativeHandle, useRef } f
 import classes from './SignaturePad.module.css';
 
 /** The imperative handle of a signature pad. */
-export interface Pad {
+export interface SignaturePadHandle {
   /** returns the signature as a PNG, or undefined if nothing was drawn */
   picture: () => Promise<Blob | undefined>;
   clear: () => void;
@@ -56,7 +56,7 @@ const blobOf = (canvas: HTMLCanvasElement): Promise<Blob> =>
   });
 
 /** Renders a typed name as a signature image, for users without a pointing device. */
-export function drawnName(name: string): Promise<Blob> {
+export function renderTypedSignature(name: string): Promise<Blob> {
   const canvas = document.createElement('canvas');
   const [width, height] = [500, 120];
   const pen = prepare(canvas, width, height, pictureWidth / width);
@@ -79,7 +79,7 @@ function paintStrokes(canvas: HTMLCanvasElement | null, strokes: readonly Point[
 }
 
 /** A canvas for signing with a finger, pen or mouse. Strokes are stored as points, so the exported image is sharp on any screen. */
-export function SignaturePad({ label, ref }: { label: string; ref: Ref<Pad> }) {
+export function SignaturePad({ label, ref }: { label: string; ref: Ref<SignaturePadHandle> }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const strokes = useRef<Point[][]>([]);
   const redraw = () => {

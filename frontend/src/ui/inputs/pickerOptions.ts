@@ -8,7 +8,7 @@ export interface Option {
 
 const normalise = (text: string) => text.trim().toLocaleLowerCase();
 
-export const isCalled = (option: Option, typed: string): boolean => normalise(option.label) === normalise(typed);
+export const hasExactLabel = (option: Option, typed: string): boolean => normalise(option.label) === normalise(typed);
 
 const combiningMarks = /\p{M}/gu;
 const expandUmlauts = (text: string) =>
@@ -24,7 +24,7 @@ function matchesTransliteration(option: Option, typed: string): boolean {
 }
 
 /** Returns the options whose label contains the text, prefix matches first. */
-export function fitting(options: readonly Option[], typed: string): Option[] {
+export function filterOptions(options: readonly Option[], typed: string): Option[] {
   const words = normalise(typed);
   const begins = (option: Option) => normalise(option.label).startsWith(words);
   const fits = options.filter((option) => normalise(option.label).includes(words));
@@ -48,21 +48,21 @@ function matchesWordPrefixes(option: Option, typed: string): boolean {
  * Returns the option that the text identifies unambiguously: the only exact match, else the only match ignoring accents, else the only
  * option.
  */
-export function meantBy(typed: string, offered: readonly Option[]): Option | undefined {
-  const exact = offered.filter((option) => isCalled(option, typed));
+export function findUnambiguousMatch(typed: string, offered: readonly Option[]): Option | undefined {
+  const exact = offered.filter((option) => hasExactLabel(option, typed));
   const matches = exact.length > 0 ? exact : offered.filter((option) => matchesTransliteration(option, typed));
   if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
   return offered.length === 1 ? offered[0] : undefined;
 }
 
 /** Returns the only active option that matches by word prefixes, ignoring fuzzy search results such as "Marta" for "Mara". */
-export function onlyBegun(typed: string, offered: readonly Option[]): Option | undefined {
+export function findUniquePrefixMatch(typed: string, offered: readonly Option[]): Option | undefined {
   const begun = offered.filter((option) => option.left !== true && matchesWordPrefixes(option, typed));
   return begun.length === 1 ? begun[0] : undefined;
 }
 
 /** Returns the sole option if it is active and matches by word prefixes. It takes precedence over creating a record with the typed name. */
-export function meantRather(typed: string, options: readonly Option[]): Option | undefined {
+export function findSoleOptionMatch(typed: string, options: readonly Option[]): Option | undefined {
   const [only, ...others] = options;
   return only !== undefined && only.left !== true && others.length === 0 && matchesWordPrefixes(only, typed)
     ? only
@@ -70,14 +70,14 @@ export function meantRather(typed: string, options: readonly Option[]): Option |
 }
 
 /** Prepends the selected options that are missing from the list. */
-export function withChosen(options: readonly Option[], chosen: readonly Option[]): Option[] {
+export function withSelectedOptions(options: readonly Option[], chosen: readonly Option[]): Option[] {
   return [...chosen.filter((one) => !options.some((option) => option.value === one.value)), ...options];
 }
 
 /** Ranks search results: exact labels, then label matches, then records that matched by other text. Inactive people come last. */
-export function byName(options: readonly Option[], typed: string): Option[] {
+export function rankByLabel(options: readonly Option[], typed: string): Option[] {
   const begun = options.filter((option) => matchesWordPrefixes(option, typed));
-  const exact = options.filter((option) => isCalled(option, typed));
-  const ranked = [...new Set([...exact, ...fitting(options, typed), ...begun, ...options])];
+  const exact = options.filter((option) => hasExactLabel(option, typed));
+  const ranked = [...new Set([...exact, ...filterOptions(options, typed), ...begun, ...options])];
   return [...ranked.filter((option) => option.left !== true), ...ranked.filter((option) => option.left === true)];
 }

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const attachments = area(
   {
@@ -65,7 +65,7 @@ export const attachments = area(
     coming: 'unterwegs',
     waiting: (who) => (who === '' ? 'wartet auf ein Gerät, das sie hat' : `wartet auf ${who}`),
     elsewhere: 'nicht auf diesem Gerät',
-    attached: (names) => `${anzahl(names, 'Datei', 'Dateien')} angehängt`,
+    attached: (names) => `${germanCount(names, 'Datei', 'Dateien')} angehängt`,
     noFolder: 'Ordner lassen sich nicht anhängen. Packen Sie sie zuerst in eine Datei.',
     by: (who) => `von ${who}`,
     policy: 'Angehängte Dateien',
@@ -83,6 +83,6 @@ export const attachments = area(
     fixed:
       'Dieses Gerät behält jede Datei: Es entscheidet für seinen Standort über Änderungen, und andere verlassen sich darauf.',
     figures: (here, files, size) =>
-      `${here.toLocaleString('de')} von ${anzahl(files, 'Datei', 'Dateien')} hier, ${size}`,
+      `${here.toLocaleString('de')} von ${germanCount(files, 'Datei', 'Dateien')} hier, ${size}`,
   },
 );

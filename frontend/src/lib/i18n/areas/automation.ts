@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const automation = area(
   {
@@ -74,9 +74,9 @@ export const automation = area(
     rehearse: 'An vergangenen Tickets ausprobieren',
     met: (met: number, all: number) =>
       met === 0
-        ? `Nichts, bei ${anzahl(all, 'Datensatz', 'Datensätzen')}.`
-        : `Sie hätte bei ${String(met)} von ${anzahl(all, 'Datensatz', 'Datensätzen')} gehandelt, die neuesten zuerst:`,
-    left: (n: number) => `${anzahl(n, 'älterer wurde', 'ältere wurden')} nicht angesehen.`,
+        ? `Nichts, bei ${germanCount(all, 'Datensatz', 'Datensätzen')}.`
+        : `Sie hätte bei ${String(met)} von ${germanCount(all, 'Datensatz', 'Datensätzen')} gehandelt, die neuesten zuerst:`,
+    left: (n: number) => `${germanCount(n, 'älterer wurde', 'ältere wurden')} nicht angesehen.`,
     times: (n: number) => `${String(n)} Mal`,
     did: (rule: string) => `Regel „${rule}“`,
     failed: (rule: string, why: string) => `Regel „${rule}“ tat nichts: ${why}`,

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 const listed = (numbers: readonly number[], language: string): string =>
   new Intl.ListFormat(language).format(numbers.map(String));
@@ -77,15 +77,15 @@ export const bundles = area(
     start: 'Schreiben',
     writing: 'Wird geschrieben…',
     written: (size: string) => `Bereit zum Sichern: ${size}`,
-    waiting: (n: number) => anzahl(n, 'wartende Änderung', 'wartende Änderungen'),
-    agreedCount: (n: number) => anzahl(n, 'vereinbarte Änderung', 'vereinbarte Änderungen'),
+    waiting: (n: number) => germanCount(n, 'wartende Änderung', 'wartende Änderungen'),
+    agreedCount: (n: number) => germanCount(n, 'vereinbarte Änderung', 'vereinbarte Änderungen'),
     whole: 'alles Vereinbarte',
-    fileCount: (n: number) => anzahl(n, 'angehängte Datei', 'angehängte Dateien'),
+    fileCount: (n: number) => germanCount(n, 'angehängte Datei', 'angehängte Dateien'),
     absent: (n: number) =>
-      `${anzahl(n, 'angehängte Datei ist', 'angehängte Dateien sind')} nicht auf diesem Gerät und fehlt hier.`,
+      `${germanCount(n, 'angehängte Datei ist', 'angehängte Dateien sind')} nicht auf diesem Gerät und fehlt hier.`,
     incomplete:
       'Ältere vereinbarte Änderungen werden nicht mehr einzeln aufbewahrt. Ein Gerät, das sehr lange weg war, kann nicht alles davon brauchen.',
-    readers: (n: number) => `${anzahl(n, 'anderes Gerät kann', 'andere Geräte können')} ihn lesen, sonst niemand.`,
+    readers: (n: number) => `${germanCount(n, 'anderes Gerät kann', 'andere Geräte können')} ihn lesen, sonst niemand.`,
     save: (n: number) => (n === 1 ? 'Datei sichern…' : `${n.toLocaleString('de')} Dateien sichern…`),
     saved: (where: string) => `Gesichert nach ${where}. Kopieren Sie es auf den Stick, falls es noch nicht dort ist.`,
     kind: 'Holdfast-Paket',
@@ -96,11 +96,11 @@ export const bundles = area(
     refused: (name: string) => `${name} wurde abgewiesen.`,
     nothingNew: 'Alles davon war schon hier. Nichts wurde geändert.',
     nothing: 'nichts: Keine Änderung wartet, und dort fehlt keine vereinbarte',
-    newWaiting: (n: number) => anzahl(n, 'neue wartende Änderung', 'neue wartende Änderungen'),
-    newAgreed: (n: number) => anzahl(n, 'neue vereinbarte Änderung', 'neue vereinbarte Änderungen'),
-    newFiles: (n: number) => anzahl(n, 'neue angehängte Datei', 'neue angehängte Dateien'),
-    aside: (n: number) => `${anzahl(n, 'Änderung', 'Änderungen')} zur Prüfung beiseitegelegt`,
-    left: (n: number) => `${anzahl(n, 'Änderung', 'Änderungen')} ausgelassen`,
+    newWaiting: (n: number) => germanCount(n, 'neue wartende Änderung', 'neue wartende Änderungen'),
+    newAgreed: (n: number) => germanCount(n, 'neue vereinbarte Änderung', 'neue vereinbarte Änderungen'),
+    newFiles: (n: number) => germanCount(n, 'neue angehängte Datei', 'neue angehängte Dateien'),
+    aside: (n: number) => `${germanCount(n, 'Änderung', 'Änderungen')} zur Prüfung beiseitegelegt`,
+    left: (n: number) => `${germanCount(n, 'Änderung', 'Änderungen')} ausgelassen`,
     closed: 'Ein Teil davon ist nur für andere Standorte.',
     missing: (numbers: readonly number[], parts: number) =>
       `${numbers.length === 1 ? 'Teil' : 'Die Teile'} ${listed(numbers, 'de')} von ${parts.toLocaleString('de')} ${numbers.length === 1 ? 'ist' : 'sind'} noch zu lesen.`,

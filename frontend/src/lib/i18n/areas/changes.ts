@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 interface Reason {
   minutes: number;
@@ -12,7 +12,9 @@ type Kind = 'asset' | 'related' | 'person' | 'window' | 'blackout';
 const english = (minutes: number) =>
   minutes >= 120 ? count(Math.round(minutes / 60), 'hour', 'hours') : count(minutes, 'minute', 'minutes');
 const deutsch = (minutes: number) =>
-  minutes >= 120 ? anzahl(Math.round(minutes / 60), 'Stunde', 'Stunden') : anzahl(minutes, 'Minute', 'Minuten');
+  minutes >= 120
+    ? germanCount(Math.round(minutes / 60), 'Stunde', 'Stunden')
+    : germanCount(minutes, 'Minute', 'Minuten');
 
 export const changes = area(
   {
@@ -108,7 +110,7 @@ export const changes = area(
         blackout: `Sie liegt ${deutsch(minutes)} lang in der Sperrzeit „${label}“.`,
       })[kind],
     blocks: 'Dort lässt sie sich nicht planen.',
-    inTheWay: (n: number) => anzahl(n, 'Überschneidung', 'Überschneidungen'),
+    inTheWay: (n: number) => germanCount(n, 'Überschneidung', 'Überschneidungen'),
     free: (at: string) => `Wieder frei ab ${at}.`,
     moveThere: 'Dorthin verschieben',
     risk: 'Risiko',
@@ -117,7 +119,7 @@ export const changes = area(
       ({ low: 'Niedrig', moderate: 'Mittel', high: 'Hoch', very_high: 'Sehr hoch' })[risk] ?? risk,
     score: (score: number, sum: number, most: number) =>
       `${String(score)} von 100 (${String(sum)} von ${String(most)} Punkten)`,
-    questionsOpen: (n: number) => anzahl(n, 'Frage ist offen', 'Fragen sind offen'),
+    questionsOpen: (n: number) => germanCount(n, 'Frage ist offen', 'Fragen sind offen'),
     choose: 'Antwort wählen',
     schedule: 'Zeitplan der Änderungen',
     toSchedule: 'Zeitplan',
@@ -151,7 +153,7 @@ export const changes = area(
     moreSuspects: (n: number) => `und ${n.toLocaleString('de')} weitere`,
     causedIt: 'Dadurch verursacht',
     caused: (n: number) =>
-      `Sie hat ${anzahl(n, 'Störung', 'Störungen')} verursacht und zählt deshalb nicht als gelungen.`,
+      `Sie hat ${germanCount(n, 'Störung', 'Störungen')} verursacht und zählt deshalb nicht als gelungen.`,
     recent: 'Kurz zuvor geändert',
     reviewBy: (day: string) => `Rückschau bis ${day}`,
     reviews: 'Ihre Notfalländerungen zur Rückschau',
@@ -163,7 +165,7 @@ export const changes = area(
     told: 'Die Betroffenen wissen Bescheid. Erneut mitteilen',
     noticeText: 'Mitteilung',
     noticeGoes: (n: number, names: string) =>
-      `${anzahl(n, 'Person findet', 'Personen finden')} sie unter „Meine Arbeit“: ${names}`,
+      `${germanCount(n, 'Person findet', 'Personen finden')} sie unter „Meine Arbeit“: ${names}`,
     noticeNobody:
       'Niemand sonst nutzt, verantwortet oder beobachtet, was sie betrifft. Die Mitteilung bleibt an der Änderung.',
     sendNotice: 'Mitteilung senden',

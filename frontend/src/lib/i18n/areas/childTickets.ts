@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Child tickets, such as the reports of a major incident. */
 export const parts = area(
@@ -21,15 +21,15 @@ export const parts = area(
     title: 'Teile dieses Tickets',
     progress: (open: number, all: number) => `${String(open)} von ${String(all)} offen`,
     answer: 'Allen offenen Teilen antworten',
-    answerTitle: (n: number) => `${anzahl(n, 'offenem Teil', 'offenen Teilen')} antworten`,
+    answerTitle: (n: number) => `${germanCount(n, 'offenem Teil', 'offenen Teilen')} antworten`,
     text: 'Was die Meldenden erfahren',
     resolve: 'Als gelöst abschließen',
     itself: 'Dieses Ticket auch',
     fits: (n: number, resolved: boolean) =>
-      `${anzahl(n, 'Meldende Person erfährt', 'Meldende Personen erfahren')} das${resolved ? `, und ${n === 1 ? 'das Ticket ist' : 'die Tickets sind'} gelöst` : ''}.`,
-    refused: (n: number) => `${anzahl(n, 'Ticket bleibt, wie es ist', 'Tickets bleiben, wie sie sind')}`,
+      `${germanCount(n, 'Meldende Person erfährt', 'Meldende Personen erfahren')} das${resolved ? `, und ${n === 1 ? 'das Ticket ist' : 'die Tickets sind'} gelöst` : ''}.`,
+    refused: (n: number) => `${germanCount(n, 'Ticket bleibt, wie es ist', 'Tickets bleiben, wie sie sind')}`,
     send: 'An alle senden',
-    done: (n: number) => `${anzahl(n, 'Ticket', 'Tickets')} beantwortet`,
+    done: (n: number) => `${germanCount(n, 'Ticket', 'Tickets')} beantwortet`,
     takenBack: 'Zurückgenommen',
   },
 );

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const care = area(
   {
@@ -62,13 +62,14 @@ export const care = area(
     needs: 'Braucht jemanden',
     health: 'Zustand',
     fine: 'Dieses Gerät hat nichts zu beanstanden.',
-    troubles: (n: number) => `${anzahl(n, 'Sache braucht', 'Sachen brauchen')} jemanden: siehe oben.`,
+    troubles: (n: number) => `${germanCount(n, 'Sache braucht', 'Sachen brauchen')} jemanden: siehe oben.`,
     copied: 'Kopiert',
     lookAgain: 'Noch einmal prüfen',
     title: 'Für den Ernstfall',
     hint: 'Was diesen Standort zurückbringt, wenn die Computer verloren gehen, die ihn führen.',
     nodes: 'Knoten',
-    answer: (up: number, all: number) => `${String(up)} von ${anzahl(all, 'Knoten antwortet', 'Knoten antworten')}`,
+    answer: (up: number, all: number) =>
+      `${String(up)} von ${germanCount(all, 'Knoten antwortet', 'Knoten antworten')}`,
     leads: (name: string) => `${name} führt`,
     noLeader: 'zurzeit führt niemand',
     alone: 'Dieses Gerät vereinbart allein.',
@@ -92,7 +93,7 @@ export const care = area(
     start: 'Sichern',
     working: 'Das Backup wird geschrieben und zum Beweis einmal wiederhergestellt…',
     done: (megabytes: string, files: number) =>
-      `Geschrieben und bewiesen: ${megabytes}, ${anzahl(files, 'angehängte Datei', 'angehängte Dateien')}.`,
+      `Geschrieben und bewiesen: ${megabytes}, ${germanCount(files, 'angehängte Datei', 'angehängte Dateien')}.`,
     otherDevices: 'Die Backups dieses Standorts machen die Knoten.',
     keyFirst: 'Ein Backup wird mit dem Wiederherstellungsschlüssel verschlüsselt. Erstellen Sie zuerst diesen.',
     key: 'Wiederherstellungsschlüssel',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 import { faults } from './faults';
 import { germanSentence, germanWord } from './serverMessages';
 import { englishWord } from './starterTerms';
@@ -134,7 +134,7 @@ export const common = area(
     saveHintLong: 'Strg Enter speichert, Escape geht zurück',
     undone: 'Rückgängig gemacht',
     nothingToUndo: 'Nichts rückgängig zu machen',
-    records: (n: number) => anzahl(n, 'Datensatz', 'Datensätze'),
+    records: (n: number) => germanCount(n, 'Datensatz', 'Datensätze'),
     selected: (n: number) => `${n.toLocaleString('de')} ausgewählt`,
     changedBy: (who: string) => `geändert von ${who}`,
     write: 'Schreiben',

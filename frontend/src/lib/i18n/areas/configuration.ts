@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 import { germanFinding, germanMessage } from './findings';
 
 export const config = area(
@@ -110,7 +110,7 @@ export const config = area(
     history: 'Verlauf',
     runbooks: 'Runbooks',
     publishedBy: (who: string) => `In Kraft: veröffentlicht von ${who}`,
-    draft: (n: number) => `${anzahl(n, 'Datei', 'Dateien')} geändert, nicht veröffentlicht`,
+    draft: (n: number) => `${germanCount(n, 'Datei', 'Dateien')} geändert, nicht veröffentlicht`,
     noDraft: 'Keine Änderungen',
     waitingPublication: 'Ihre Veröffentlichung wartet auf Zustimmung. Bis dahin gilt die Version davor.',
     publish: 'Veröffentlichen',
@@ -122,13 +122,13 @@ export const config = area(
     publishing: 'Wird veröffentlicht…',
     discard: 'Entwurf verwerfen',
     discardSure: (n: number) =>
-      `${anzahl(n, 'geänderte Datei kehrt', 'geänderte Dateien kehren')} zum Veröffentlichten zurück.`,
+      `${germanCount(n, 'geänderte Datei kehrt', 'geänderte Dateien kehren')} zum Veröffentlichten zurück.`,
     nothingTitle: 'Nichts zu veröffentlichen',
     nothingHint: 'Speichern Sie eine Änderung an einer Datei und sehen Sie sie hier an, bevor andere sie erhalten.',
     openFiles: 'Dateien öffnen',
-    problems: (n: number) => anzahl(n, 'Problem', 'Probleme'),
+    problems: (n: number) => germanCount(n, 'Problem', 'Probleme'),
     problemsHint: 'Ein Entwurf mit Problemen lässt sich nicht veröffentlichen; das zuletzt Gültige bleibt in Kraft.',
-    notices: (n: number) => anzahl(n, 'Hinweis', 'Hinweise'),
+    notices: (n: number) => germanCount(n, 'Hinweis', 'Hinweise'),
     noticesHint: 'Was hier genannt ist, bewirkt nichts: Es wird übergangen.',
     found: germanFinding,
     wrote: germanMessage,
@@ -170,7 +170,7 @@ export const config = area(
     inline: 'Untereinander',
     beside: 'Nebeneinander',
     diffMode: 'Darstellung der Änderungen',
-    unchanged: (n: number) => `${anzahl(n, 'unveränderte Zeile', 'unveränderte Zeilen')} zeigen`,
+    unchanged: (n: number) => `${germanCount(n, 'unveränderte Zeile', 'unveränderte Zeilen')} zeigen`,
     lines: (added: number, removed: number) => `${String(added)} dazu, ${String(removed)} weg`,
     status: { added: 'neu', removed: 'entfernt', changed: 'geändert' },
     before: 'Vorher',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const continuity = area(
   {
@@ -113,7 +113,7 @@ export const continuity = area(
     noText: 'Das ist keine Textdatei bis 500 kB. Speichern Sie sie als Markdown oder reinen Text.',
     takes: (span: string) => `dauert ${span}`,
     over: (span: string) => `${span} über dem Ziel`,
-    findings: (n: number) => `${anzahl(n, 'Punkt', 'Punkte')} zu klären`,
+    findings: (n: number) => `${germanCount(n, 'Punkt', 'Punkte')} zu klären`,
     never: 'Nie geübt',
     exercised: (day: string) => `zuletzt ${day}`,
     due: (day: string) => `Übung fällig am ${day}`,
@@ -149,7 +149,7 @@ export const continuity = area(
     needs: 'Was es braucht',
     needsNothing:
       'Nennen Sie den Service oder das Asset, oder die Services, die der Prozess braucht. Der Rest folgt aus den Abhängigkeiten.',
-    stale: (n: number) => `${anzahl(n, 'Person muss', 'Personen müssen')} ihre Nummer bestätigen`,
+    stale: (n: number) => `${germanCount(n, 'Person muss', 'Personen müssen')} ihre Nummer bestätigen`,
     role: 'Rolle',
     holder: 'Wer',
     deputy: 'Vertretung',

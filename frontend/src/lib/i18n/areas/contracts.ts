@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Contracts, licences, suppliers and asset book values. */
 export const contracts = area(
@@ -105,7 +105,7 @@ export const contracts = area(
     noticeUntil: 'Kündbar bis',
     sendBy: (day: string) => `Absenden bis ${day}, dem letzten Arbeitstag davor`,
     daysLeft: (n: number) =>
-      n < 0 ? 'zu spät' : n === 0 ? 'heute ist der letzte Tag' : `noch ${anzahl(n, 'Tag', 'Tage')}`,
+      n < 0 ? 'zu spät' : n === 0 ? 'heute ist der letzte Tag' : `noch ${germanCount(n, 'Tag', 'Tage')}`,
     noEnd: 'Er hat kein Ende. Tragen Sie ein, wann er endet oder was ohne Kündigung geschieht.',
     endsOn: 'Endet am',
     goesOnUntil: 'Sonst läuft er bis',
@@ -128,10 +128,10 @@ export const contracts = area(
     spare: 'Frei',
     notUsed: 'Noch nutzt es niemand. Was installiert ist, sagen Inventare; namentlich Berechtigte stehen rechts.',
     who: 'Wer es nutzt',
-    noSeat: (n: number) => (n === 1 ? 'kein Platz' : `${anzahl(n, 'Platz fehlt', 'Plätze fehlen')}`),
+    noSeat: (n: number) => (n === 1 ? 'kein Platz' : `${germanCount(n, 'Platz fehlt', 'Plätze fehlen')}`),
     nobody: 'Niemand bestimmtes',
     parts: 'Zusammen gezählt',
-    seats: (n: number) => anzahl(n, 'Platz', 'Plätze'),
+    seats: (n: number) => germanCount(n, 'Platz', 'Plätze'),
     over: 'heute nicht gültig',
     until: (day: string) => `bis ${day}`,
     score: 'In den letzten 12 Monaten',
@@ -144,7 +144,7 @@ export const contracts = area(
     deliveries: 'Lieferungen',
     onTime: 'Pünktlich',
     days: 'Von Bestellung bis Ankunft',
-    dayCount: (n: number) => anzahl(n, 'Tag', 'Tage'),
+    dayCount: (n: number) => germanCount(n, 'Tag', 'Tage'),
     awaited: 'Bestellt',
     assets: 'Assets von dort',
     contractsWith: 'Verträge',
@@ -152,7 +152,7 @@ export const contracts = area(
     contacts: 'Ansprechpersonen',
     endsSoon: 'Was bald endet',
     endings: 'Endet bald',
-    endingsHint: (days: number) => `Binnen ${anzahl(days, 'Tag', 'Tagen')}, das Dringendste zuerst`,
+    endingsHint: (days: number) => `Binnen ${germanCount(days, 'Tag', 'Tagen')}, das Dringendste zuerst`,
     noEndings: 'Nichts endet bald',
     noEndingsHint: 'Verträge, Lizenzen, Zertifikate, Domains und Garantien stehen hier vor ihrem letzten Tag.',
     within: 'Binnen',
@@ -172,7 +172,7 @@ export const contracts = area(
     soldFor: 'Verkauft für',
     gain: 'Gewinn',
     loss: 'Verlust',
-    writtenOver: (months: number) => `abgeschrieben über ${anzahl(months, 'Monat', 'Monate')}`,
+    writtenOver: (months: number) => `abgeschrieben über ${germanCount(months, 'Monat', 'Monate')}`,
     year: 'Geschäftsjahr',
     before: 'Wert vorher',
     writtenOff: 'Abgeschrieben',
@@ -195,7 +195,7 @@ export const contracts = area(
     add: 'Hinzufügen',
     remove: (name: string) => `${name} entfernen`,
     find: 'Programm suchen',
-    more: (n: number) => anzahl(n, 'weiteres', 'weitere'),
+    more: (n: number) => germanCount(n, 'weiteres', 'weitere'),
     number: 'Nummer',
   },
 );

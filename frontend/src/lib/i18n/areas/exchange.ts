@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 import { germanImportReason } from './importReasons';
 import { germanSentence } from './serverMessages';
 
@@ -228,7 +228,7 @@ export const exchange = area(
     },
     likelyKinds: 'Passend zu den Spalten',
     otherKinds: 'Weitere Arten',
-    warnings: (n: number) => anzahl(n, 'Warnung', 'Warnungen'),
+    warnings: (n: number) => germanCount(n, 'Warnung', 'Warnungen'),
     warningCauses: {
       unused_text: (column: string, rows: string) =>
         `Die Spalte „${column}“ enthält Text, der nicht importiert wird (${rows}). Ordnen Sie die Spalte einem Feld zu, um ihn zu übernehmen.`,
@@ -257,7 +257,7 @@ export const exchange = area(
     planning: 'Wird geprüft, noch wird nichts geändert',
     running: 'Wird importiert',
     progress: (done: number, total: number) => `${done.toLocaleString('de')} von ${total.toLocaleString('de')}`,
-    rows: (n: number) => anzahl(n, 'Zeile', 'Zeilen'),
+    rows: (n: number) => germanCount(n, 'Zeile', 'Zeilen'),
     rate: (n: number) => `${Math.round(n).toLocaleString('de')} je Sekunde`,
     share: (part: string, whole: string) => `${part} von ${whole}`,
     rateSize: (size: string) => `${size} je Sekunde`,
@@ -281,7 +281,7 @@ export const exchange = area(
     files: 'Anhänge',
     why: 'Warum',
     skippedWhy: 'Warum Datensätze übersprungen werden',
-    errors: (n: number) => `${anzahl(n, 'Zeile', 'Zeilen')} nicht lesbar`,
+    errors: (n: number) => `${germanCount(n, 'Zeile', 'Zeilen')} nicht lesbar`,
     errorsHint:
       'Sie halten sonst nichts auf. Berichtigen Sie die Datei und importieren Sie sie erneut; schon Vorhandenes wird übersprungen.',
     line: 'Zeile',
@@ -298,7 +298,7 @@ export const exchange = area(
     said: (reason: string) => germanSentence('', germanImportReason(reason)), // the site's rules refuse lines too
     accountOnly: (account: string) => `Name (die Tabelle nennt nur das Konto ${account})`,
     without: (field: string) => `ohne „${field}“`,
-    matches: (n: number) => `${anzahl(n, 'Name steht', 'Namen stehen')} für etwas, das schon da ist`,
+    matches: (n: number) => `${germanCount(n, 'Name steht', 'Namen stehen')} für etwas, das schon da ist`,
     match: (name: string, title: string, kind: string) => `„${name}“ ist ${title} (${kind})`,
     run: 'Jetzt importieren',
     again: 'Weitere Datei importieren',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const frame = area(
   {
@@ -93,8 +93,8 @@ export const frame = area(
       pausedSince: (at: string) => `Offline seit ${at}`,
       cut_off: 'Getrennt',
       cutOffSince: (at: string) => `Getrennt seit ${at}`,
-      waiting: (n: number) => `${anzahl(n, 'Änderung wartet', 'Änderungen warten')}`,
-      decisions: (n: number) => `${anzahl(n, 'Entscheidung', 'Entscheidungen')} offen`,
+      waiting: (n: number) => `${germanCount(n, 'Änderung wartet', 'Änderungen warten')}`,
+      decisions: (n: number) => `${germanCount(n, 'Entscheidung', 'Entscheidungen')} offen`,
       unknown: 'Wird geprüft…',
       label: (state: string) => `Abgleich: ${state}`,
       unreachable: 'Keine Antwort',
@@ -111,7 +111,7 @@ export const frame = area(
       sinceUnknown: 'Getrennt. Alles, was Sie tun, bleibt erhalten.',
       reachable: (names: string) => `Von hier erreichbar: ${names}.`,
       nobody: 'Von hier ist niemand erreichbar.',
-      waiting: (n: number) => `${anzahl(n, 'Änderung wartet', 'Änderungen warten')} aufs Teilen.`,
+      waiting: (n: number) => `${germanCount(n, 'Änderung wartet', 'Änderungen warten')} aufs Teilen.`,
       undecided:
         'Neue Tickets bekommen ihre endgültige Nummer, und wer ein Ticket übernimmt, steht fest, sobald Sie wieder verbunden sind.',
       more: 'Abgleich öffnen',

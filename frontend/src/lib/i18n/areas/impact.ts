@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Dependencies and impact analysis. */
 export const impact = area(
@@ -71,13 +71,13 @@ export const impact = area(
     looseLine: 'Gestrichelt: verliert nur eine Sicherung oder Verbindung',
     circle: 'führt zurück: ein Kreis',
     above: 'siehe oben',
-    openWork: (n: number) => anzahl(n, 'offener Vorgang', 'offene Vorgänge'),
+    openWork: (n: number) => germanCount(n, 'offener Vorgang', 'offene Vorgänge'),
     people: 'Betroffene Personen',
     morePeople: (n: number) => `und ${n.toLocaleString('de')} weitere`,
     whole: 'Ganzes Bild',
     around: 'Was woran hängt',
     affected: 'Betroffene Services',
-    affectedAdded: (n: number) => `${anzahl(n, 'Service', 'Services')} als betroffen hinzugefügt`,
+    affectedAdded: (n: number) => `${germanCount(n, 'Service', 'Services')} als betroffen hinzugefügt`,
     addAffected: (n: number) =>
       n === 1 ? 'Zum Ticket hinzufügen' : `Alle ${n.toLocaleString('de')} zum Ticket hinzufügen`,
   },

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Article reviews, reader feedback and versions. */
 export const knowledgeCare = area(
@@ -32,12 +32,12 @@ export const knowledgeCare = area(
     waitsHint: 'Zur Prüfung fällig, oder mit einem Wort von Lesenden',
     due: 'Prüfung fällig',
     said: (text: string, n: number) =>
-      n === 1 ? `„${text}“` : `„${text}“ und ${anzahl(n - 1, 'weiteres', 'weitere')}`,
+      n === 1 ? `„${text}“` : `„${text}“ und ${germanCount(n - 1, 'weiteres', 'weitere')}`,
     reviewDue: 'Jemand sollte nachsehen, ob dieser Artikel noch stimmt.',
     stillRight: 'Stimmt noch. Wieder ansehen in',
-    months: (n: number) => anzahl(n, 'Monat', 'Monaten'),
+    months: (n: number) => germanCount(n, 'Monat', 'Monaten'),
     reviewed: 'Notiert. Die nächste Prüfung hat ihr Datum.',
-    helpedTickets: (n: number) => `Half bei ${anzahl(n, 'Ticket', 'Tickets')}`,
+    helpedTickets: (n: number) => `Half bei ${germanCount(n, 'Ticket', 'Tickets')}`,
     whatHelped: 'Was hat am meisten geholfen?',
     whatLacks: 'Was fehlt oder stimmt nicht?',
     reaches: (owner: string) => `${owner} sieht es unter „Meine Arbeit“.`,

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const catalogue = area(
   {
@@ -22,7 +22,7 @@ export const catalogue = area(
     addFeatures: 'Auflisten, was enthalten ist',
     properties: 'Über diesen Service',
     gateReady: 'Bereit für den Betrieb',
-    gateMissing: (n: number) => `${anzahl(n, 'Angabe fehlt', 'Angaben fehlen')} noch für den Betrieb`,
+    gateMissing: (n: number) => `${germanCount(n, 'Angabe fehlt', 'Angaben fehlen')} noch für den Betrieb`,
     goLive: 'In Betrieb nehmen',
     retire: 'Außer Betrieb nehmen',
     openTickets: 'Offene Tickets',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const majors = area(
   {
@@ -53,7 +53,7 @@ export const majors = area(
     resolveThere: 'Im ersten Ticket lassen sich seine Teile gemeinsam lösen.',
     tell: 'Informieren',
     text: 'Wie es steht',
-    callers: (n: number) => `Antwort in ${anzahl(n, 'offenem Ticket', 'offenen Tickets')}`,
+    callers: (n: number) => `Antwort in ${germanCount(n, 'offenem Ticket', 'offenen Tickets')}`,
     public: 'Statusseite',
     others: 'Wen Sie sonst informiert haben, und wie',
     told: 'Wer was erfahren hat',

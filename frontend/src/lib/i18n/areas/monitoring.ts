@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const monitoring = area(
   {
@@ -40,7 +40,7 @@ export const monitoring = area(
     tally: (firing: number, cleared: number) =>
       `${firing.toLocaleString('de')} aktiv, ${cleared.toLocaleString('de')} vorbei`,
     unlisted: (n: number) => `${String(n)} weitere nicht genannt`,
-    times: (n: number) => `${anzahl(n, 'Mal', 'Mal')} gemeldet`,
+    times: (n: number) => `${germanCount(n, 'Mal', 'Mal')} gemeldet`,
     all: 'Alle ihre Alarme',
     connect: 'Wie das Werkzeug Holdfast erreicht',
     connectHint:

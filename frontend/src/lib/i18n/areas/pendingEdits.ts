@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const waiting = area(
   {
@@ -31,7 +31,7 @@ export const waiting = area(
       'Part of this was made by a newer Holdfast and cannot be shown here. It is kept and shared unchanged; update Holdfast on this device to see it.',
   },
   {
-    goneTitle: (n: number) => `${anzahl(n, 'Änderung', 'Änderungen')} an etwas, das es nicht mehr gibt`,
+    goneTitle: (n: number) => `${germanCount(n, 'Änderung', 'Änderungen')} an etwas, das es nicht mehr gibt`,
     gone: 'Niemand, von dem man hier weiß, hat, was das ändert: Sein Anfang ging verloren, etwa mit einer Festplatte. Kommt das Gerät zurück, das es angelegt hat, wird es doch noch geteilt.',
     behindCount: (n: number) =>
       n === 0

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const problems = area(
   {
@@ -41,34 +41,34 @@ export const problems = area(
   },
   {
     candidates: 'Ähnliche Störungen',
-    candidatesCount: (n: number) => anzahl(n, 'Gruppe ähnlicher Störungen', 'Gruppen ähnlicher Störungen'),
+    candidatesCount: (n: number) => germanCount(n, 'Gruppe ähnlicher Störungen', 'Gruppen ähnlicher Störungen'),
     candidatesHint:
       'Hinter jeder dieser Gruppen steckt vielleicht ein Problem: derselbe Service, derselbe Tag, dieselben Wörter.',
     noCandidates: 'Keine ähnlichen Störungen in den letzten zwei Wochen',
     noCandidatesHint: 'Hier stehen Störungen eines Service, die binnen eines Tages kommen und dasselbe sagen.',
     group: (n: number, service: string, words: string) =>
-      `${anzahl(n, 'Störung', 'Störungen')}${service === '' ? '' : ` · ${service}`}${words === '' ? '' : ` · „${words}“`}`,
+      `${germanCount(n, 'Störung', 'Störungen')}${service === '' ? '' : ` · ${service}`}${words === '' ? '' : ` · „${words}“`}`,
     make: 'Ein Problem daraus machen',
     makeOfOne: 'Ein Problem daraus machen',
     made: (title: string) => `Das Problem „${title}“ ist angelegt und mit dem verknüpft, was es verursacht`,
     alike: (n: number, words: string) =>
-      `${anzahl(n, 'weitere Störung sagt', 'weitere Störungen sagen')} binnen eines Tages dasselbe${words === '' ? '' : `: „${words}“`}`,
+      `${germanCount(n, 'weitere Störung sagt', 'weitere Störungen sagen')} binnen eines Tages dasselbe${words === '' ? '' : `: „${words}“`}`,
     behind: 'Problem dahinter',
     existing: 'Ein Problem, das es schon gibt',
     existingHint: 'Leer lassen, um ein neues anzulegen',
     linkThem: 'Damit verknüpfen',
-    linked: (n: number, title: string) => `${anzahl(n, 'Ticket ist', 'Tickets sind')} mit „${title}“ verknüpft`,
+    linked: (n: number, title: string) => `${germanCount(n, 'Ticket ist', 'Tickets sind')} mit „${title}“ verknüpft`,
     isIt: 'Das ist es',
     incidents: 'Störungen, die es verursacht',
     noIncidents:
       'Noch ist keine Störung verknüpft. Verknüpfen Sie, was dieses Problem verursacht; dann können Sie allen auf einmal antworten.',
     send: 'Umgehung mitteilen',
     sendTitle: 'Was inzwischen hilft',
-    sendTo: (n: number) => `An ${anzahl(n, 'Person', 'Personen')} senden`,
-    sendHint: (n: number) => `Sagt ${anzahl(n, 'Person', 'Personen')}, was inzwischen hilft`,
+    sendTo: (n: number) => `An ${germanCount(n, 'Person', 'Personen')} senden`,
+    sendHint: (n: number) => `Sagt ${germanCount(n, 'Person', 'Personen')}, was inzwischen hilft`,
     told: (n: number) =>
-      `${anzahl(n, 'Person, die noch wartet, kennt', 'Personen, die noch warten, kennen')} die Umgehung schon`,
-    sent: (n: number) => `${anzahl(n, 'Person hat', 'Personen haben')} es erfahren`,
+      `${germanCount(n, 'Person, die noch wartet, kennt', 'Personen, die noch warten, kennen')} die Umgehung schon`,
+    sent: (n: number) => `${germanCount(n, 'Person hat', 'Personen haben')} es erfahren`,
     noWorkaround: 'Schreiben Sie zuerst die Umgehung auf',
     known: 'Bekannte Fehler',
     knownHint: 'Das ist schon bekannt, und es gibt eine Umgehung:',

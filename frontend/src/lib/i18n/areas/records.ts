@@ -1,4 +1,4 @@
-import { anzahl, area, count, inSentence } from '../area';
+import { germanCount, area, count, inSentence } from '../area';
 
 /** Generic record lists. A feature can replace "record" with its own term. */
 export const records = area(
@@ -96,7 +96,7 @@ export const records = area(
     calendarFixed: 'This date follows from other things and cannot be moved.',
   },
   {
-    resultCount: (n: number) => anzahl(n, 'Eintrag', 'Einträge'),
+    resultCount: (n: number) => germanCount(n, 'Eintrag', 'Einträge'),
     newOne: 'Neu',
     emptyOpen: 'Nichts ist offen',
     emptyOpenHint: 'Alles ist gelöst oder geschlossen. Gut gemacht.',
@@ -104,11 +104,11 @@ export const records = area(
     emptyTitle: 'Noch nichts vorhanden',
     emptyHint: 'Was hier festgehalten wird, haben alle Geräte des Standorts.',
     emptyFiltered: 'Nichts passt zu diesen Filtern',
-    bulkDone: (n: number) => `${anzahl(n, 'Eintrag', 'Einträge')} geändert`,
-    bulkFailed: (n: number) => `${anzahl(n, 'Eintrag', 'Einträge')} nicht änderbar`,
-    bulkPreview: (n: number, what: string) => `${what}: ${anzahl(n, 'Eintrag', 'Einträge')}`,
-    bulkFits: (n: number) => `${anzahl(n, 'Eintrag wird', 'Einträge werden')} geändert`,
-    bulkSame: (n: number) => `${anzahl(n, 'Eintrag ist', 'Einträge sind')} schon so`,
+    bulkDone: (n: number) => `${germanCount(n, 'Eintrag', 'Einträge')} geändert`,
+    bulkFailed: (n: number) => `${germanCount(n, 'Eintrag', 'Einträge')} nicht änderbar`,
+    bulkPreview: (n: number, what: string) => `${what}: ${germanCount(n, 'Eintrag', 'Einträge')}`,
+    bulkFits: (n: number) => `${germanCount(n, 'Eintrag wird', 'Einträge werden')} geändert`,
+    bulkSame: (n: number) => `${germanCount(n, 'Eintrag ist', 'Einträge sind')} schon so`,
     bulkChange: 'Ändern',
     bulkReply: 'Fertigen Text senden',
     bulkReplyLike: 'So läse es einer davon. Jeder bekommt seine eigenen Namen und seine Nummer.',
@@ -124,8 +124,8 @@ export const records = area(
     bulkGo: 'Ändern',
     bulkTooMany: (max: number) =>
       `Höchstens ${max.toLocaleString('de')} lassen sich auf einmal ändern. Grenzen Sie die Liste ein.`,
-    bulkUnfit: (n: number) => anzahl(n, 'bleibt unverändert', 'bleiben unverändert'),
-    bulkOthers: (n: number) => `und ${anzahl(n, 'weiterer Eintrag', 'weitere')}`,
+    bulkUnfit: (n: number) => germanCount(n, 'bleibt unverändert', 'bleiben unverändert'),
+    bulkOthers: (n: number) => `und ${germanCount(n, 'weiterer Eintrag', 'weitere')}`,
     bulkAll: (n: number) => `Alle ${n.toLocaleString('de')} auswählen`,
     shownAs: 'Gezeigt als',
     list: 'Liste',

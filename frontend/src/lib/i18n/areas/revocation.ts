@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const shutOut = area(
   {
@@ -47,7 +47,7 @@ export const shutOut = area(
     leftBehind: 'Beim Neubeginn zurückgelassen',
     copied: 'Zwei Kopien schreiben unter seinem Namen',
     clockOff: (seconds: number) =>
-      `Seine Uhr geht ${anzahl(Math.round(Math.abs(seconds) / 60), 'Minute', 'Minuten')} ${seconds < 0 ? 'nach' : 'vor'}`,
+      `Seine Uhr geht ${germanCount(Math.round(Math.abs(seconds) / 60), 'Minute', 'Minuten')} ${seconds < 0 ? 'nach' : 'vor'}`,
     letIn: 'Wieder zulassen',
     letInFor: (name: string) => `${name} wieder zulassen`,
     settleCopy: 'Nur noch eine',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 interface StepWords {
   used: (percent: string) => string;
@@ -16,8 +16,8 @@ const english: StepWords = {
 
 const german: StepWords = {
   used: (percent) => `${percent} % der Zeit verbraucht`,
-  before: (minutes) => `fällig in ${anzahl(Number(minutes), 'Minute', 'Minuten')}`,
-  after: (minutes) => `seit ${anzahl(Number(minutes), 'Minute', 'Minuten')} überfällig`,
+  before: (minutes) => `fällig in ${germanCount(Number(minutes), 'Minute', 'Minuten')}`,
+  after: (minutes) => `seit ${germanCount(Number(minutes), 'Minute', 'Minuten')} überfällig`,
   broken: 'überfällig',
 };
 
@@ -166,13 +166,13 @@ export const levels = area(
     holidays: 'Feiertage aus einer Datei…',
     holidaysTitle: 'Feiertage aus einer Kalenderdatei übernehmen',
     holidaysHint: 'Tage, die der Kalender schon hat, bleiben, wie sie sind.',
-    allOf: (group: string, n: number) => `${group === '' ? 'Weitere' : group} · ${anzahl(n, 'Tag', 'Tage')}`,
-    holidaysLeft: (n: number) => `${anzahl(n, 'Termin hat', 'Termine haben')} eine Uhrzeit und hier keinen Platz.`,
+    allOf: (group: string, n: number) => `${group === '' ? 'Weitere' : group} · ${germanCount(n, 'Tag', 'Tage')}`,
+    holidaysLeft: (n: number) => `${germanCount(n, 'Termin hat', 'Termine haben')} eine Uhrzeit und hier keinen Platz.`,
     holidaysPast:
       'Alle diese Feiertage liegen in der Vergangenheit. Verwenden Sie für die kommenden Jahre eine aktuelle Datei.',
     holidaysThrough: (year: number) =>
       `Feiertage mit einer Regel, etwa der erste Montag im Mai, werden bis einschließlich ${String(year)} eingetragen.`,
-    take: (n: number) => `${anzahl(n, 'Tag', 'Tage')} übernehmen`,
+    take: (n: number) => `${germanCount(n, 'Tag', 'Tage')} übernehmen`,
     opens: 'Als Nächstes geöffnet',
     kind: 'Für',
     standard: 'Gilt, wo ein Service keinen anderen nennt',
@@ -219,13 +219,13 @@ export const levels = area(
     addParty: 'Mit einem weiteren vereinbaren…',
     effects: 'Was sich für offene Tickets ändert',
     effectsNone: (n: number) =>
-      `Nichts: ${n === 1 ? 'das eine offene Ticket bleibt' : `alle ${anzahl(n, '', 'offenen Tickets')} bleiben`} fällig wie jetzt.`,
+      `Nichts: ${n === 1 ? 'das eine offene Ticket bleibt' : `alle ${germanCount(n, '', 'offenen Tickets')} bleiben`} fällig wie jetzt.`,
     effectsSome: (earlier: number, later: number) =>
-      `${anzahl(earlier, 'Ticket', 'Tickets')} früher fällig, ${anzahl(later, 'Ticket', 'Tickets')} später oder nicht mehr.`,
-    effectsOverdue: (n: number) => `${anzahl(n, 'Ticket wäre', 'Tickets wären')} sofort überfällig.`,
+      `${germanCount(earlier, 'Ticket', 'Tickets')} früher fällig, ${germanCount(later, 'Ticket', 'Tickets')} später oder nicht mehr.`,
+    effectsOverdue: (n: number) => `${germanCount(n, 'Ticket wäre', 'Tickets wären')} sofort überfällig.`,
     lookAtAll: (n: number) => `Alle ${n.toLocaleString('de')} ansehen`,
     effectsLeft: (n: number) =>
-      `${anzahl(n, 'weiteres offenes Ticket wurde', 'weitere offene Tickets wurden')} nicht angesehen.`,
+      `${germanCount(n, 'weiteres offenes Ticket wurde', 'weitere offene Tickets wurden')} nicht angesehen.`,
     effectsWrong: 'Bekannt, sobald die Fehler behoben sind.',
     begin: {
       calendar: 'Der Kalender ist leer: Geben Sie ihm einen Namen, eine Zeitzone und für mindestens einen Tag Zeiten.',
@@ -239,6 +239,6 @@ export const levels = area(
     runningOut: 'Die Zeit läuft ab',
     runningOutHint: 'bei meinen Tickets und denen meines Teams',
     step: (clock: string, step: string) => `${clock}: ${stepIn(step, german)}`,
-    ticketsRunOut: (n: number) => `Bei ${anzahl(n, 'Ticket', 'Tickets')} läuft die Zeit ab`,
+    ticketsRunOut: (n: number) => `Bei ${germanCount(n, 'Ticket', 'Tickets')} läuft die Zeit ab`,
   },
 );

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Updates to the starter pack. */
 export const starterNews = area(
@@ -11,7 +11,7 @@ export const starterNews = area(
   {
     title: 'Neu im Startpaket',
     says: (n: number) =>
-      `Das Startpaket hat ${anzahl(n, 'Datei', 'Dateien')}, die diesem Standort fehlen oder mehr enthalten. Was Sie geändert haben, bleibt.`,
+      `Das Startpaket hat ${germanCount(n, 'Datei', 'Dateien')}, die diesem Standort fehlen oder mehr enthalten. Was Sie geändert haben, bleibt.`,
     take: 'In den Entwurf übernehmen',
   },
 );

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const stock = area(
   {
@@ -148,7 +148,7 @@ export const stock = area(
     where: 'Welcher Ort?',
     whereHint: 'Ein Gebäude, ein Stockwerk oder ein Raum. Was darin liegt, zählt mit.',
     begin: 'Beginnen',
-    devicesThere: (n: number) => anzahl(n, 'Gerät', 'Geräte'),
+    devicesThere: (n: number) => germanCount(n, 'Gerät', 'Geräte'),
     takes: 'Inventuren',
     onLoan: 'Verliehen',
     goingOn: 'Läuft',
@@ -234,7 +234,7 @@ export const stock = area(
     takeBack: 'Zurücknehmen …',
     handOutTitle: (what: string) => `Ausgeben: ${what}`,
     takeBackTitle: (what: string) => `Zurücknehmen: ${what}`,
-    devices: (n: number) => anzahl(n, 'Gerät', 'Geräte'),
+    devices: (n: number) => germanCount(n, 'Gerät', 'Geräte'),
     to: 'An',
     from: 'Von',
     until: 'Zurück am',

@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const sync = area(
   {
@@ -169,9 +169,10 @@ export const sync = area(
     addresses: 'Erreichbar unter',
     done: 'Fertig',
     embeddedHint: 'Dieses Gerät ist ein Standort für sich und teilt noch mit niemandem.',
-    waitingCount: (n: number) => `${anzahl(n, 'Änderung wartet', 'Änderungen warten')}`,
+    waitingCount: (n: number) => `${germanCount(n, 'Änderung wartet', 'Änderungen warten')}`,
     arriving: 'Kommt auf diesem Gerät an',
-    arrived: (n: number, of: number) => `${n.toLocaleString('de')} von ${anzahl(of, 'Datensatz', 'Datensätzen')} hier`,
+    arrived: (n: number, of: number) =>
+      `${n.toLocaleString('de')} von ${germanCount(of, 'Datensatz', 'Datensätzen')} hier`,
     arrivalRate: (perSecond: number, left: string) => `${perSecond.toLocaleString('de')} je Sekunde, noch ${left}`,
     arrivingHint: 'Offene und zuletzt geänderte Tickets stehen schon in den Listen; die übrigen kommen gemeinsam dazu.',
     historyArriving: 'Alle Datensätze sind hier. Ihr Verlauf kommt noch an.',

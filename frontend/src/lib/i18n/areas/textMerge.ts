@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 export const merge = area(
   {
@@ -20,7 +20,7 @@ export const merge = area(
     together: (label: string) => `${label}: beide zusammen`,
     apart: 'Die beiden Änderungen berühren sich nicht. Lesen Sie es durch, ändern Sie es bei Bedarf.',
     clashes: (n: number) =>
-      `An ${anzahl(n, 'Stelle', 'Stellen')} haben beide dieselben Wörter geändert: Dort stehen beide, nacheinander. Bringen Sie es hier in Ordnung.`,
+      `An ${germanCount(n, 'Stelle', 'Stellen')} haben beide dieselben Wörter geändert: Dort stehen beide, nacheinander. Bringen Sie es hier in Ordnung.`,
     use: 'Zusammengeführten Text nehmen',
     keepOf: (who: string) => `Text von ${who} behalten`,
     useOf: (who: string) => `Text von ${who} nehmen`,

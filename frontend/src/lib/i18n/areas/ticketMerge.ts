@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** Merging duplicate tickets. */
 export const merging = area(
@@ -33,12 +33,12 @@ export const merging = area(
     into: 'Ticket, in dem es weitergeht',
     find: 'Nummer oder Wörter aus dem Titel',
     fits: (n: number, into: string) =>
-      `${anzahl(n, 'Ticket wird', 'Tickets werden')} geschlossen und ${n === 1 ? 'geht' : 'gehen'} in ${into} weiter.`,
-    refused: (n: number) => `${anzahl(n, 'Ticket bleibt, wie es ist', 'Tickets bleiben, wie sie sind')}`,
+      `${germanCount(n, 'Ticket wird', 'Tickets werden')} geschlossen und ${n === 1 ? 'geht' : 'gehen'} in ${into} weiter.`,
+    refused: (n: number) => `${germanCount(n, 'Ticket bleibt, wie es ist', 'Tickets bleiben, wie sie sind')}`,
     effect:
       'Dieses Ticket zeigt den gemeinsamen Verlauf. Jede anfragende Person erhält die weiteren Antworten und die Lösung in einer eigenen Mail. Sie können das jederzeit rückgängig machen.',
     act: 'Zusammenführen',
-    done: (n: number, into: string) => `${anzahl(n, 'Ticket', 'Tickets')} mit ${into} zusammengeführt`,
+    done: (n: number, into: string) => `${germanCount(n, 'Ticket', 'Tickets')} mit ${into} zusammengeführt`,
     phase: 'Zusammengeführt',
     merged: 'Zusammengeführt mit',
     mergedHint: 'Dort geht es weiter. Was Sie hier schreiben, steht auch dort.',

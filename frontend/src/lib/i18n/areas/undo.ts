@@ -1,4 +1,4 @@
-import { anzahl, area, count } from '../area';
+import { germanCount, area, count } from '../area';
 
 /** The messages of undo and redo. */
 export const undo = area(
@@ -20,11 +20,11 @@ export const undo = area(
     redone: (what: string, where: string) => `Wiederholt bei ${where}. ${what}`,
     redo: 'Wiederholen',
     many: (n: number, again: boolean) =>
-      `Bei ${anzahl(n, 'Eintrag', 'Einträgen')} ${again ? 'wiederholt' : 'rückgängig gemacht'}`,
+      `Bei ${germanCount(n, 'Eintrag', 'Einträgen')} ${again ? 'wiederholt' : 'rückgängig gemacht'}`,
     changedSince: (field: string, where: string, who: string) =>
       `Nicht rückgängig gemacht: ${who} hat „${field}“ bei ${where} seither geändert.`,
     manyKept: (n: number) =>
-      `${anzahl(n, 'Eintrag wurde', 'Einträge wurden')} seither von jemandem geändert und nicht angetastet`,
+      `${germanCount(n, 'Eintrag wurde', 'Einträge wurden')} seither von jemandem geändert und nicht angetastet`,
     lasting: (action: string, where: string) =>
       `„${action}“ bei ${where} lässt sich nicht rückgängig machen. Noch einmal Strg Z macht rückgängig, was davor war.`,
   },

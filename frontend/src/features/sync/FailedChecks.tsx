@@ -21,7 +21,7 @@ interface FailedChecksProps {
 const acknowledgedStore = createStore<readonly string[]>([]);
 
 /** Lists the failed health checks, each with a message and one remedy button. Renders nothing if there are none. */
-export function Faults({ checks, mayManage, makesKeys, go, open, lookAgain }: FailedChecksProps) {
+export function FailedChecks({ checks, mayManage, makesKeys, go, open, lookAgain }: FailedChecksProps) {
   const t = useText();
   const navigate = useNavigate();
   const acknowledged = useStore(acknowledgedStore);

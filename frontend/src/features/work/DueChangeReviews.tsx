@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { dateOrTime } from '@/lib/time';
+import { formatDateOrTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
 /** Lists the user's emergency changes that still need a post-implementation review. */
-export function Reviews() {
+export function DueChangeReviews() {
   const t = useText();
   const language = useLanguage();
   const reviews = useQuery(queries.dueReviews()).data?.reviews ?? [];
@@ -19,7 +19,9 @@ export function Reviews() {
           <li key={change.id} className={classes.approval}>
             <span className="num muted">{numberOf(change)}</span>
             <RecordLink record={change} className={classes.decisionTitle ?? ''} />
-            {by !== null && <span className="muted">{t.changes.reviewBy(dateOrTime(new Date(by), language))}</span>}
+            {by !== null && (
+              <span className="muted">{t.changes.reviewBy(formatDateOrTime(new Date(by), language))}</span>
+            )}
           </li>
         ))}
       </ul>

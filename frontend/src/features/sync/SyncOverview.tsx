@@ -8,21 +8,21 @@ import { keys } from '@/bridge/keys';
 import { remedyOf } from '@/lib/i18n/areas/faults';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
-import { Ago } from '@/ui/RelativeTime';
-import { Mark } from '@/ui/badges';
+import { RelativeTime } from '@/ui/RelativeTime';
+import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Empty } from '@/ui/states';
 import { Bundles } from './Bundles';
-import { Care } from './ClusterHealth';
-import { byNearness, PeerMap } from './PeerMap';
+import { ClusterHealth } from './ClusterHealth';
+import { comparePeers, PeerMap } from './PeerMap';
 import classes from './sync.module.css';
 
 /** The number of peers per page. */
 const peersPerPage = 25;
 
 /** The sync overview: cluster health, peers, offline bundles, and each space's commit and digest for comparing devices. */
-export function Overview({
+export function SyncOverview({
   status,
   go,
 }: {
@@ -30,11 +30,11 @@ export function Overview({
   go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
 }) {
   const t = useText();
-  const peers = [...(status.peers ?? [])].sort(byNearness);
-  const part = usePart(peers, peersPerPage);
+  const peers = [...(status.peers ?? [])].sort(comparePeers);
+  const part = useShowMore(peers, peersPerPage);
   return (
     <div className={classes.overview}>
-      <Care go={go}>
+      <ClusterHealth go={go}>
         <Section title={t.sync.peers}>
           <PeerMap status={status} />
           {peers.length === 0 ? (
@@ -66,11 +66,11 @@ export function Overview({
                   ))}
                 </tbody>
               </table>
-              <MorePart part={part} />
+              <ShowMore part={part} />
             </>
           )}
         </Section>
-      </Care>
+      </ClusterHealth>
       <Bundles own={status.device.id} />
       <details className={classes.details}>
         <summary>{t.sync.spaces}</summary>
@@ -130,9 +130,9 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
       </td>
       <td>
         {peer.connected ? (
-          <Mark tone="good" icon={IconCircleCheck} label={t.sync.connected} />
+          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.connected} />
         ) : (
-          <Mark tone="idle" icon={IconPlugConnectedX} label={t.sync.notConnected} />
+          <ToneBadge tone="idle" icon={IconPlugConnectedX} label={t.sync.notConnected} />
         )}
         {!paused && peer.error !== undefined && peer.error !== null && (
           <div className="muted">
@@ -161,13 +161,17 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
         )}
       </td>
       <td>
-        {peer.lastExchange === null ? <span className="faint">{t.sync.never}</span> : <Ago at={peer.lastExchange} />}
+        {peer.lastExchange === null ? (
+          <span className="faint">{t.sync.never}</span>
+        ) : (
+          <RelativeTime at={peer.lastExchange} />
+        )}
       </td>
       <td>
         {peer.covered ? (
-          <Mark tone="good" icon={IconCircleCheck} label={t.sync.covered} />
+          <ToneBadge tone="good" icon={IconCircleCheck} label={t.sync.covered} />
         ) : peer.connected ? (
-          <Mark tone="idle" icon={IconCircleDashed} label={t.sync.notCovered} />
+          <ToneBadge tone="idle" icon={IconCircleDashed} label={t.sync.notCovered} />
         ) : (
           <span className="faint">{t.sync.unknownHeld}</span>
         )}

@@ -3,17 +3,17 @@ import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import type { DryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
-import { dayText } from '@/lib/time';
+import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { RecordLines } from './RecordLines';
-import { Receipt, Removing } from './ErasureStatus';
-import { inRounds } from './retentionRuns';
+import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
+import { applyRetentionInBatches } from './retentionRuns';
 
 /** Runs a retention rule. A confirmation applies only to the rule as it was, so editing its kind or period stops the erasure. */
-export function Retention({ record }: SectionProps) {
+export function RetentionRulePanel({ record }: SectionProps) {
   const ruleValues = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
   return <RetentionRun key={JSON.stringify([record.id, ruleValues])} rule={record.id} />;
 }
@@ -34,7 +34,7 @@ function RetentionRun({ rule }: { rule: string }) {
         setRemoved((before) => before + erasedCount);
         setRun(remaining);
       };
-      return inRounds({ rule, language, first, signal: abortRef.current.signal, onRound });
+      return applyRetentionInBatches({ rule, language, first, signal: abortRef.current.signal, onRound });
     },
     onError: toastError,
   });
@@ -52,7 +52,7 @@ function RetentionRun({ rule }: { rule: string }) {
           {t.governance.dryRun}
         </Button>
         {run !== undefined && !erasure.isPending && (
-          <Removing
+          <ErasureStatus
             may={run.mayRemove}
             sentence={t.governance.removeAllAsk(run.total)}
             disabled={run.total === 0}
@@ -70,10 +70,10 @@ function RetentionRun({ rule }: { rule: string }) {
           </>
         )}
       </Group>
-      {removed > 0 && <Receipt removed={removed} />}
+      {removed > 0 && <ErasureReceipt removed={removed} />}
       {run !== undefined && (
         <>
-          <p role="status">{t.governance.outlived(run.total, dayText(new Date(run.before), language))}</p>
+          <p role="status">{t.governance.outlived(run.total, formatDate(new Date(run.before), language))}</p>
           <RecordLines records={run.records} />
         </>
       )}

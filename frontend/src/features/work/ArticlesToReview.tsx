@@ -1,7 +1,7 @@
 import { IconBook2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
-import { dayMeant } from '@/lib/dateOnly';
+import { storedDateToInstant } from '@/lib/dateOnly';
 import { relativeDay } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
@@ -10,7 +10,7 @@ import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
 /** Lists the user's articles that are due for review or have unanswered feedback. */
-export function Articles() {
+export function ArticlesToReview() {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -30,7 +30,7 @@ export function Articles() {
             <span className={classes.risk}>
               {reviewOn !== undefined && (
                 <>
-                  {t.knowledgeCare.due} {relativeDay(dayMeant(new Date(reviewOn)), now, language)}
+                  {t.knowledgeCare.due} {relativeDay(storedDateToInstant(new Date(reviewOn)), now, language)}
                 </>
               )}
             </span>

@@ -2,16 +2,16 @@ import { useQuery } from '@tanstack/react-query';
 import { connectionQueries } from '@/bridge/connections';
 import type { ConnectionView } from '@/bridge/api.gen';
 import { useLanguage, useText } from '@/state/language';
-import { AreaPage, AreaWays } from '@/ui/area';
+import { AreaPage, AreaNav } from '@/ui/area';
 import shared from '@/ui/area.module.css';
 import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
-import { Jobs } from './ConnectionStatus';
+import { ConnectionJobs } from './ConnectionStatus';
 
-export function Ways() {
+export function ConnectionNav() {
   const t = useText();
   const language = useLanguage();
   const kinds = [useKind('mail'), useKind('script_token')].map(({ list, many }) => ({
@@ -19,17 +19,17 @@ export function Ways() {
     label: many[language],
   }));
   return (
-    <AreaWays label={t.connections.title} ways={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
+    <AreaNav label={t.connections.title} ways={[{ to: '/connections', label: t.connections.overview }, ...kinds]} />
   );
 }
 
 const connectionKinds = ['mailbox', 'portal', 'directory', 'webhook'] as const;
 
-export function Overview() {
+export function ConnectionsScreen() {
   const t = useText();
   const query = useQuery(connectionQueries.all());
   return (
-    <AreaPage title={t.connections.title} ways={<Ways />}>
+    <AreaPage title={t.connections.title} ways={<ConnectionNav />}>
       <Loaded query={query}>
         {({ connections }) =>
           connectionKinds.map((kind) => (
@@ -58,7 +58,7 @@ function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[numbe
               <RecordLink record={view.connection} />
             </div>
             <div className={shared.wide}>
-              <Jobs of={view} />
+              <ConnectionJobs of={view} />
             </div>
           </li>
         ))}

@@ -2,7 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { PolicyVersion } from '@/bridge/api.gen';
 import { governanceApi, governanceQueries } from '@/bridge/governance';
-import { dayText, exactTime } from '@/lib/time';
+import { formatDate, formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
@@ -10,20 +10,20 @@ import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 import { mayCreate, useKind } from '@/records/kinds';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
 /** Shows the published versions of a policy and who has confirmed reading it, and offers to confirm or publish. */
-export function Policy({ record }: SectionProps) {
+export function PolicyVersions({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const mayPublish = mayCreate(useKind('policy'));
   const policy = useQuery(governanceQueries.policy(record.id)).data;
-  const part = usePart(policy?.readers ?? [], 50);
+  const part = useShowMore(policy?.readers ?? [], 50);
   if (policy === undefined) return null;
   const [current, ...earlier] = policy.versions;
   const versionLabel = ({ number, at, by }: PolicyVersion) =>
-    [t.governance.version(number), dayText(new Date(at), language), by].join(' · ');
+    [t.governance.version(number), formatDate(new Date(at), language), by].join(' · ');
   return (
     <Section title={t.governance.inForce} hint={current && versionLabel(current)}>
       {current === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={current.html} />}
@@ -46,11 +46,11 @@ export function Policy({ record }: SectionProps) {
             {part.shown.map(({ id, name, at }) => (
               <li key={id}>
                 <span className={shared.wide}>{name}</span>
-                {at === undefined ? t.governance.notRead : exactTime(new Date(at), language)}
+                {at === undefined ? t.governance.notRead : formatDateTime(new Date(at), language)}
               </li>
             ))}
           </ul>
-          <MorePart part={part} />
+          <ShowMore part={part} />
         </details>
       )}
       {earlier.map((version) => (

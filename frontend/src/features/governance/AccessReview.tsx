@@ -10,14 +10,14 @@ import shared from '@/ui/area.module.css';
 import type { SectionProps } from '@/records/feature';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
-import { MorePart, usePart } from '@/ui/ShowMore';
+import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
 type Answer = ReviewAnswer;
 const answers = ['keep', 'change', 'take_away'] as const;
 
 /** Lets reviewers keep, change or revoke each access in an access review. The keys 1 to 3 answer the next open line. */
-export function Review({ record }: SectionProps) {
+export function AccessReview({ record }: SectionProps) {
   const t = useText();
   const savedLines = useQuery(governanceQueries.review(record.id)).data?.lines ?? [];
   // Answers are applied locally at once, because keys can be pressed faster than the saved answers are read back.
@@ -37,7 +37,7 @@ export function Review({ record }: SectionProps) {
   const lines = savedLines.map((line) => ({ ...line, answer: localAnswers[line.record.id] ?? line.answer }));
   const nextIndex = lines.findIndex(({ may, answer }) => may && answer === undefined);
   const next = lines[nextIndex]?.record.id;
-  const part = usePart(lines, 50);
+  const part = useShowMore(lines, 50);
   const shown = lines.filter((_, i) => i < part.shown.length || Math.abs(i - nextIndex) < 5);
   const current = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -120,7 +120,7 @@ export function Review({ record }: SectionProps) {
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <ShowMore part={part} />
     </Section>
   );
 }

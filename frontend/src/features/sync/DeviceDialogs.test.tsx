@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import { program, show } from '@test/world';
+import { mockApi, renderWithProviders } from '@test/world';
 import { Devices } from './Devices';
 
 const device = {
@@ -19,7 +19,7 @@ afterEach(() => {
 });
 
 it("lets an administrator assign a device's sites", async () => {
-  const requests = program({
+  const requests = mockApi({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'GET /sync/devices': { devices: [device] },
     'GET /places': {
@@ -30,7 +30,7 @@ it("lets an administrator assign a device's sites", async () => {
     },
     'PUT /sync/devices/d1/sites': { devices: [] },
   });
-  await show(<Devices own="d2" />);
+  await renderWithProviders(<Devices own="d2" />);
   expect(await screen.findByText('BER')).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Name and sites of Desktop B…' }));
   const home = await screen.findByRole('combobox', { name: 'Where it stands' });
@@ -43,13 +43,13 @@ it("lets an administrator assign a device's sites", async () => {
 });
 
 it('lets an administrator rename a device without changing its sites', async () => {
-  const requests = program({
+  const requests = mockApi({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'GET /sync/devices': { devices: [device] },
     'GET /places': { places: [] },
     'PUT /sync/devices/d1/name': { devices: [] },
   });
-  await show(<Devices own="d2" />);
+  await renderWithProviders(<Devices own="d2" />);
   await userEvent.click(await screen.findByRole('button', { name: 'Name and sites of Desktop B…' }));
   const name = await screen.findByRole('textbox', { name: 'Name' });
   await userEvent.clear(name);
@@ -65,7 +65,7 @@ it('lets an administrator rename a device without changing its sites', async () 
 });
 
 it('flags a copied device until an administrator confirms that only one copy remains', async () => {
-  const requests = program({
+  const requests = mockApi({
     'GET /me': { person: null, site: 'LYO', may: { 'device.revoke': true } },
     'GET /sync/devices': {
       devices: [
@@ -76,7 +76,7 @@ it('flags a copied device until an administrator confirms that only one copy rem
     'GET /records/d1': { id: 'd1', fields: [{ name: 'copied', value: true, seen: ['e1'], conflicts: [] }] },
     'POST /records/d1/changes': {},
   });
-  await show(<Devices own="d2" />);
+  await renderWithProviders(<Devices own="d2" />);
   expect(await screen.findAllByText('Two copies write under its name')).toHaveLength(1);
   await userEvent.click(screen.getByRole('button', { name: 'Only one copy of Desktop B is left' }));
   await waitFor(() => {
@@ -88,7 +88,7 @@ it('flags a copied device until an administrator confirms that only one copy rem
 });
 
 it('generates the rejoin command for a node left behind by a recovery', async () => {
-  const requests = program({
+  const requests = mockApi({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'POST /sync/invites': { text: 'HF1-ABC', role: 'node', expires: '2026-11-22T08:00:00Z', addresses: [] },
     'GET /sync/devices': {
@@ -98,7 +98,7 @@ it('generates the rejoin command for a node left behind by a recovery', async ()
       ],
     },
   });
-  await show(<Devices own="d2" />);
+  await renderWithProviders(<Devices own="d2" />);
   expect(await screen.findAllByText('Begun anew without it')).toHaveLength(2);
   await userEvent.click(await screen.findByRole('button', { name: /^Take .* back…$/ }));
   await userEvent.click(await screen.findByRole('button', { name: 'Make the command' }));

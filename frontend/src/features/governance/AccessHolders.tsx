@@ -3,10 +3,10 @@ import { Link } from '@tanstack/react-router';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
-import { Adding } from './AddRecordButton';
+import { AddRecordButton } from './AddRecordButton';
 
 /** Links to the holders of an access right and offers to add one. */
-export function Holders({ record }: SectionProps) {
+export function AccessHolders({ record }: SectionProps) {
   const t = useText();
   const { list } = useKind('access');
   return (
@@ -14,7 +14,7 @@ export function Holders({ record }: SectionProps) {
       <Link to={list.to} search={{ filter: `of_right:${record.id}` }}>
         {t.governance.holders}
       </Link>
-      <Adding
+      <AddRecordButton
         of="access"
         to={record.id}
         opens

@@ -10,7 +10,7 @@ export interface Problem {
 }
 
 /** Runs a setup request and tracks whether it is in progress and how it failed. */
-export function useStep(onReady: (setup: Setup) => void): {
+export function useSetupRequest(onReady: (setup: Setup) => void): {
   busy: boolean;
   problem: Problem | null;
   run: (step: () => Promise<Setup>) => void;
@@ -38,7 +38,7 @@ export function useStep(onReady: (setup: Setup) => void): {
 }
 
 /** Shows a setup error. `instead` replaces, by error code, backend messages that are written for the command line. */
-export function StepProblem({
+export function SetupError({
   problem,
   instead = {},
 }: {

@@ -13,16 +13,16 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
-import { usePathOf } from '@/records/kinds';
+import { useRecordPath } from '@/records/kinds';
 import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import classes from './problem.module.css';
 
 /** Offers bulk actions for a problem's open incidents. The incidents themselves are listed among its links. */
-export function Incidents({ record }: SectionProps) {
+export function IncidentActions({ record }: SectionProps) {
   const t = useText();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const { data } = useQuery(queries.links(record.id));
   const recent = useStore(recentlyOpened);
   const incidents = (data?.links ?? []).filter((link) => link.as === 'causes').map((link) => link.record);

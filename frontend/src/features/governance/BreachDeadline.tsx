@@ -1,14 +1,14 @@
-import { exactTime } from '@/lib/time';
+import { formatDateTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
 import { fieldNamed } from '@/records/page/RecordPage';
 
 const hourMs = 3_600_000;
 
 /** Shows the deadline for reporting a data breach to the authority, and the hours left or whether it was met. */
-export function Deadline({ record }: SectionProps) {
+export function BreachDeadline({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -22,11 +22,11 @@ export function Deadline({ record }: SectionProps) {
     ? [t.governance.toldInTime, t.governance.toldLate]
     : [t.governance.hoursLeft(hours), t.governance.hoursOver];
   return (
-    <Figures
+    <MetricSummary
       figures={[
         {
           label: t.fields.report_by,
-          value: exactTime(new Date(deadline), language),
+          value: formatDateTime(new Date(deadline), language),
           bad: hours < (reported ? 0 : 24),
           hint: hours < 0 ? late : inTime,
         },

@@ -1,19 +1,19 @@
 import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { governanceQueries } from '@/bridge/governance';
-import { amountText } from '@/lib/money';
+import { formatAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
-import { Figures } from '@/entities/reports/MetricSummary';
-import { FigureTable } from '@/entities/reports/MetricTable';
+import { MetricSummary } from '@/entities/reports/MetricSummary';
+import { MetricTable } from '@/entities/reports/MetricTable';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
-import { Adding } from './AddRecordButton';
-import { Band } from './RiskBand';
+import { AddRecordButton } from './AddRecordButton';
+import { RiskBand } from './RiskBand';
 
 /** Compares the treatment options of a risk by cost and residual risk, and lets the user choose one. */
-export function Alternatives({ record, edits }: SectionProps) {
+export function RiskAlternatives({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const risk = useQuery(governanceQueries.risk(record.id)).data;
@@ -28,9 +28,9 @@ export function Alternatives({ record, edits }: SectionProps) {
         {i === 0 ? t.governance.doNothing : <RecordLink record={alternative}>{alternative.title}</RecordLink>}
         {costs.length > 1 && yearly === Math.min(...costs) && <span className="muted"> · {t.governance.cheapest}</span>}
       </div>,
-      amountText(cost, language, currency),
-      yearly === null ? '–' : amountText(yearly, language, currency),
-      <Band key="left" of={left} />,
+      formatAmount(cost, language, currency),
+      yearly === null ? '–' : formatAmount(yearly, language, currency),
+      <RiskBand key="left" of={left} />,
       i > 0 && (
         <Button
           key="choose"
@@ -46,16 +46,16 @@ export function Alternatives({ record, edits }: SectionProps) {
   }));
   return (
     <>
-      <Figures
+      <MetricSummary
         figures={[
-          { label: t.governance.before, value: <Band of={risk.before} /> },
-          { label: t.governance.now, value: <Band of={risk.now} /> },
+          { label: t.governance.before, value: <RiskBand of={risk.before} /> },
+          { label: t.governance.now, value: <RiskBand of={risk.now} /> },
         ]}
       />
       <Section
         title={t.governance.alternatives}
         action={
-          <Adding
+          <AddRecordButton
             of="risk_alternative"
             to={record.id}
             initial={{ of_risk: record.id }}
@@ -64,7 +64,7 @@ export function Alternatives({ record, edits }: SectionProps) {
           />
         }
       >
-        <FigureTable
+        <MetricTable
           label={t.governance.decision}
           rows={rows}
           columns={[

@@ -11,7 +11,7 @@ import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
 /** A dialog that edits a device's name, home site and additional sites. */
-export function Sites({ device, close }: { device: Device | null; close: () => void }) {
+export function DeviceSitesDialog({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.standing.title(device.name)}>
@@ -90,7 +90,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
 }
 
 /** A dialog that changes a node's address in the Raft cluster. */
-export function MemberAddress({ member, close }: { member: Member | null; close: () => void }) {
+export function MemberAddressDialog({ member, close }: { member: Member | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog

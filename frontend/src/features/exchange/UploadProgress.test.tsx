@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { show } from '@test/world';
-import { SendingLine } from './ExchangeScreen';
+import { renderWithProviders } from '@test/world';
+import { UploadProgress } from './ExchangeScreen';
 
 it('shows the upload progress in human-readable sizes', async () => {
-  await show(
-    <SendingLine
+  await renderWithProviders(
+    <UploadProgress
       now={{ name: 'log.csv', sent: 2_100_000, total: 8_000_000, rate: 590_000, stop: new AbortController() }}
     />,
   );

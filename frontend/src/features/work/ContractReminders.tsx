@@ -3,7 +3,7 @@ import { IconFileText } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import { queries } from '@/bridge/queries';
-import { namedDay } from '@/lib/time';
+import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
@@ -13,7 +13,7 @@ import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
 /** Lists the user's contracts whose notice deadline is approaching. */
-export function Contracts() {
+export function ContractReminders() {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
@@ -32,8 +32,8 @@ export function Contracts() {
             <IconFileText size={16} stroke={1.5} aria-hidden />
             <span className="num muted">{reminder.contract.number ?? ''}</span>
             <RecordLink record={reminder.contract} className={classes.decisionTitle ?? ''} />
-            <span className={classes.risk} title={t.contracts.sendBy(namedDay(reminder.sendBy, language))}>
-              {t.contracts.noticeUntil} {namedDay(reminder.noticeUntil, language)},{' '}
+            <span className={classes.risk} title={t.contracts.sendBy(formatIsoDay(reminder.sendBy, language))}>
+              {t.contracts.noticeUntil} {formatIsoDay(reminder.noticeUntil, language)},{' '}
               {t.contracts.daysLeft(reminder.daysLeft)}
             </span>
             <Button

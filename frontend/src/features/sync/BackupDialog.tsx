@@ -6,11 +6,11 @@ import { api } from '@/bridge/api';
 import type { Backup } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { chooseFile, inWindow } from '@/bridge/window';
-import { fileSize } from '@/lib/fileSize';
+import { formatFileSize } from '@/lib/fileSize';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
-import { Mark } from '@/ui/badges';
+import { ToneBadge } from '@/ui/badges';
 
 interface BackupDialogProps {
   opened: boolean;
@@ -22,7 +22,7 @@ interface BackupDialogProps {
 }
 
 /** Writes a verified backup to a path that the user chooses. A recovery key must exist first. */
-export function BackUp({ opened, file, keyMissing, close, makeKey }: BackupDialogProps) {
+export function BackupDialog({ opened, file, keyMissing, close, makeKey }: BackupDialogProps) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.care.backupTitle}>
@@ -75,10 +75,10 @@ function BackupForm({ first, close }: { first: string; close: () => void }) {
   if (result !== null) {
     return (
       <div role="status">
-        <Mark
+        <ToneBadge
           tone="good"
           icon={IconCircleCheck}
-          label={t.care.done(fileSize(result.bytes, language), result.files)}
+          label={t.care.done(formatFileSize(result.bytes, language), result.files)}
           wrap
         />
         <p className="muted mono" style={{ overflowWrap: 'anywhere' }}>

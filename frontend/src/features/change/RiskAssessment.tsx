@@ -10,7 +10,7 @@ import type { SectionProps } from '@/records/feature';
 import classes from './change.module.css';
 
 /** The risk questionnaire of a change and the resulting risk level. It starts expanded while questions are unanswered. */
-export function Risk({ record }: SectionProps) {
+export function RiskAssessment({ record }: SectionProps) {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery(queries.changeRisk(record.id));

@@ -4,17 +4,17 @@ import { governanceFiles, governanceQueries } from '@/bridge/governance';
 import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
-import { savePaper } from '@/records/pdf/savePdf';
-import { Adding } from './AddRecordButton';
+import { savePdf } from '@/records/pdf/savePdf';
+import { AddRecordButton } from './AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 
 /** Shows an audit's findings and samples, and exports the audit pack. */
-export function Audit({ record }: SectionProps) {
+export function AuditDetails({ record }: SectionProps) {
   const t = useText();
   const audit = useQuery(governanceQueries.audit(record.id)).data;
   const saving = useMutation({
-    mutationFn: () => savePaper(t, `${t.governance.pack} ${record.title}`, governanceFiles.pack(record.id), 'html'),
+    mutationFn: () => savePdf(t, `${t.governance.pack} ${record.title}`, governanceFiles.pack(record.id), 'html'),
   });
   if (audit === undefined) return null;
   return (
@@ -41,7 +41,7 @@ export function Audit({ record }: SectionProps) {
       <Section
         title={t.governance.findings}
         action={
-          <Adding
+          <AddRecordButton
             of="finding"
             to={record.id}
             initial={{ of_audit: record.id }}

@@ -8,7 +8,7 @@ import { toast, toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 
 /** Offers to generate release notes from a release's changes and fixes, as long as it has no notes. */
-export function Notes({ record, edits }: SectionProps) {
+export function GenerateReleaseNotes({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();

@@ -7,8 +7,8 @@ import { api } from '@/bridge/api';
 import type { TermsView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { type Catalogue, type Language } from '@/lib/i18n';
-import { amountText } from '@/lib/money';
-import { namedDay } from '@/lib/time';
+import { formatAmount } from '@/lib/money';
+import { formatIsoDay } from '@/lib/time';
 import { siteZone } from '@/lib/zone';
 import { dayOf } from '@/lib/days';
 import { updateCachedRecord } from '@/state/edits';
@@ -17,10 +17,10 @@ import { useMay } from '@/state/metadata';
 import { rawText } from '@/state/mutations';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
-import { type Figure, Figures } from '@/entities/reports/MetricSummary';
-import { usePathOf } from '@/records/kinds';
+import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
+import { useRecordPath } from '@/records/kinds';
 import { numberOf, RecordLink } from '@/records/links';
-import { StatusMark } from '@/ui/badges';
+import { StatusBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
@@ -29,12 +29,12 @@ const urgentDays = 30;
 const endedStatuses = ['expired', 'terminated'];
 
 /** Shows a contract's end date, its notice deadline and its chain of renewals, and offers to renew it or give notice. */
-export function Terms({ record, edits }: SectionProps) {
+export function ContractTerms({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const pathOf = usePathOf();
+  const pathOf = useRecordPath();
   const canCreate = useMay('contract.create');
   const [busy, setBusy] = useState(false);
   const { data: terms } = useQuery(queries.contractTerms(record.id));
@@ -61,7 +61,7 @@ export function Terms({ record, edits }: SectionProps) {
       {terms.end === '' ? (
         <p className="muted">{t.contracts.noEnd}</p>
       ) : (
-        <Figures figures={termMetrics(t, language, terms, ended)} />
+        <MetricSummary figures={termMetrics(t, language, terms, ended)} />
       )}
       {canCreate && (
         <div className={classes.actions}>
@@ -93,7 +93,7 @@ export function Terms({ record, edits }: SectionProps) {
               ) : (
                 <RecordLink record={contract} className="ellipsis" />
               )}
-              <StatusMark
+              <StatusBadge
                 status={contract.status ?? ''}
                 label={contract.statusLabel ?? ''}
                 phase={contract.statusPhase ?? ''}
@@ -106,24 +106,24 @@ export function Terms({ record, edits }: SectionProps) {
   );
 }
 
-function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: boolean): Figure[] {
-  const metrics: Figure[] = [];
+function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: boolean): MetricSummaryItem[] {
+  const metrics: MetricSummaryItem[] = [];
   if (terms.noticeGiven !== undefined)
-    metrics.push({ label: t.contracts.noticeGiven, value: namedDay(terms.noticeGiven, language) });
+    metrics.push({ label: t.contracts.noticeGiven, value: formatIsoDay(terms.noticeGiven, language) });
   else if (!ended)
     metrics.push({
       label: t.contracts.noticeUntil,
-      value: `${namedDay(terms.noticeUntil, language)}, ${t.contracts.daysLeft(terms.daysLeft)}`,
-      hint: terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy(namedDay(terms.sendBy, language)),
+      value: `${formatIsoDay(terms.noticeUntil, language)}, ${t.contracts.daysLeft(terms.daysLeft)}`,
+      hint: terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy(formatIsoDay(terms.sendBy, language)),
       bad: terms.daysLeft <= urgentDays,
     });
-  metrics.push({ label: t.contracts.endsOn, value: namedDay(terms.end, language) });
+  metrics.push({ label: t.contracts.endsOn, value: formatIsoDay(terms.end, language) });
   if (!ended && terms.noticeGiven === undefined)
     metrics.push({
       label: terms.goesOnUntil === undefined ? t.contracts.withoutNotice : t.contracts.goesOnUntil,
-      value: terms.goesOnUntil === undefined ? t.contracts.ends : namedDay(terms.goesOnUntil, language),
+      value: terms.goesOnUntil === undefined ? t.contracts.ends : formatIsoDay(terms.goesOnUntil, language),
     });
   if (terms.yearly > 0)
-    metrics.push({ label: t.contracts.yearly, value: amountText(terms.yearly, language, terms.currency) });
+    metrics.push({ label: t.contracts.yearly, value: formatAmount(terms.yearly, language, terms.currency) });
   return metrics;
 }
