@@ -31,8 +31,8 @@ func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	go heap.TuneGC(ctx)
-	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.SystemKeyring{}, Crash: setCrashOutput,
-		Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
+	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.SystemKeyring{},
+		Crash: setCrashOutput, Window: runWindow, AllowForeground: desktop.AllowForeground, ShowError: desktop.ShowError}, os.Args[1:])
 }
 
 // setCrashOutput makes the runtime also write crash reports to a file.
@@ -40,7 +40,9 @@ func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, deb
 
 // runWindow runs the desktop application on a data folder until its window is closed.
 func runWindow(ctx context.Context, w command.WindowOptions) (err error) {
-	p, err := program.Open(ctx, program.Config{Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log})
+	p, err := program.Open(ctx, program.Config{
+		Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log,
+	})
 	if err != nil {
 		return err
 	}

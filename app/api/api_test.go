@@ -29,7 +29,9 @@ func TestServesOpenAPIDescription(t *testing.T) {
 	if !strings.HasPrefix(description.OpenAPI, "3.1") {
 		t.Errorf("OpenAPI %q, want 3.1", description.OpenAPI)
 	}
-	for _, path := range []string{"/tickets", "/services", "/articles", "/people", "/teams", "/sites", "/search", "/conflicts", "/sync", "/config", "/history"} {
+	for _, path := range []string{
+		"/tickets", "/services", "/articles", "/people", "/teams", "/sites", "/search", "/conflicts", "/sync", "/config", "/history",
+	} {
 		if _, ok := description.Paths[api.Base+path]; !ok {
 			t.Errorf("%s is not described", path)
 		}

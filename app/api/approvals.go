@@ -89,7 +89,9 @@ type reassignInput struct {
 func (s *Server) registerApprovals(router huma.API) {
 	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.listApprovals)
 	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
-	Handle(router, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval)
+	Handle(
+		router, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval,
+	)
 }
 
 func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body[RecordView], error) {
@@ -181,7 +183,8 @@ func (a *ApprovalView) awaitsVoteFrom(person string) bool {
 		person = a.For.ID
 	}
 	return slices.ContainsFunc(a.Groups, func(group ApprovalGroup) bool {
-		return group.Outcome == string(approval.Waiting) && slices.ContainsFunc(group.People, func(voter Voter) bool { return voter.Person.ID == person })
+		return group.Outcome == string(approval.Waiting) &&
+			slices.ContainsFunc(group.People, func(voter Voter) bool { return voter.Person.ID == person })
 	})
 }
 
@@ -223,7 +226,8 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 			return nil, err
 		}
 	}
-	ballot.Alone = v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) && len(v.Desk.Approvals().RepresentedApprovers(state, ballot.Meeting, v.Actor.Person)) == 0
+	ballot.Alone = v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) &&
+		len(v.Desk.Approvals().RepresentedApprovers(state, ballot.Meeting, v.Actor.Person)) == 0
 	if state, err = v.Desk.Approvals().Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
@@ -257,7 +261,8 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		return nil
 	}
 	view := &ApprovalView{
-		Round: status.Round.ID.String(), Outcome: string(status.Result.Outcome), Open: status.Open, Late: len(status.Result.Late), Groups: []ApprovalGroup{},
+		Round: status.Round.ID.String(), Outcome: string(status.Result.Outcome), Open: status.Open, Late: len(status.Result.Late),
+		Groups:     []ApprovalGroup{},
 		NoApprover: status.NoApprover,
 	}
 	if status.Round.Until != 0 {
@@ -281,7 +286,8 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	if status.Open && status.Result.Outcome == approval.Waiting && v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
-	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && status.Open {
+	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] &&
+		status.Open {
 		view.Assignable = status.NoApprover
 		for _, seat := range status.Result.PendingSeats() {
 			view.Reassignable = append(view.Reassignable, seat.String())
@@ -293,7 +299,8 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	}
 	for _, group := range status.Result.Groups {
 		groupView := ApprovalGroup{
-			Label: group.Label, Needed: group.Needed, Yes: group.Yes, Outcome: string(group.Outcome), Advisory: group.Advisory, People: []Voter{},
+			Label: group.Label, Needed: group.Needed, Yes: group.Yes, Outcome: string(group.Outcome), Advisory: group.Advisory,
+			People: []Voter{},
 		}
 		for _, seat := range group.Seats {
 			voter := Voter{Person: *v.Ref(seat)}

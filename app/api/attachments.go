@@ -130,15 +130,21 @@ type attachInput struct {
 
 func (s attachmentRoutes) registerAttachments(router huma.API) {
 	const one = "/records/{id}/attachments/{item}"
-	Handle(router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here", s.listAttachments)
+	Handle(
+		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here",
+		s.listAttachments,
+	)
 	Handle(router, http.MethodPut, one+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
 	Handle(router, http.MethodPut, one+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
 	Handle(router, http.MethodPost, one+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
 	Handle(router, http.MethodPost, one+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
 	Handle(router, http.MethodPost, one+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
 	huma.Register(router, huma.Operation{
-		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + one + "/content", Summary: "A file's content, whole or by range",
-		Responses: map[string]*huma.Response{"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}}},
+		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + one + "/content",
+		Summary: "A file's content, whole or by range",
+		Responses: map[string]*huma.Response{
+			"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}},
+		},
 	}, s.attachmentContent)
 	Handle(router, http.MethodGet, "/prefs/files", "get-file-policy", "Which attached files this device keeps", s.getFilePolicy)
 	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)

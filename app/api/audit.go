@@ -22,7 +22,10 @@ type Audit interface {
 }
 
 func (s *Server) registerAudit(router huma.API) {
-	HandleExport(router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere", "application/x-ndjson", s.exportHistory)
+	HandleExport(
+		router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere",
+		"application/x-ndjson", s.exportHistory,
+	)
 }
 
 func (s *Server) exportHistory(_ context.Context, _ *None) (*huma.StreamResponse, error) {
@@ -39,11 +42,15 @@ func HandleExport[I any](router huma.API, path, id, summary, media string, handl
 }
 
 // HandleDownload registers a GET operation that responds with a file.
-func HandleDownload[I any](router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+func HandleDownload[I any](
+	router huma.API, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
+) {
 	registerStream(router, http.MethodGet, path, id, summary, media, handle)
 }
 
-func registerStream[I any](router huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error)) {
+func registerStream[I any](
+	router huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
+) {
 	huma.Register(router, huma.Operation{
 		OperationID: id, Method: method, Path: Base + path, Summary: summary,
 		Responses: map[string]*huma.Response{"200": {Description: summary, Content: map[string]*huma.MediaType{media: {}}}},

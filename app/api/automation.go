@@ -29,7 +29,8 @@ type RuleDryRunMatch struct {
 }
 
 func (s configRoutes) registerAutomation(router huma.API) {
-	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal", "What a rule would have done to past records, from its file as it is typed",
+	Handle(router, http.MethodPost, "/config/rehearsal", "config-rehearsal",
+		"What a rule would have done to past records, from its file as it is typed",
 		s.dryRunRule)
 }
 

@@ -76,8 +76,14 @@ type bulkUndoInput struct {
 }
 
 func (s *Server) registerBulkEdit(router huma.API) {
-	Handle(router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do", s.bulkEdit)
-	Handle(router, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoBulkEdit)
+	Handle(
+		router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do",
+		s.bulkEdit,
+	)
+	Handle(
+		router, http.MethodPost, "/records/changes/undo", "undo-changes",
+		"Take changes of many records back, but for what somebody changed since", s.undoBulkEdit,
+	)
 }
 
 func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEditResult], error) {
@@ -135,7 +141,9 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 		}
 		typed, kept := v.Desk.Transitions().KeepExisting(state, typed)
 		preset, keptToo := v.Desk.Transitions().KeepExistingInPreset(state, preset)
-		intent := desk.Intent{Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo)}
+		intent := desk.Intent{
+			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo),
+		}
 		intents = append(intents, intent)
 	}
 	result := &desk.BulkResult{}
@@ -181,7 +189,10 @@ const maxRejectedShown = 20
 
 // BulkResult converts the desk's result to its JSON form, grouping the rejected records by reason.
 func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
-	view := BulkEditResult{Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{}, Edits: []RecordEditRef{}}
+	view := BulkEditResult{
+		Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{},
+		Edits: []RecordEditRef{},
+	}
 	view.Fields = fieldEffects(v, result.Fields)
 	indexByReason := map[string]int{}
 	for _, rejected := range result.Refused {
@@ -190,7 +201,9 @@ func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 		if !seen {
 			at = len(view.Reasons)
 			indexByReason[sentence] = at
-			view.Reasons = append(view.Reasons, BulkRejection{Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{}})
+			view.Reasons = append(view.Reasons, BulkRejection{
+				Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{},
+			})
 		}
 		reason := &view.Reasons[at]
 		reason.Count++
@@ -249,7 +262,9 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 			return nil, err
 		}
 		if changed != "" {
-			rejected = append(rejected, desk.BulkRefusal{Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is.")})
+			rejected = append(rejected, desk.BulkRefusal{
+				Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is."),
+			})
 			continue
 		}
 		if len(intent.Mutations) > 0 {

@@ -176,13 +176,22 @@ func (s syncRoutes) registerBundles(router huma.API) {
 		s.cancelBundle,
 	)
 	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundle)
-	Handle(router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order", s.uploadBundleChunk)
+	Handle(
+		router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order",
+		s.uploadBundleChunk,
+	)
 	Handle(router, http.MethodPost, "/bundles/read", "read-bundle", "Begin to read files, or to look into them", s.readBundle)
 	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.listIncompleteBundles)
-	Handle(router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others", s.forgetBundle)
+	Handle(
+		router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others",
+		s.forgetBundle,
+	)
 	huma.Register(router, huma.Operation{
-		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}", Summary: "A part that was written",
-		Responses: map[string]*huma.Response{"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}}},
+		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}",
+		Summary: "A part that was written",
+		Responses: map[string]*huma.Response{
+			"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}},
+		},
 	}, s.downloadBundlePart)
 }
 

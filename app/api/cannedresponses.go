@@ -32,7 +32,10 @@ type CannedResponses struct {
 }
 
 func (s *Server) registerCannedResponses(router huma.API) {
-	Handle(router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.listCannedResponses)
+	Handle(
+		router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record",
+		s.listCannedResponses,
+	)
 }
 
 func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[CannedResponses], error) {
@@ -43,7 +46,8 @@ func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[Canne
 	all := CannedResponses{Replies: []CannedResponse{}}
 	resolve := placeholderResolver(v, state)
 	for _, reply := range cannedResponses(v, state.Kind) {
-		reply.Text, reply.Effects = automation.ExpandPlaceholders(strings.TrimSpace(reply.Text), resolve), describeMutations(v, state.Kind, reply.Changes)
+		reply.Text, reply.Effects = automation.ExpandPlaceholders(strings.TrimSpace(reply.Text), resolve),
+			describeMutations(v, state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
 	return Respond(all, nil)

@@ -217,7 +217,9 @@ func deviceChecks(health *store.Health) []Check {
 		{"folder", health.FolderWarning, "The data folder is on a local disk."},
 		{"rebuilt", rebuiltMessage(health.Rebuilt), "Nothing of the database is missing."},
 	} {
-		checks = append(checks, Check{Name: check.name, OK: check.trouble == "", Sentence: cmp.Or(check.trouble, check.fine), About: health.Rebuilt})
+		checks = append(checks, Check{
+			Name: check.name, OK: check.trouble == "", Sentence: cmp.Or(check.trouble, check.fine), About: health.Rebuilt,
+		})
 	}
 	disk := Check{Name: checkDisk, OK: !health.DiskFull, Sentence: "There is room on the disk."}
 	if health.DiskFull {

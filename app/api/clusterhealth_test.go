@@ -37,7 +37,9 @@ func TestHealthChecksReportProblems(t *testing.T) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
-	members := Members{Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}}, Warning: "An even number."}
+	members := Members{
+		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}}, Warning: "An even number.",
+	}
 	if got := failedChecks(members.checks("1")); !slices.Equal(got, []string{checkNode, checkNodes}) {
 		t.Errorf("nodes, as their leader sees them: %v", got)
 	}

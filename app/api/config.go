@@ -136,12 +136,24 @@ type Runbooks struct {
 func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
-	Handle(router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configFileSchema)
+	Handle(
+		router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet",
+		s.configFileSchema,
+	)
 	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
-	Handle(router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks", s.listStarterUpdates)
-	Handle(router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is", s.applyStarterUpdates)
+	Handle(
+		router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks",
+		s.listStarterUpdates,
+	)
+	Handle(
+		router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is",
+		s.applyStarterUpdates,
+	)
 	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
-	Handle(router, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out", s.configDiff)
+	Handle(
+		router, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out",
+		s.configDiff,
+	)
 	Handle(router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft everywhere", s.publish)
 	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Bring a version that was overtaken into the draft", s.mergeConfig)
 	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Take a version back, in the draft", s.revertConfig)
@@ -167,7 +179,9 @@ func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[St
 }
 
 func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEditResult], error) {
-	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) { return c.ApplyStarterUpdates(ctx) })
+	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) {
+		return c.ApplyStarterUpdates(ctx)
+	})
 }
 
 type configFileInput struct {
@@ -176,7 +190,9 @@ type configFileInput struct {
 }
 
 func (s configRoutes) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
-	return withConfiguration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
+	return withConfiguration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) {
+		return c.File(ctx, in.Path, in.Commit)
+	})
 }
 
 type configFileSchemaInput struct {
@@ -184,7 +200,9 @@ type configFileSchemaInput struct {
 }
 
 func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigFileSchema], error) {
-	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) { return c.FileSchema(in.Path), nil })
+	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) {
+		return c.FileSchema(in.Path), nil
+	})
 }
 
 type editConfigInput struct {
@@ -241,11 +259,15 @@ type versionInput struct {
 }
 
 func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEditResult], error) {
-	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) { return c.Revert(ctx, in.Body.Commit) })
+	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) {
+		return c.Revert(ctx, in.Body.Commit)
+	})
 }
 
 func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
-	return withConfiguration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
+	return withConfiguration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) {
+		return c.Merge(ctx, in.Body.Commit)
+	})
 }
 
 func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {

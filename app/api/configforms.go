@@ -41,7 +41,8 @@ type Holiday struct {
 }
 
 func (s configRoutes) registerConfigForms(router huma.API) {
-	Handle(router, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
+	Handle(router, http.MethodPost, "/config/form", "config-form",
+		"Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
 }

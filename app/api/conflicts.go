@@ -42,7 +42,10 @@ type reviewInput struct {
 }
 
 func (s *Server) registerConflicts(router huma.API) {
-	Handle(router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied", s.listConflicts)
+	Handle(
+		router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied",
+		s.listConflicts,
+	)
 	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.listRecentActivity)
 }
 
@@ -106,8 +109,8 @@ func conflictView(v *Services, one conflictedField) ConflictView {
 	state, definition := one.state, one.definition
 	field := state.Fields[definition.Name]
 	view := ConflictView{
-		Record: *v.Ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Shown: v.concurrentValue(state.Kind, definition, field.Values[0]), Seen: formatEditIDs(field.Seen()),
+		Record: *v.Ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type),
+		Rule: string(definition.Rule), Shown: v.concurrentValue(state.Kind, definition, field.Values[0]), Seen: formatEditIDs(field.Seen()),
 	}
 	for _, held := range field.Values {
 		view.Mine = view.Mine || v.resolveOrigin(held).Author == v.Actor.Person
@@ -155,7 +158,9 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 					return nil, err
 				}
 				if view.Reason.Code == string(desk.SubjectChanged) || view.Reason.Code == string(desk.RoundClosed) {
-					if view.Changed, err = v.EditsSinceDecision(ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit); err != nil {
+					if view.Changed, err = v.EditsSinceDecision(
+						ctx, parked.Edit.Mutations[0].Record, view.Record.Kind, parked.Edit,
+					); err != nil {
 						return nil, err
 					}
 				}

@@ -57,9 +57,9 @@ func (v *Services) Conversation(state *record.State) []ConversationEntry {
 			text, quoted := trait.SplitComment(item.Value)
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
-				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author), At: OriginTime(item.Origin),
-				Pending: tentative[item.Edit], Device: v.deviceName(item.Edit.Device).Name, TakenBack: takenBack,
-				Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
+				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author),
+				At: OriginTime(item.Origin), Pending: tentative[item.Edit], Device: v.deviceName(item.Edit.Device).Name,
+				TakenBack: takenBack, Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
 			})
 		}
 	}

@@ -77,7 +77,8 @@ const systemLanguage = "system"
 
 func settingsOf(p prefs.Settings) Settings {
 	return Settings{
-		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: cmp.Or(p.Language, systemLanguage), Nearby: p.Nearby,
+		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: cmp.Or(p.Language, systemLanguage),
+		Nearby: p.Nearby,
 	}
 }
 

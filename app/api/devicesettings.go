@@ -33,7 +33,10 @@ func (s syncRoutes) registerDeviceSettings(router huma.API) {
 		s.setSites,
 	)
 	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.renameDevice)
-	Handle(router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on", s.setAddress)
+	Handle(
+		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on",
+		s.setAddress,
+	)
 }
 
 type sitesInput struct {

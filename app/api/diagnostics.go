@@ -69,11 +69,17 @@ func (s deviceRoutes) anonymousStatus(ctx context.Context) (lines []string, err 
 	addLine("%d MB of memory in use, %d goroutines", memory.HeapInuse>>20, runtime.NumGoroutine())
 	addLine("\nSync: %s; changes waiting: %d; decisions needed: %d", status.State, status.Waiting, status.Decisions)
 	for i, space := range status.Spaces {
-		addLine("  space %d: generation %s, commit %s, %d waiting, digest %.16s", i+1, space.Generation, space.Commit, space.Pending, space.Digest)
+		addLine(
+			"  space %d: generation %s, commit %s, %d waiting, digest %.16s", i+1, space.Generation, space.Commit, space.Pending,
+			space.Digest,
+		)
 	}
 	addLine("\nDevices")
 	for i, device := range devices.Body.Devices {
-		addLine("  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "not told"), device.ClockOffset, status.describeConnection(&device))
+		addLine(
+			"  %s %d: version %s, clock off by %d s, %s", device.Role, i+1, cmp.Or(device.Version, "not told"), device.ClockOffset,
+			status.describeConnection(&device),
+		)
 	}
 	addLine("\nChecks")
 	for _, check := range status.Checks {

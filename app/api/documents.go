@@ -99,7 +99,9 @@ func (ref *Ref) TitleOrEmpty() string {
 
 // Localized supplies a Localizer to a handler. The time zone defaults to the site's, so that colleagues get the same metrics wherever
 // they are.
-func Localized[I localizedInput, O any](handle func(context.Context, *ReadContext, I, Localizer) (O, error)) func(context.Context, *ReadContext, I) (O, error) {
+func Localized[I localizedInput, O any](
+	handle func(context.Context, *ReadContext, I, Localizer) (O, error),
+) func(context.Context, *ReadContext, I) (O, error) {
 	return func(ctx context.Context, r *ReadContext, in I) (out O, err error) {
 		localizer, err := in.Localizer(r.Services)
 		if err != nil {

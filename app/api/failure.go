@@ -50,16 +50,20 @@ func (p *Failure) ContentType(string) string { return "application/problem+json"
 // httpStatusByCode maps fault codes to HTTP statuses. Any other code means that a rule forbids the request in the current state, and
 // maps to 409.
 var httpStatusByCode = map[fault.Code]int{
-	fault.Invalid: http.StatusUnprocessableEntity, fault.NotFound: http.StatusNotFound, CodeNeverCreated: http.StatusNotFound, fault.Conflict: http.StatusConflict,
-	fault.Forbidden: http.StatusForbidden, fault.Unavailable: http.StatusServiceUnavailable, fault.DiskFull: http.StatusInsufficientStorage,
-	fault.ReadOnly: http.StatusInsufficientStorage, fault.InUse: http.StatusConflict, fault.PortInUse: http.StatusConflict,
-	fault.NewerFormat: http.StatusConflict, fault.ClockSkewed: http.StatusConflict, CodeNotSetUp: http.StatusConflict,
-	workflow.FieldMissing: http.StatusUnprocessableEntity, desk.ReasonMissing: http.StatusUnprocessableEntity,
-	desk.ReasonMoved: http.StatusConflict, desk.SubjectChanged: http.StatusConflict, desk.OnHold: http.StatusConflict, desk.ApprovalOpen: http.StatusConflict,
+	fault.Invalid: http.StatusUnprocessableEntity, fault.NotFound: http.StatusNotFound, CodeNeverCreated: http.StatusNotFound,
+	fault.Conflict: http.StatusConflict, fault.Forbidden: http.StatusForbidden, fault.Unavailable: http.StatusServiceUnavailable,
+	fault.DiskFull: http.StatusInsufficientStorage, fault.ReadOnly: http.StatusInsufficientStorage, fault.InUse: http.StatusConflict,
+	fault.PortInUse: http.StatusConflict, fault.NewerFormat: http.StatusConflict, fault.ClockSkewed: http.StatusConflict,
+	CodeNotSetUp: http.StatusConflict, workflow.FieldMissing: http.StatusUnprocessableEntity,
+	desk.ReasonMissing: http.StatusUnprocessableEntity, desk.ReasonMoved: http.StatusConflict, desk.SubjectChanged: http.StatusConflict,
+	desk.OnHold:         http.StatusConflict,
+	desk.ApprovalOpen:   http.StatusConflict,
 	desk.PersonInactive: http.StatusForbidden,
 	desk.NotAChoice:     http.StatusUnprocessableEntity,
-	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict, workflow.RoleMissing: http.StatusForbidden,
-	"invite_damaged": http.StatusUnprocessableEntity, "invite_expired": http.StatusGone, "invite_used": http.StatusGone, "person_known": http.StatusConflict,
+	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict,
+	workflow.RoleMissing: http.StatusForbidden,
+	"invite_damaged":     http.StatusUnprocessableEntity, "invite_expired": http.StatusGone, "invite_used": http.StatusGone,
+	"person_known":   http.StatusConflict,
 	"invite_unknown": http.StatusNotFound,
 	fault.Internal:   http.StatusInternalServerError, fault.Corrupt: http.StatusInternalServerError,
 }

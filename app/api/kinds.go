@@ -68,7 +68,8 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 		table, view := v.Tables.For(kind.Name), kindView(v, kind)
 		for _, counted := range kind.Counted {
 			view.Fields = append(view.Fields, FieldMeta{
-				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter), ReadOnly: true,
+				Name: counted.Name, Label: counted.Label, Type: string(record.TypeInteger), Rule: string(record.RuleCounter),
+				ReadOnly: true,
 			})
 		}
 		list.Kinds = append(list.Kinds, KindDetail{
@@ -128,7 +129,10 @@ func workflowStates(v *Services, kind string) []StateDetail {
 		return states
 	}
 	for _, state := range machine.States() {
-		detail := StateDetail{StatusView: StatusView{state.Key, machine.Label(state.Key), string(state.Phase)}, Initial: state.Initial, Steps: []StateTransition{}}
+		detail := StateDetail{
+			StatusView: StatusView{state.Key, machine.Label(state.Key), string(state.Phase)}, Initial: state.Initial,
+			Steps: []StateTransition{},
+		}
 		for _, step := range machine.Next(state.Key) {
 			detail.Steps = append(
 				detail.Steps,
@@ -228,7 +232,8 @@ func kindView(v *Services, kind *record.Kind) KindView {
 		view.Fields = append(view.Fields, FieldMeta{
 			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
 			Required: field.Required, ReadOnly: v.isReadOnly(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
-			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.CustomFieldPrefix), ShownWhen: visibilityConditions(field),
+			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.CustomFieldPrefix),
+			ShownWhen: visibilityConditions(field),
 		})
 	}
 	return view

@@ -54,11 +54,13 @@ func (s *pdfTableWriter) Close() error { return nil }
 
 // exportListPDF responds with the given records and columns as a PDF. It fails with fault.Invalid above maxPDFRows.
 func exportListPDF(
-	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, localizer Localizer,
+	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID,
+	localizer Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
 		return nil, ProblemFrom(fault.Newf(
-			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.", len(ids), maxPDFRows,
+			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.",
+			len(ids), maxPDFRows,
 		))
 	}
 	collected := &pdfTableWriter{localizer: localizer}

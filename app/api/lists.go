@@ -52,8 +52,8 @@ type ListInput struct {
 func (in *ListInput) filters() map[string][]string {
 	all := map[string][]string{
 		"kind": in.Kind, "status": in.Status, "stage": in.Stage, "priority": in.Priority, "team": in.Team, "assignee": in.Assignee,
-		"owner": in.Owner, trait.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service, "roles": in.Role, identity.FieldActive: in.Active,
-		query.FacetMark: in.Mark, query.FacetPhase: in.Phase,
+		"owner": in.Owner, trait.FieldCaller: in.Caller, "site": in.Site, "category": in.Category, "tags": in.Tag, "service": in.Service,
+		"roles": in.Role, identity.FieldActive: in.Active, query.FacetMark: in.Mark, query.FacetPhase: in.Phase,
 	}
 	for name, keys := range all {
 		if len(keys) == 0 {
@@ -146,7 +146,9 @@ func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kind
 	if !personQueryPattern.MatchString(text) || slices.Contains(kinds, identity.Person) {
 		return nil, nil
 	}
-	people, err := v.Search.Search(ctx, search.Request{Text: text, Kinds: []string{identity.Person}, Limit: maxMatchingPeople + 1, Exact: true})
+	people, err := v.Search.Search(ctx, search.Request{
+		Text: text, Kinds: []string{identity.Person}, Limit: maxMatchingPeople + 1, Exact: true,
+	})
 	if err != nil || len(people) == 0 || len(people) > maxMatchingPeople {
 		return nil, err
 	}
@@ -235,7 +237,9 @@ func (v *Services) MyTeams() []string {
 		if err != nil || team == nil || slices.Contains(mine, id.String()) {
 			continue
 		}
-		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(one record.Element) bool { return one.Value.AsRef() == v.Actor.Person }) {
+		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(one record.Element) bool {
+			return one.Value.AsRef() == v.Actor.Person
+		}) {
 			mine = append(mine, id.String())
 		}
 	}

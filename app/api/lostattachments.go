@@ -14,7 +14,8 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
 		findings = append(findings, store.Finding{What: fmt.Sprintf(
-			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.", attachmentLabel(v, blob.Missing), blob.Path,
+			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.",
+			attachmentLabel(v, blob.Missing), blob.Path,
 		)})
 	}
 	return findings, err

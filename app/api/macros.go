@@ -45,8 +45,8 @@ func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], 
 	all := Macros{Macros: []Macro{}}
 	for _, macro := range automation.MacrosFor(v.Config.Published().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
-			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Effects: describeAction(v, macro.Kinds[0], &macro.Do),
-			Reply: macro.Do.Reply, Note: macro.Do.Note,
+			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds,
+			Effects: describeAction(v, macro.Kinds[0], &macro.Do), Reply: macro.Do.Reply, Note: macro.Do.Note,
 		})
 	}
 	return Respond(all, nil)
@@ -89,7 +89,9 @@ func findMacro(v *Services, key string) (*automation.Macro, error) {
 	macros := v.Config.Published().Macros()
 	at := slices.IndexFunc(macros, func(macro automation.Macro) bool { return macro.Key == key })
 	if at < 0 {
-		return nil, fault.Newf(fault.Invalid, "api.macroCalled", "There is no macro %q. It may have been taken out of the configuration.", key)
+		return nil, fault.Newf(
+			fault.Invalid, "api.macroCalled", "There is no macro %q. It may have been taken out of the configuration.", key,
+		)
 	}
 	return &macros[at], nil
 }

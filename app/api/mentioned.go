@@ -29,7 +29,8 @@ type MentionList struct {
 
 func (s *Server) registerMentions(router huma.API) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
-		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it", s.listMentions)
+		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it",
+		s.listMentions)
 }
 
 func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], error) {

@@ -72,7 +72,8 @@ func (v *Services) recordLinkHTML(number string) string {
 		tooltip += " · " + linked.StatusLabel
 	}
 	return fmt.Sprintf(`<a href="#%s" data-record="%s" data-kind="%s" data-phase="%s" title="%s">%s</a>`,
-		row.ID, row.ID, html.EscapeString(row.Kind), html.EscapeString(linked.StatusPhase), html.EscapeString(tooltip), html.EscapeString(number))
+		row.ID, row.ID, html.EscapeString(row.Kind), html.EscapeString(linked.StatusPhase), html.EscapeString(tooltip),
+		html.EscapeString(number))
 }
 
 // RowByNumber returns the list row of the record with a number, and whether it is on this device.

@@ -64,8 +64,14 @@ type calendarInput struct {
 }
 
 func (s *Server) registerOverviews(router huma.API) {
-	Handle(router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column", s.getBoard)
-	Handle(router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day", s.getCalendar)
+	Handle(
+		router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column",
+		s.getBoard,
+	)
+	Handle(
+		router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day",
+		s.getCalendar,
+	)
 }
 
 func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], error) {
@@ -126,7 +132,9 @@ func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Cale
 	table := v.Tables.For(kind.Name)
 	date := cmp.Or(dateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
-		return nil, fault.Newf(fault.Invalid, op, "%s has no date called %q. There are: %s.", kind.Label, in.By, strings.Join(table.Dates(), ", "))
+		return nil, fault.Newf(
+			fault.Invalid, op, "%s has no date called %q. There are: %s.", kind.Label, in.By, strings.Join(table.Dates(), ", "),
+		)
 	}
 	start := dayStartFunc(kind, date, zone)
 	bounds := make([]clock.Stamp, 0, in.Days+1)

@@ -44,7 +44,9 @@ func (s *Server) registerPDFs(router huma.API) {
 func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
-		return nil, ProblemFrom(fault.Wrap(err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead."))
+		return nil, ProblemFrom(fault.Wrap(
+			err, fault.Internal, "api.printed", "The document could not be laid out. Print it from the screen instead.",
+		))
 	}
 	return DownloadBytes(MediaPDF, attachment.SanitiseName(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
@@ -145,8 +147,8 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 
 // internalFields are only relevant to agents, and are omitted from a record's PDF.
 var internalFields = []string{
-	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm, trait.FieldDeciders,
-	trait.FieldSourceNumber, record.FieldFormerNumbers, sitemove.FieldMovedAs, trait.FieldHeldUntil,
+	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm,
+	trait.FieldDeciders, trait.FieldSourceNumber, record.FieldFormerNumbers, sitemove.FieldMovedAs, trait.FieldHeldUntil,
 	trait.FieldCallerName, "task_place",
 }
 

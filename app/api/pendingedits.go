@@ -64,8 +64,9 @@ func pendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
 
 func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 	view := PendingEdit{
-		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.deviceName(edit.ID.Device).Name,
-		Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit), MissingRecords: []string{},
+		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author),
+		Device: v.deviceName(edit.ID.Device).Name, Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit),
+		MissingRecords: []string{},
 	}
 	if len(edit.Mutations) > 0 {
 		view.Record = *v.Ref(edit.Mutations[0].Record)
@@ -120,7 +121,9 @@ func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*B
 			return nil, err
 		}
 		if len(missing) == 0 {
-			return nil, fault.New(fault.Conflict, op, "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.")
+			return nil, fault.New(
+				fault.Conflict, op, "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.",
+			)
 		}
 		edits = append(edits, edit)
 	}

@@ -16,7 +16,9 @@ type PriorityView struct {
 // PriorityView returns a ticket's priority and how it was determined.
 func (v *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
-	view := PriorityView{Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText()}
+	view := PriorityView{
+		Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText(),
+	}
 	if view.Overridden = view.Reason != ""; !view.Overridden {
 		view.Reason = priorityReason(v, state)
 	}
@@ -32,5 +34,6 @@ func priorityReason(v *Services, state *record.State) string {
 		}
 		return "It follows from impact and urgency, and one of them is missing."
 	}
-	return "Impact " + v.Label(state.Kind, trait.FieldImpact, impact) + ", urgency " + v.Label(state.Kind, trait.FieldUrgency, urgency) + "."
+	return "Impact " + v.Label(state.Kind, trait.FieldImpact, impact) + ", urgency " + v.Label(state.Kind, trait.FieldUrgency, urgency) +
+		"."
 }

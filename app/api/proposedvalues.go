@@ -55,7 +55,9 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 		}
 		proposals = addProposal(proposals, kind, state, m)
 		for _, pair := range m.With {
-			proposals = addProposal(proposals, kind, state, &record.Mutation{Op: record.OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value})
+			proposals = addProposal(proposals, kind, state, &record.Mutation{
+				Op: record.OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value,
+			})
 		}
 	}
 	var views []ProposedValue
@@ -200,7 +202,8 @@ func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []st
 	case trait.FieldVotes:
 		return []string{strconv.FormatBool(approval.DecodeVote(value, record.ID{}, 0).Yes), text}
 	}
-	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && !v.Extensions.fieldHas(p.definition.Name, Itemised) {
+	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" &&
+		!v.Extensions.fieldHas(p.definition.Name, Itemised) {
 		return []string{summary}
 	}
 	parts := jsonEntry(value)

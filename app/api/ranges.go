@@ -67,7 +67,9 @@ func parseDateBounds(word string, now time.Time, start func(sla.Date) time.Time)
 }
 
 func invalidDateError(word string) error {
-	return fault.Newf(fault.Invalid, "api.spanOf", "%q is no span of time. Write it as 2026-12-01..2026-12-31, ..today, today-7..today or -.", word)
+	return fault.Newf(
+		fault.Invalid, "api.spanOf", "%q is no span of time. Write it as 2026-12-01..2026-12-31, ..today, today-7..today or -.", word,
+	)
 }
 
 // parseNumberRange parses a number filter such as 10..20, 10.. or 12, or "-" for no value. Money is given in whole currency units.
@@ -118,7 +120,9 @@ func invalidNumberError(word string) error {
 
 // ParsePeriodBound parses the start or end of a reporting period: a date, a month, a time or a relative day such as today-7.
 func ParsePeriodBound(word string, now time.Time, zone *time.Location) (time.Time, error) {
-	for _, layout := range []string{time.DateOnly, time.RFC3339, "2006-01", "2.1.2006", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02T15:04:05"} {
+	for _, layout := range []string{
+		time.DateOnly, time.RFC3339, "2006-01", "2.1.2006", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02T15:04:05",
+	} {
 		if at, err := time.ParseInLocation(layout, word, zone); err == nil {
 			return at.In(zone), nil
 		}

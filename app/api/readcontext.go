@@ -43,7 +43,9 @@ func Memo[T any](r *ReadContext, create func() T) T {
 }
 
 // WithReadContext adapts a function that takes a ReadContext to a JSON handler. An error from the record cache fails the request.
-func WithReadContext[I, O any](s *Server, handle func(context.Context, *ReadContext, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
+func WithReadContext[I, O any](
+	s *Server, handle func(context.Context, *ReadContext, *I) (O, error),
+) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
 		v, err := s.Services("api.read")
 		if err != nil {

@@ -75,16 +75,19 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return withZoneHeader(zone, Download(media, attachment.SanitiseName(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
-		table, err := begin(w)
-		if err != nil {
-			return err
-		}
-		if err := writeTable(ctx, v, table, columns, ids, localizer); err != nil {
-			return err
-		}
-		return table.Close()
-	})), nil
+	return withZoneHeader(zone, Download(
+		media, attachment.SanitiseName(cmp.Or(in.Title, kind.Name)+"."+in.Format),
+		func(ctx context.Context, w io.Writer) error {
+			table, err := begin(w)
+			if err != nil {
+				return err
+			}
+			if err := writeTable(ctx, v, table, columns, ids, localizer); err != nil {
+				return err
+			}
+			return table.Close()
+		},
+	)), nil
 }
 
 // AllIDs returns the ids on all pages of a query, in order. It removes duplicates, because the list may change between pages.
@@ -226,7 +229,10 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	case definition.Type == record.TypeInstant:
 		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
 	}
-	return tabular.Cell{Text: localizeExportValue(v, localizer, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
+	return tabular.Cell{
+		Text:   localizeExportValue(v, localizer, kind, definition, value),
+		Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney,
+	}
 }
 
 // localizeExportValue applies the reader's label overrides to choices and flags. Text that users typed stays unchanged.

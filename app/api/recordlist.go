@@ -100,7 +100,9 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 		Counts: shown.Facets, Revision: shown.Revision, LeftOut: ignored, Zone: zone.String(),
 	}
 	for _, group := range page.Groups {
-		list.Groups = append(list.Groups, FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count})
+		list.Groups = append(list.Groups, FacetCount{
+			Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count,
+		})
 	}
 	for i, row := range shown.Rows {
 		full, err := rowWithValues(v, row, page.Rows[i].ID, in.Fields)
@@ -114,7 +116,9 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 
 // BuildQuery converts a selection to a table query. It also returns the first selected kind and, if in.Loose is set, the invalid
 // filters that it ignored.
-func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordSelection) (first *record.Kind, q query.Request, ignored []string, err error) {
+func (v *Services) BuildQuery(
+	ctx context.Context, op string, in *RecordSelection,
+) (first *record.Kind, q query.Request, ignored []string, err error) {
 	for _, name := range in.Kind {
 		kind, known := v.Kinds.Kind(name)
 		if !known {
@@ -124,7 +128,9 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordSelectio
 			first = kind
 		}
 		if !v.Tables.For(first.Name).Holds(name) {
-			return nil, q, nil, fault.Newf(fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label)
+			return nil, q, nil, fault.Newf(
+				fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label,
+			)
 		}
 	}
 	zone, err := v.ZoneByName(in.Zone)
@@ -340,7 +346,8 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
 	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
-	phase := facet == query.FacetPhase && slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
+	phase := facet == query.FacetPhase &&
+		slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
 	if flag || phase || v.Tables.For(kind.Name).Has(facet, word) || refers && v.HasRecord(word) {
 		return []string{word}, nil
 	}

@@ -59,9 +59,17 @@ type editInput struct {
 }
 
 func (s *Server) registerRecords(router huma.API) {
-	Handle(router, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them", s.listKinds)
-	Handle(router, http.MethodGet, "/records", "list-records", "Records of any kind with their values, filters, sort and counts", s.listRecords)
-	HandleDownload(router, "/records/export", "export-records", "A list of records as a table, with all its pages", "text/csv", s.exportRecords)
+	Handle(
+		router, http.MethodGet, "/kinds", "list-kinds", "All kinds of records: fields, life cycles, and what may be done with them",
+		s.listKinds,
+	)
+	Handle(
+		router, http.MethodGet, "/records", "list-records", "Records of any kind with their values, filters, sort and counts",
+		s.listRecords,
+	)
+	HandleDownload(
+		router, "/records/export", "export-records", "A list of records as a table, with all its pages", "text/csv", s.exportRecords,
+	)
 	Handle(router, http.MethodPost, "/records/{id}", "create-record", "Make a record", s.createRecord)
 	Handle(router, http.MethodGet, "/records/{id}", "get-record", "One record with all its fields", s.getRecord)
 	Handle(
@@ -217,7 +225,9 @@ func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], 
 	if err != nil {
 		return nil, err
 	}
-	detail := RecordDetail{RecordView: v.RecordView(state), Next: []Transition{}, HTML: map[string]string{}, Conversation: v.Conversation(state)}
+	detail := RecordDetail{
+		RecordView: v.RecordView(state), Next: []Transition{}, HTML: map[string]string{}, Conversation: v.Conversation(state),
+	}
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return Respond(detail, nil)
@@ -272,7 +282,9 @@ func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) e
 		return err
 	}
 	if len(parked) > 0 {
-		return fault.New(CodeNeverCreated, op, "This was refused when it was to be made. What was typed is kept: decide on it on the Sync screen.")
+		return fault.New(
+			CodeNeverCreated, op, "This was refused when it was to be made. What was typed is kept: decide on it on the Sync screen.",
+		)
 	}
 	return fault.New(
 		fault.NotFound,

@@ -47,7 +47,8 @@ func (v *Services) LookupRow(id record.ID) (query.Row, bool) {
 		return query.Row{}, false
 	}
 	return query.Row{
-		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(), Provisional: v.Provisional(state),
+		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(),
+		Provisional: v.Provisional(state),
 	}, true
 }
 
@@ -108,7 +109,8 @@ func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) boo
 func (v *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition), Conflicts: []ConcurrentValue{},
+		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition),
+		Conflicts: []ConcurrentValue{},
 	}
 	switch definition.Rule {
 	case record.RuleSet:

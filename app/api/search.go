@@ -111,7 +111,10 @@ func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 	if !ok {
 		return SearchHit{}, false
 	}
-	view := SearchHit{ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Score: hit.Score, ChangedAt: row.Changed.Time()}
+	view := SearchHit{
+		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Score: hit.Score,
+		ChangedAt: row.Changed.Time(),
+	}
 	if row.Number != "" {
 		view.Number = &row.Number
 	}

@@ -19,7 +19,10 @@ func TestSnippetHighlightsMatches(t *testing.T) {
 		{"Host 10.4.0.17 is down", "10.4.0.1", "Host <mark>10</mark>.<mark>4</mark>.<mark>0</mark>.<mark>17</mark> is down"},
 		{"The second floor", `"second fl"`, "The <mark>second</mark> floor"},
 		{"Nothing of it", "zebra", "Nothing of it"},
-		{long + "the printer jams " + long, "printer", strings.Repeat("nothing ", 4) + "the <mark>printer</mark> jams" + strings.Repeat(" nothing", 13)},
+		{
+			long + "the printer jams " + long, "printer",
+			strings.Repeat("nothing ", 4) + "the <mark>printer</mark> jams" + strings.Repeat(" nothing", 13),
+		},
 	} {
 		if got := snippet(c.text, c.request); got != c.want {
 			t.Errorf("%q in %.40q shows\n%s, want\n%s", c.request, c.text, got, c.want)
@@ -29,7 +32,9 @@ func TestSnippetHighlightsMatches(t *testing.T) {
 
 func TestNumberSearchPrefersTickets(t *testing.T) {
 	kinds := map[record.ID]string{{1}: "service", {2}: "incident", {3}: "request", {4}: "incident"}
-	hits := []search.Hit{{ID: record.ID{1}, Score: 22}, {ID: record.ID{2}, Score: 22}, {ID: record.ID{3}, Score: 22}, {ID: record.ID{4}, Score: 3}}
+	hits := []search.Hit{
+		{ID: record.ID{1}, Score: 22}, {ID: record.ID{2}, Score: 22}, {ID: record.ID{3}, Score: 22}, {ID: record.ID{4}, Score: 3},
+	}
 	sortPreferredFirst(hits, func(id record.ID) bool { return kinds[id] != "service" })
 	var order []byte
 	for _, hit := range hits {

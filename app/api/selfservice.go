@@ -22,7 +22,9 @@ func (v *Services) RecordByNumber(number string) *record.State {
 
 // CreationFromTemplate returns a new record filled from a template. It has no fields if the template does not exist.
 func (v *Services) CreationFromTemplate(kind, key string) (desk.Creation, error) {
-	c := desk.Creation{Kind: kind, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}, Tasks: v.Config.Published().Tasks(kind, key)}
+	c := desk.Creation{
+		Kind: kind, Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}, Tasks: v.Config.Published().Tasks(kind, key),
+	}
 	definition, _ := v.Desk.Kinds().Kind(kind)
 	err := applyTemplate(v, definition, &c, key)
 	return c, err

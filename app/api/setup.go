@@ -79,9 +79,18 @@ func (s deviceRoutes) registerSetup(router huma.API) {
 	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.getSetup)
 	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.createSite)
 	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.joinSite)
-	Handle(router, http.MethodPost, "/setup/unlock", "unlock", "Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock)
-	Handle(router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down", s.getUnconfirmedSecrets)
-	Handle(router, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.confirmSecrets)
+	Handle(
+		router, http.MethodPost, "/setup/unlock", "unlock",
+		"Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock,
+	)
+	Handle(
+		router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down",
+		s.getUnconfirmedSecrets,
+	)
+	Handle(
+		router, http.MethodPost, "/setup/secrets/written", "secrets-written",
+		"Say that the secrets are written down: they are forgotten here", s.confirmSecrets,
+	)
 }
 
 func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error) {
@@ -89,7 +98,9 @@ func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error)
 }
 
 func (s deviceRoutes) currentSetup() (Setup, error) {
-	setup := Setup{Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked())}
+	setup := Setup{
+		Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked()),
+	}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
 		setup.Ready, setup.Person = true, v.Ref(v.Actor.Person)
@@ -114,8 +125,8 @@ func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[emptyRespons
 
 func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
 	recovery, err := s.program.CreateSite(ctx, SiteOptions{
-		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
-		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
+		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
+		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
 	})
 	if err != nil {
@@ -139,7 +150,8 @@ func (s deviceRoutes) setupResponse(recovery string) (*Body[Setup], error) {
 
 func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup], error) {
 	recovery, err := s.program.Join(ctx, JoinOptions{
-		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep,
+		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase,
+		Keep:              in.Keep,
 		RejectSimilarName: in.Body.New != nil && !*in.Body.New,
 	})
 	if err != nil {

@@ -151,12 +151,21 @@ func (s syncRoutes) registerSync(router huma.API) {
 		"Give up changes that wait for a record which is gone, or that are parked because of one",
 		s.discardEdits,
 	)
-	Handle(router, http.MethodPost, "/sync/retry", "retry-change", "Make a change that could not be applied anew, against the record as it is now", s.retryEdit)
+	Handle(
+		router, http.MethodPost, "/sync/retry", "retry-change",
+		"Make a change that could not be applied anew, against the record as it is now", s.retryEdit,
+	)
 	Handle(router, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.listMembers)
 	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promoteMember)
 	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.removeMember)
-	Handle(router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered", s.listRenumbered)
-	Handle(router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person", s.getClusterHealth)
+	Handle(
+		router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered",
+		s.listRenumbered,
+	)
+	Handle(
+		router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person",
+		s.getClusterHealth,
+	)
 	Handle(
 		router,
 		http.MethodPost,
@@ -175,7 +184,10 @@ func (s syncRoutes) registerSync(router huma.API) {
 	)
 	Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.createInvite)
 	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.listInvites)
-	Handle(router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used", s.withdrawInvite)
+	Handle(
+		router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used",
+		s.withdrawInvite,
+	)
 }
 
 func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
@@ -211,7 +223,8 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 		status.Spaces = append(status.Spaces, SpaceStatus{
 			Space: string(
 				f.Space,
-			), Generation: generation.Name(f.Generation), Commit: formatUint(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
+			), Generation: generation.Name(f.Generation), Commit: formatUint(f.Commit), Digest: f.Digest.String(),
+			Pending: v.Store.PendingIn(f.Space),
 		})
 	}
 	decisions, err := countDecisions(ctx, v)

@@ -62,7 +62,9 @@ type TableFile struct {
 
 // Download returns a response that contains the table as a file. name has no extension.
 func (in *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
-	return Download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.Write(w, name, headings, rows) })
+	return Download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error {
+		return in.Write(w, name, headings, rows)
+	})
 }
 
 func (in *TableFile) MediaType() string {

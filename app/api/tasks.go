@@ -94,8 +94,9 @@ func taskList(v *Services, of record.ID) (TaskList, error) {
 					AsText(),
 				Status: status, StatusLabel: v.Label(state.Kind, trait.FieldStatus, status), StatusPhase: v.Desk.PhaseOf(state),
 			},
-			Assignee: v.Ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), Pending: state.Pending > 0,
-			After: []string{}, Part: state.Shown(task.FieldPhase).AsText(), Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
+			Assignee: v.Ref(state.Shown(trait.FieldAssignee).AsRef()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()),
+			Pending: state.Pending > 0, After: []string{}, Part: state.Shown(task.FieldPhase).AsText(),
+			Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
 		}
 		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
 			view.On = v.Ref(owner)

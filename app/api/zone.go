@@ -91,7 +91,8 @@ func midnightIn(zone *time.Location) func(sla.Date) time.Time {
 	return func(day sla.Date) time.Time { return day.Midnight(zone) }
 }
 
-// withZoneHeader names the time zone of a downloaded table in a response header. A line in the table itself would break scripts that read it.
+// withZoneHeader names the time zone of a downloaded table in a response header. A line in the table itself would break scripts that
+// read it.
 func withZoneHeader(zone *time.Location, file *huma.StreamResponse) *huma.StreamResponse {
 	return &huma.StreamResponse{Body: func(ctx huma.Context) {
 		ctx.SetHeader("Holdfast-Time-Zone", zone.String())

@@ -152,9 +152,9 @@ func (a *App) Tables() *query.Tables { return a.Services().Tables }
 // Actor returns the device's user and site.
 func (a *App) Actor() desk.Actor { return a.Services().Actor }
 
-// RunJobs runs the named jobs, or all of the leader's scheduled jobs if there are no names, at the current time of the clock. It waits until
-// their edits are committed. It runs them twice in a row, as a tick followed by a change of leader would, so a job that is not idempotent
-// shows up as a duplicate.
+// RunJobs runs the named jobs, or all of the leader's scheduled jobs if there are no names, at the current time of the clock. It waits
+// until their edits are committed. It runs them twice in a row, as a tick followed by a change of leader would, so a job that is not
+// idempotent shows up as a duplicate.
 func (a *App) RunJobs(t testing.TB, names ...string) {
 	t.Helper()
 	a.Settle(t)

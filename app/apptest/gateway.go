@@ -16,7 +16,9 @@ func (a *App) ServeGateway(t testing.TB, handlers map[string]http.Handler) map[s
 	if again, _ := a.GatewaySecret(); err != nil || !bytes.Equal(secret, again) {
 		t.Fatalf("the gateway's secret is not stable: %v", err)
 	}
-	server, err := gateway.Serve(gateway.Config{Address: "127.0.0.1:0", Secret: secret, Endpoints: handlers, Log: slog.New(slog.DiscardHandler)})
+	server, err := gateway.Serve(gateway.Config{
+		Address: "127.0.0.1:0", Secret: secret, Endpoints: handlers, Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

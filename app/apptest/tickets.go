@@ -70,14 +70,17 @@ func (a *App) CreateLiveService(t testing.TB, title string) string {
 	t.Helper()
 	team := a.Create(t, "team", Fields{"title": title})
 	return a.Create(t, "service", Fields{
-		"title": title, "description": "For all", "owner": a.Actor().Person, "team": team, "sla": "standard", "continuity_class": "critical",
+		"title": title, "description": "For all", "owner": a.Actor().Person, "team": team, "sla": "standard",
+		"continuity_class": "critical",
 	}, "live")
 }
 
 // ApprovePending waits until the device's user has exactly one pending approval, approves it and returns it as it was before the vote.
 func (a *App) ApprovePending(t testing.TB) api.ApprovalView {
 	t.Helper()
-	pending := waittest.Len(t, "pending approvals", 1, func() []api.PendingApproval { return Get[api.PendingApprovals](t, a, "/approvals").Records })[0]
+	pending := waittest.Len(t, "pending approvals", 1, func() []api.PendingApproval {
+		return Get[api.PendingApprovals](t, a, "/approvals").Records
+	})[0]
 	Post[api.RecordView](t, a, "/records/"+pending.Record.ID+"/vote", Fields{"approve": true, "round": pending.Approval.Round})
 	return pending.Approval
 }

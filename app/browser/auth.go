@@ -36,7 +36,10 @@ func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	switch {
 	case !g.isLocalHost(r.Host):
-		refuse(w, r, http.StatusForbidden, "wrong_host", "This address is only for programs on this computer. Open the address that Holdfast printed.")
+		refuse(
+			w, r, http.StatusForbidden, "wrong_host",
+			"This address is only for programs on this computer. Open the address that Holdfast printed.",
+		)
 	case !g.isSameOrigin(r):
 		refuse(w, r, http.StatusForbidden, "wrong_origin", "Another web page tried to use Holdfast. It was refused.")
 	case r.URL.Path == "/" && r.URL.Query().Get("token") != "":
@@ -89,7 +92,10 @@ func (g *authGuard) isValidToken(given string) bool {
 // exchangeTokenForCookie moves the token from the URL into a cookie and redirects to the start page.
 func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Request) {
 	if !g.isValidToken(r.URL.Query().Get("token")) {
-		refuse(w, r, http.StatusUnauthorized, "token_wrong", "This address belongs to an earlier start of Holdfast. Open the one that it printed now.")
+		refuse(
+			w, r, http.StatusUnauthorized, "token_wrong",
+			"This address belongs to an earlier start of Holdfast. Open the one that it printed now.",
+		)
 		return
 	}
 	http.SetCookie(w, &http.Cookie{Name: g.cookieName(), Value: g.token, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode})

@@ -160,7 +160,8 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 		return true, fault.New(
 			fault.InUse,
 			op,
-			"Holdfast runs on "+folder+" already, without a window. Open the address that it printed in a browser, or end it and start again.",
+			"Holdfast runs on "+folder+
+				" already, without a window. Open the address that it printed in a browser, or end it and start again.",
 		)
 	}
 	return true, nil

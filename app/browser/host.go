@@ -48,7 +48,9 @@ func Serve(c HostConfig) (*Host, error) {
 	const op = "browser.Serve"
 	host, _, err := net.SplitHostPort(c.Address)
 	if err != nil || (host != "127.0.0.1" && host != "localhost") {
-		return nil, fault.Newf(fault.Invalid, op, "%q is not an address of this computer. Use 127.0.0.1 and a port, such as 127.0.0.1:7400.", c.Address)
+		return nil, fault.Newf(
+			fault.Invalid, op, "%q is not an address of this computer. Use 127.0.0.1 and a port, such as 127.0.0.1:7400.", c.Address,
+		)
 	}
 	listener, err := net.Listen("tcp4", c.Address)
 	if errors.Is(err, syscall.EADDRINUSE) {
@@ -83,7 +85,9 @@ func newToken(random io.Reader) (string, error) {
 	}
 	var raw [24]byte
 	if _, err := io.ReadFull(random, raw[:]); err != nil {
-		return "", fault.Wrap(err, fault.Internal, "browser.Serve", "This computer gives no random numbers, so no safe address could be made. Restart it.")
+		return "", fault.Wrap(
+			err, fault.Internal, "browser.Serve", "This computer gives no random numbers, so no safe address could be made. Restart it.",
+		)
 	}
 	return base64.RawURLEncoding.EncodeToString(raw[:]), nil
 }
@@ -92,7 +96,8 @@ func newToken(random io.Reader) (string, error) {
 func newServer(handler http.Handler, log *slog.Logger) (*http.Server, context.CancelFunc) {
 	ctx, stop := context.WithCancel(context.Background())
 	return &http.Server{
-		Handler: handler, ReadHeaderTimeout: defaultReadTimeout, IdleTimeout: idleTimeout, MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn),
+		Handler: handler, ReadHeaderTimeout: defaultReadTimeout, IdleTimeout: idleTimeout, MaxHeaderBytes: headerBytesMax,
+		ErrorLog:    slog.NewLogLogger(log.Handler(), slog.LevelWarn),
 		BaseContext: func(net.Listener) context.Context { return ctx },
 	}, stop
 }

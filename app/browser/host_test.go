@@ -21,7 +21,9 @@ func serve(t *testing.T) *browser.Host {
 	t.Helper()
 	operations := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, "operation "+r.URL.Path) })
 	files := fstest.MapFS{"index.html": {Data: []byte("the interface")}, "assets/app.js": {Data: []byte("code")}}
-	host, err := browser.Serve(browser.HostConfig{Address: "127.0.0.1:0", Handler: browser.Interface(operations, files), Log: discardLogger()})
+	host, err := browser.Serve(browser.HostConfig{
+		Address: "127.0.0.1:0", Handler: browser.Interface(operations, files), Log: discardLogger(),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,9 +79,15 @@ func TestRequestsNeedTheToken(t *testing.T) {
 			bearer(host.Token())(r)
 			r.Host = "evil.example" + host.Origin()[strings.LastIndex(host.Origin(), ":"):]
 		}, http.StatusForbidden},
-		{"foreign page", "/", func(r *http.Request) { bearer(host.Token())(r); r.Header.Set("Origin", "http://evil.example") }, http.StatusForbidden},
+		{
+			"foreign page", "/", func(r *http.Request) { bearer(host.Token())(r); r.Header.Set("Origin", "http://evil.example") },
+			http.StatusForbidden,
+		},
 		{"own page", "/", func(r *http.Request) { bearer(host.Token())(r); r.Header.Set("Origin", host.Origin()) }, http.StatusOK},
-		{"foreign fetch", "/", func(r *http.Request) { bearer(host.Token())(r); r.Header.Set("Sec-Fetch-Site", "cross-site") }, http.StatusForbidden},
+		{
+			"foreign fetch", "/", func(r *http.Request) { bearer(host.Token())(r); r.Header.Set("Sec-Fetch-Site", "cross-site") },
+			http.StatusForbidden,
+		},
 	} {
 		if status, text := get(t, host.Origin()+c.path, c.change); status != c.status {
 			t.Errorf("%s: %d %s, want %d", c.name, status, text, c.status)
@@ -160,7 +168,9 @@ func TestInterfaceAndAPIRouting(t *testing.T) {
 
 func TestPortInUseIsReported(t *testing.T) {
 	host := serve(t)
-	_, err := browser.Serve(browser.HostConfig{Address: strings.TrimPrefix(host.Origin(), "http://"), Handler: http.NotFoundHandler(), Log: discardLogger()})
+	_, err := browser.Serve(browser.HostConfig{
+		Address: strings.TrimPrefix(host.Origin(), "http://"), Handler: http.NotFoundHandler(), Log: discardLogger(),
+	})
 	if !fault.Is(err, fault.PortInUse) {
 		t.Errorf("got %v, want %s", err, fault.PortInUse)
 	}
@@ -168,7 +178,9 @@ func TestPortInUseIsReported(t *testing.T) {
 
 func TestOnlyThisComputerIsServed(t *testing.T) {
 	for _, address := range []string{"0.0.0.0:0", ":0", "example.org:80", "7400"} {
-		if _, err := browser.Serve(browser.HostConfig{Address: address, Handler: http.NotFoundHandler(), Log: discardLogger()}); !fault.Is(err, fault.Invalid) {
+		if _, err := browser.Serve(browser.HostConfig{
+			Address: address, Handler: http.NotFoundHandler(), Log: discardLogger(),
+		}); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: got %v, want %s", address, err, fault.Invalid)
 		}
 	}
@@ -179,7 +191,9 @@ func TestCommandsReachTheProgramThroughItsFolder(t *testing.T) {
 	if _, running := browser.DialControl(t.Context(), folder); running {
 		t.Fatal("nothing runs, and yet it answers")
 	}
-	control, err := browser.ServeControl(folder, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "here") }), discardLogger())
+	control, err := browser.ServeControl(
+		folder, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "here") }), discardLogger(),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}

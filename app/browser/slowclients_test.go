@@ -58,10 +58,14 @@ func TestUnauthenticatedClientsAreDisconnected(t *testing.T) {
 	host, served := hostWithShortTimeout(t)
 	address := host.listener.Addr().String()
 	for name, c := range map[string]struct{ sent, want string }{
-		"silent":               {"", ""},
-		"half a head":          {"GET / HTTP/1.1\r\nHost: ", ""},
-		"a body that is slow":  {"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nContent-Length: 100000\r\n\r\nx", "401"},
-		"a body without end":   {"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nxx", "401"},
+		"silent":      {"", ""},
+		"half a head": {"GET / HTTP/1.1\r\nHost: ", ""},
+		"a body that is slow": {
+			"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nContent-Length: 100000\r\n\r\nx", "401",
+		},
+		"a body without end": {
+			"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nxx", "401",
+		},
 		"another name":         {"POST / HTTP/1.1\r\nHost: evil.example\r\nContent-Length: 100000\r\n\r\nx", "403"},
 		"an endless head":      {"GET / HTTP/1.1\r\nHost: " + address + "\r\nX-Long: " + strings.Repeat("x", headerBytesMax+8<<10), "431"},
 		"a wrong token":        {"GET /api/v1/status HTTP/1.1\r\nHost: " + address + "\r\nAuthorization: Bearer wrong\r\n\r\n", "401"},
@@ -73,7 +77,8 @@ func TestUnauthenticatedClientsAreDisconnected(t *testing.T) {
 		}
 		defer conn.Close()
 		go io.WriteString(conn, c.sent) // it may be cut off before all of it is sent
-		if response := readUntilClosed(t, conn); c.want == "" && strings.Contains(response, " 200 ") || !strings.Contains(response, c.want) {
+		if response := readUntilClosed(t, conn); c.want == "" && strings.Contains(response, " 200 ") ||
+			!strings.Contains(response, c.want) {
 			t.Errorf("%s: %.80q, want %q", name, response, c.want)
 		}
 	}
@@ -90,7 +95,9 @@ func TestAuthenticatedClientMayBeSlow(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	fmt.Fprintf(conn, "POST / HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nContent-Length: 8\r\n\r\n", host.listener.Addr(), host.Token())
+	fmt.Fprintf(
+		conn, "POST / HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nContent-Length: 8\r\n\r\n", host.listener.Addr(), host.Token(),
+	)
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
 	for range 8 {

@@ -101,7 +101,9 @@ func (b *Bundles) removeTemporaryFiles() error {
 }
 
 func folderFault(err error, op string) error {
-	return fault.Wrap(err, diskfile.Code(err), op, "The data folder cannot be written. Check its permissions and that its disk has room, then try again.")
+	return fault.Wrap(
+		err, diskfile.Code(err), op, "The data folder cannot be written. Check its permissions and that its disk has room, then try again.",
+	)
 }
 
 // Close cancels running jobs and waits for them. Data that was already imported stays.
@@ -167,7 +169,9 @@ func setFinalState(view *api.BundleJob, err error) {
 		view.State = "cancelled"
 	default:
 		view.State = "failed"
-		view.Problem = &api.Failure{Type: "about:blank", Title: "Bundle failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "bundles"}
+		view.Problem = &api.Failure{
+			Type: "about:blank", Title: "Bundle failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "bundles",
+		}
 	}
 }
 

@@ -69,8 +69,9 @@ func (d *device) open(dir string) {
 	d.t.Helper()
 	var err error
 	d.Bundles, err = New(Config{
-		Dir: dir, BeforeExport: func(context.Context) {}, Device: func(record.DeviceID) string { return "" }, Person: func(record.ID) *api.Ref { return nil },
-		Log: slog.New(slog.DiscardHandler),
+		Dir: dir, BeforeExport: func(context.Context) {}, Device: func(record.DeviceID) string { return "" },
+		Person: func(record.ID) *api.Ref { return nil },
+		Log:    slog.New(slog.DiscardHandler),
 		Bundle: bundle.Config{
 			Credentials: d.credentials, Store: d.store, Devices: d, Wall: time.Now, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
 			Readers: func(record.Space) (keys []ed25519.PublicKey) {
@@ -196,7 +197,8 @@ func TestPartsAreImportedInAnyOrder(t *testing.T) {
 	if len(parts) < 2 || j.Written.Readers != 1 || j.Done == 0 {
 		t.Fatalf("%+v", j.Written)
 	}
-	if got := b.read(true, b.uploadFile("one", parts[0])); len(got.Bundles) != 1 || len(got.Bundles[0].Missing) != len(parts)-1 || b.store.PendingCount() != 0 {
+	if got := b.read(true, b.uploadFile("one", parts[0])); len(got.Bundles) != 1 || len(got.Bundles[0].Missing) != len(parts)-1 ||
+		b.store.PendingCount() != 0 {
 		t.Fatalf("a look gives %+v", got)
 	}
 	last := len(parts) - 1
@@ -209,7 +211,9 @@ func TestPartsAreImportedInAnyOrder(t *testing.T) {
 		b.uploadFile("cut", parts[0][:len(parts[0])-9]),
 		b.uploadFile("noise", []byte("no bundle")),
 	)
-	for i, want := range []struct{ state, code string }{{"taken", ""}, {"refused", string(bundle.Altered)}, {"refused", string(bundle.Truncated)}, {"refused", string(bundle.NotABundle)}} {
+	for i, want := range []struct{ state, code string }{
+		{"taken", ""}, {"refused", string(bundle.Altered)}, {"refused", string(bundle.Truncated)}, {"refused", string(bundle.NotABundle)},
+	} {
 		one := got.Files[i]
 		if one.State != want.state || (one.Trouble == nil) != (want.code == "") || one.Trouble != nil && one.Trouble.Code != want.code {
 			t.Errorf("%s: %+v %+v", one.Name, one, one.Trouble)
@@ -331,7 +335,8 @@ func TestExportErrorsAndCleanup(t *testing.T) {
 		t.Errorf("%v is left behind, %v", left, err)
 	}
 	clear(a.known)
-	if j := a.waitForJob(a.Write(t.Context(), api.WriteBundleRequest{})); j.State != "failed" || j.Problem == nil || j.Problem.Code != string(bundle.NoReaders) {
+	if j := a.waitForJob(a.Write(t.Context(), api.WriteBundleRequest{})); j.State != "failed" || j.Problem == nil ||
+		j.Problem.Code != string(bundle.NoReaders) {
 		t.Errorf("without readers: %+v", j)
 	}
 	if _, err := a.Job("nobody"); !fault.Is(err, fault.NotFound) {

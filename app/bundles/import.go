@@ -23,7 +23,9 @@ func (b *Bundles) Announce(_ context.Context, file api.BundleFile) (api.BundleFi
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.files) >= filesMax {
-		return file, fault.New(fault.Unavailable, "bundles.Announce", "Too many files are on their way in. Restart Holdfast and read them again.")
+		return file, fault.New(
+			fault.Unavailable, "bundles.Announce", "Too many files are on their way in. Restart Holdfast and read them again.",
+		)
 	}
 	b.files[file.ID] = &upload{file: file, path: b.path(uploadDir, file.ID)}
 	return file, nil

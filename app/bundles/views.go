@@ -24,7 +24,8 @@ func errorView(err error) *api.SyncError {
 
 func exportView(w *bundle.ExportResult) *api.BundleWriteResult {
 	return &api.BundleWriteResult{
-		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spaceViews(w.Spaces), Files: w.Files, FilesAbsent: w.FilesAbsent,
+		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spaceViews(w.Spaces), Files: w.Files,
+		FilesAbsent: w.FilesAbsent,
 	}
 }
 
@@ -46,7 +47,8 @@ func (b *Bundles) info(w *bundle.PendingBundle) api.BundleInfo {
 	return api.BundleInfo{
 		Bundle: w.Bundle.String(), Made: w.Made, Cluster: w.Cluster, Parts: w.Parts,
 		Device: api.NamedID{ID: w.Device.String(), Name: b.config.Device(w.Device)},
-		Read:   orNone(w.Read), Here: orNone(w.Here), Missing: orNone(w.Missing), Spaces: []api.BundleSpace{}, Taken: []api.BundleSpaceResult{},
+		Read:   orNone(w.Read), Here: orNone(w.Here), Missing: orNone(w.Missing), Spaces: []api.BundleSpace{},
+		Taken: []api.BundleSpaceResult{},
 	}
 }
 
@@ -96,7 +98,8 @@ func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
 		t := &r.Results[i]
 		view := api.BundleSpaceResult{
 			Space: string(t.Space), New: t.NewEdits, Known: t.KnownEdits, Parked: t.Quarantined, Skipped: t.SkippedEdits,
-			CommittedNew: t.NewCommits, CommittedKnown: t.KnownCommits, CommittedSkipped: t.SkippedCommits, Snapshot: t.Snapshot, Why: []api.SyncError{},
+			CommittedNew: t.NewCommits, CommittedKnown: t.KnownCommits, CommittedSkipped: t.SkippedCommits, Snapshot: t.Snapshot,
+			Why: []api.SyncError{},
 		}
 		for _, why := range t.Reasons {
 			view.Why = append(view.Why, api.SyncError{Code: string(why.Code), Sentence: why.Sentence})

@@ -27,7 +27,9 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil
 	}
-	facts := desk.DeviceInfo{Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite)}
+	facts := desk.DeviceInfo{
+		Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite),
+	}
 	if len(a.Addresses) > 0 {
 		facts.Address = a.Addresses[0]
 	}
@@ -63,7 +65,9 @@ func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 	err := storewatch.Until(ctx, r.Store, func() (bool, error) {
 		used, err := r.Store.Committed(invite)
 		if err == nil && used != nil && used.Shown(identity.FieldDevice).AsText() != device.String() {
-			err = fault.New(enrol.InviteUsed, op, "This invite was used by another device. Each invite admits one device; ask for a new one.")
+			err = fault.New(
+				enrol.InviteUsed, op, "This invite was used by another device. Each invite admits one device; ask for a new one.",
+			)
 		}
 		return used != nil, err
 	})
@@ -113,7 +117,9 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
 	const op = "program.Invite"
 	if s.issuer == nil {
-		return api.Invite{}, fault.New(fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.")
+		return api.Invite{}, fault.New(
+			fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.",
+		)
 	}
 	if err := s.checkMayInvite(op); err != nil {
 		return api.Invite{}, err
@@ -123,7 +129,8 @@ func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 		Site: cmp.Or(
 			request.Site,
 			actor.Site,
-		), Role: enrol.Role(request.Role), Addresses: s.Addresses(), IssuedBy: actor.Person, ValidFor: time.Duration(request.Hours) * time.Hour,
+		), Role: enrol.Role(request.Role), Addresses: s.Addresses(), IssuedBy: actor.Person,
+		ValidFor: time.Duration(request.Hours) * time.Hour,
 	}
 	if request.Person != "" {
 		id, err := parseID(request.Person)
@@ -193,7 +200,10 @@ func (s Admin) Invites(ctx context.Context) ([]api.Invite, error) {
 		if i.Withdrawn {
 			continue
 		}
-		view := api.Invite{ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires, Addresses: []string{}}
+		view := api.Invite{
+			ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
+			Addresses: []string{},
+		}
 		if !i.UsedAt.IsZero() {
 			view.Used = &i.UsedAt
 		}

@@ -44,14 +44,16 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	made, err := backup.Create(ctx, backup.Request{
 		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Header{
-			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority, Site: replica.Actor().Site, Person: replica.Actor().Person,
-			Made: now.Unix(), Statements: replica.Book.Statements(),
+			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
+			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Book.Statements(),
 		},
 	})
 	if err != nil {
 		return api.Backup{}, err
 	}
-	view := api.Backup{File: file, At: now, Bytes: made.Bytes, Files: made.Blobs, Waiting: int(made.Head.Pending), Spaces: len(made.Head.Frontiers)}
+	view := api.Backup{
+		File: file, At: now, Bytes: made.Bytes, Files: made.Blobs, Waiting: int(made.Head.Pending), Spaces: len(made.Head.Frontiers),
+	}
 	view.DamagedFiles = made.Damaged
 	raw, err := json.Marshal(view)
 	if err != nil {
@@ -60,7 +62,10 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	if err := replica.Store.SetMeta(ctx, lastBackupKey, raw); err != nil {
 		return view, err
 	}
-	s.warnOnError(ctx, "how far the backup goes could not be told to the others; the next one tells", replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), made.Head.Frontiers))
+	s.warnOnError(
+		ctx, "how far the backup goes could not be told to the others; the next one tells",
+		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), made.Head.Frontiers),
+	)
 	return view, nil
 }
 

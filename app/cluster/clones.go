@@ -88,8 +88,9 @@ func cloneCheck(device *query.Row, mine bool) api.Check {
 		}
 	}
 	return api.Check{
-		Name:     "device_copied",
-		About:    device.Title,
-		Sentence: "Two copies of the device " + device.Title + " wrote under one name. Nothing is lost; if both are in use, let one of them join anew.",
+		Name:  "device_copied",
+		About: device.Title,
+		Sentence: "Two copies of the device " + device.Title +
+			" wrote under one name. Nothing is lost; if both are in use, let one of them join anew.",
 	}
 }

@@ -29,10 +29,13 @@ func (s Admin) Devices(context.Context) ([]api.Device, error) {
 		}
 		device := api.Device{
 			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
-			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(identity.FieldRevoked).AsText(),
-			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(), Cloned: state.Shown(identity.FieldCopied).AsFlag(),
-			Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
-			LeftBehind: behind[record.DeviceID(row.ID)], ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()), Version: s.versionOf(state),
+			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
+			Revoked:   state.Shown(identity.FieldRevoked).AsText(),
+			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
+			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
+			LastSeen: s.lastSeen(record.DeviceID(row.ID)), LeftBehind: behind[record.DeviceID(row.ID)],
+			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
+			Version:     s.versionOf(state),
 		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[identity.FieldSites].Elements {
@@ -90,7 +93,9 @@ func (s Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRe
 	if err := s.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, desk.Revocation{Why: request.Why, As: request.As, Wipe: request.Wipe})
+	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, desk.Revocation{
+		Why: request.Why, As: request.As, Wipe: request.Wipe,
+	})
 }
 
 // Reinstate reinstates a revoked device. It takes effect when the edit is committed.
@@ -114,7 +119,10 @@ func (s Admin) checkMayRevoke(op string) error {
 	}
 	may, err := s.replica.Desk.May(person, []string{policy.DeviceRevoke})
 	if err == nil && !may[policy.DeviceRevoke] {
-		err = fault.New(fault.Forbidden, op, "Your roles do not allow you to shut devices out, or to let them in again. Ask an administrator of your site.")
+		err = fault.New(
+			fault.Forbidden, op,
+			"Your roles do not allow you to shut devices out, or to let them in again. Ask an administrator of your site.",
+		)
 	}
 	return err
 }

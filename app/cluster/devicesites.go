@@ -109,7 +109,9 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 		return fault.New(fault.NotFound, op, "This device is not a member of the group.")
 	}
 	if member.Self {
-		return fault.New(fault.Invalid, op, "This is the node that you ask. It says itself where it is reached: start it with --listen or --advertise.")
+		return fault.New(
+			fault.Invalid, op, "This is the node that you ask. It says itself where it is reached: start it with --listen or --advertise.",
+		)
 	}
 	s.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
 	defer s.membershipMu.Unlock()
@@ -120,8 +122,11 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
-		Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),
-	}}})
+	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{
+		Record: state.ID, Action: "set_address",
+		Mutations: []record.Mutation{{
+			Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),
+		}},
+	})
 	return err
 }

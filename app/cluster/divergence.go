@@ -170,7 +170,8 @@ func (s *Service) divergenceChecks() []api.Check {
 	return []api.Check{
 		{
 			Name: checkDiverged,
-			Sentence: "This device and " + strings.Join(names, ", ") + " hold different agreed changes, as after an old copy of a node's data was put " +
+			Sentence: "This device and " + strings.Join(names, ", ") +
+				" hold different agreed changes, as after an old copy of a node's data was put " +
 				"back. Nothing is lost, but it does not mend itself. Whoever looks after the nodes goes on with \"holdfast runbook nodes-apart\".",
 		},
 	}

@@ -22,11 +22,15 @@ func TestDivergedPeersAreDistinguishedFromLaggingOnes(t *testing.T) {
 		want         bool
 	}
 	for name, looks := range map[string][]look{
-		"one history":                {{0, at(5, 1), at(5, 1), "", false}, {2 * divergedAfter, at(5, 1), at(5, 1), "", false}},
-		"one is late and catches up": {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(6, 3), at(7, 2), "", false}, {2 * divergedAfter, at(7, 2), at(7, 2), "", false}},
-		"people go on working":       {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(8, 3), "", false}},
+		"one history": {{0, at(5, 1), at(5, 1), "", false}, {2 * divergedAfter, at(5, 1), at(5, 1), "", false}},
+		"one is late and catches up": {
+			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(6, 3), at(7, 2), "", false},
+			{2 * divergedAfter, at(7, 2), at(7, 2), "", false},
+		},
+		"people go on working": {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(8, 3), "", false}},
 		"the other one is ahead and nothing comes": {
-			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter / 2, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(7, 2), "", true},
+			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter / 2, at(5, 1), at(7, 2), "", false},
+			{divergedAfter, at(5, 1), at(7, 2), "", true},
 		},
 		"this one is ahead and nothing goes": {{0, at(7, 1), at(5, 2), "", false}, {divergedAfter, at(7, 1), at(5, 2), "", true}},
 		"as far, with other changes": {
@@ -34,9 +38,12 @@ func TestDivergedPeersAreDistinguishedFromLaggingOnes(t *testing.T) {
 			{2 * divergedAfter, record.Frontier{}, record.Frontier{}, "", false},
 		},
 		"another generation, which a recovery brings": {
-			{0, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false}, {2 * divergedAfter, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false},
+			{0, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false},
+			{2 * divergedAfter, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false},
 		},
-		"a new node has nothing yet": {{0, at(5, 1), record.Frontier{}, "", false}, {2 * divergedAfter, at(5, 1), record.Frontier{}, "", false}},
+		"a new node has nothing yet": {
+			{0, at(5, 1), record.Frontier{}, "", false}, {2 * divergedAfter, at(5, 1), record.Frontier{}, "", false},
+		},
 	} {
 		seen := newDivergenceDetector()
 		for _, l := range looks {

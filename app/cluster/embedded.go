@@ -20,7 +20,9 @@ func (s *Service) leaveEmbeddedMode() error {
 	log := s.folder.Path("raft")
 	aside := filepath.Join(filepath.Dir(log), embeddedLogPrefix+s.wall().UTC().Format("20060102T150405.000"))
 	if err := diskfile.Rename(log, aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fault.Wrap(err, diskfile.Code(err), op, "This site cannot take in nodes yet. Check the permissions of "+log+", then start again.")
+		return fault.Wrap(
+			err, diskfile.Code(err), op, "This site cannot take in nodes yet. Check the permissions of "+log+", then start again.",
+		)
 	}
 	s.place.Embedded, s.place.Refounds = false, true
 	return s.savePlace()

@@ -95,7 +95,8 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 	}
 	identity := s.replica.Trust.Identity()
 	_, err := s.replica.Desk.Cluster().Reinstate(ctx, desk.DeviceInfo{
-		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person, Address: s.Address(),
+		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person,
+		Address: s.Address(),
 	})
 	s.warnOnError(ctx, "this device could not be entered as a node yet", err)
 	return err != nil

@@ -16,8 +16,8 @@ import (
 	"holdfast/sync/generation"
 )
 
-// ClusterHealth returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this device's data
-// alone.
+// ClusterHealth returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this
+// device's data alone.
 func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 	replica := s.replica
 	care := api.ClusterHealth{
@@ -52,7 +52,10 @@ func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 		return care, err
 	}
 	status := s.syncer.Status()
-	care.Checks = slices.Concat(care.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), copies, s.config.CrashChecks, configuration)
+	care.Checks = slices.Concat(
+		care.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), copies, s.config.CrashChecks,
+		configuration,
+	)
 	care.Checks = slices.Concat(s.historyChecks(&status), care.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks())
 	care.MayManage, err = s.canManage()
 	return care, err

@@ -36,12 +36,14 @@ const (
 func (s *Service) openLostCommitTracker() (err error) {
 	replica := s.replica
 	s.lostCommits, err = lostcommit.Open(lostcommit.Config{
-		Store: replica.Store, Devices: replica.Roster, Generations: replica.Book, IsExcluded: replica.isUntrusted, Wall: replica.wall, Log: replica.log,
+		Store: replica.Store, Devices: replica.Roster, Generations: replica.Book, IsExcluded: replica.isUntrusted, Wall: replica.wall,
+		Log: replica.log,
 	})
 	return err
 }
 
-// isUntrusted reports whether a device is revoked or left behind. A tentative revocation counts, because a stopped leader cannot commit one.
+// isUntrusted reports whether a device is revoked or left behind. A tentative revocation counts, because a stopped leader cannot commit
+// one.
 func (r *Replica) isUntrusted(device record.DeviceID) bool {
 	state, err := r.Store.View(identity.DeviceRecord(device))
 	return r.IsExcluded(device) || r.Trust.Revoked(device) || err == nil && state != nil && len(state.Shown(identity.FieldRevoked)) > 0
@@ -93,7 +95,9 @@ func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Fronti
 			return err
 		}
 	}
-	next := NewGeneration{Folder: replica.folder, Store: replica.Store, Cluster: replica.Trust.Membership().Cluster.String(), Authority: s.issuer.Authority}
+	next := NewGeneration{
+		Folder: replica.folder, Store: replica.Store, Cluster: replica.Trust.Membership().Cluster.String(), Authority: s.issuer.Authority,
+	}
 	signed, err := next.Sign(ctx, replica.Book, abandoned)
 	if err != nil {
 		return err
@@ -190,7 +194,9 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 	case session.AlertUnresolved:
 		return []api.Check{{Name: checkRestoredUnresolved, Sentence: found + "Ticket numbers may be issued twice. " + runbook}}
 	case session.AlertStopped:
-		return []api.Check{{Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook}}
+		return []api.Check{{
+			Name: checkRestoredStopped, Sentence: found + "It has stopped issuing ticket numbers. Your work is saved. " + runbook,
+		}}
 	case session.AlertRecovering:
 		return []api.Check{{
 			Name:     checkRestoredRecovering,

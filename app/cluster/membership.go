@@ -224,10 +224,12 @@ func (s Admin) exclusionMessage(members []node.Member) string {
 	}
 	own, in := findMember(members, s.device.ID())
 	here := s.Addresses()
-	if !in || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 || slices.Contains(here, own.Address) {
+	if !in || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
+		slices.Contains(here, own.Address) {
 		return ""
 	}
-	return "The other nodes look for this one at " + own.Address + ", and it is reached at " + here[0] + ". Start it at the address that it had, or tell them where " +
+	return "The other nodes look for this one at " + own.Address + ", and it is reached at " + here[0] +
+		". Start it at the address that it had, or tell them where " +
 		"it is, on the node that leads: holdfast members --node " + own.Device.String() + " --address " + here[0]
 }
 
@@ -248,7 +250,8 @@ func quorumWarning(members []api.Member) string {
 	}
 	switch {
 	case without != "":
-		return "The node " + without + " has no vote: it is new, or its data was damaged, and takes over what the others have. It gets its vote by itself."
+		return "The node " + without +
+			" has no vote: it is new, or its data was damaged, and takes over what the others have. It gets its vote by itself."
 	case voters == 1:
 		return "There is one node. When it is gone, nothing can be agreed until it is back; work goes on and is kept. Three nodes survive the loss of one."
 	case voters == 2:
@@ -308,7 +311,10 @@ func (s Admin) checkIsNode(device record.DeviceID) error {
 	}
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
-		err = fault.New(fault.NotFound, "program.Remove", "The cluster has no node with this id. The column ID of holdfast members shows those of the nodes.")
+		err = fault.New(
+			fault.NotFound, "program.Remove",
+			"The cluster has no node with this id. The column ID of holdfast members shows those of the nodes.",
+		)
 	}
 	return err
 }

@@ -62,7 +62,9 @@ func (r *roleCachingStore) View(id record.ID) (*record.State, error) {
 // save writes the person's name and roles to the file if they have changed. The caller holds mu.
 func (r *roleCachingStore) save(state *record.State) {
 	bare := *state
-	bare.Fields = map[string]record.Field{identity.FieldTitle: state.Fields[identity.FieldTitle], identity.FieldRoles: state.Fields[identity.FieldRoles]}
+	bare.Fields = map[string]record.Field{
+		identity.FieldTitle: state.Fields[identity.FieldTitle], identity.FieldRoles: state.Fields[identity.FieldRoles],
+	}
 	raw := record.EncodeState(&bare)
 	if bytes.Equal(raw, r.saved) {
 		return

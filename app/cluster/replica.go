@@ -117,7 +117,9 @@ func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 	err := storewatch.Until(ctx, r.Store, func() (bool, error) {
 		outcome, decided := r.Store.Outcome(edit)
 		if decided && (outcome.Result == record.Parked || outcome.Result == record.Poison) {
-			return false, fault.New(fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."))
+			return false, fault.New(
+				fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."),
+			)
 		}
 		return decided, nil
 	})

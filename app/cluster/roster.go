@@ -96,8 +96,8 @@ func (r *Roster) statusOf(device record.DeviceID) enrol.DeviceStatus {
 	return enrol.Revoked
 }
 
-// belongsToInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
-// does a desktop that has recovered the cluster.
+// belongsToInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to,
+// and so does a desktop that has recovered the cluster.
 func (r *Roster) belongsToInactivePerson(device *record.State) bool {
 	if device.Text(identity.FieldRole) == identity.RoleNode {
 		return false
@@ -135,7 +135,8 @@ func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
 	state, err := r.Store.Committed(identity.DeviceRecord(device))
 	if err == nil && state != nil {
 		site := state.Shown(identity.FieldSite).AsText()
-		if space == record.Organisation || state.Shown(identity.FieldRole).AsText() == identity.RoleNode || site != "" && space == record.SiteSpace(site) {
+		if space == record.Organisation || state.Shown(identity.FieldRole).AsText() == identity.RoleNode ||
+			site != "" && space == record.SiteSpace(site) {
 			return true
 		}
 	}

@@ -120,7 +120,10 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 	}
 	s.running.Go(func() { s.runDailyMaintenance(life) })
 	s.running.Go(func() {
-		storewatch.OnEachChange(life, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again", s.purgeErased)
+		storewatch.OnEachChange(
+			life, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again",
+			s.purgeErased,
+		)
 	})
 	s.running.Go(func() {
 		storewatch.OnEachChange(life, s.replica.Store, s.log, "that a device was copied could not be noted yet", s.replica.reportClones)
@@ -189,7 +192,8 @@ func (s *Service) openPort(life context.Context) (*transport.Listener, error) {
 
 func (s *Service) openListener(life context.Context, at transport.Config) (*transport.Listener, error) {
 	return transport.Listen(life, transport.Config{
-		Addresses: at.Addresses, Socket: at.Socket, Protocols: []string{transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Enrolment},
+		Addresses: at.Addresses, Socket: at.Socket,
+		Protocols:   []string{transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Enrolment},
 		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(),
 	})
 }
@@ -314,8 +318,10 @@ func (s *Service) startIssuer(_, life context.Context) error {
 		return err
 	}
 	s.issuer = enrol.NewIssuer(enrol.IssuerConfig{
-		Authority: authority, Ledger: s.ledger, Peers: s.knownPeers, Recovery: s.replica.latestRecoveryStatement, Revoked: s.replica.Roster.isRevoked, Sites: s.replica.SitesOf,
-		ClaimPerson: s.replica.mayClaimPerson, SimilarNames: s.replica.similarNames, OnAdmit: s.replica.admitDevice, Wall: s.wall, Random: s.random, Log: s.log,
+		Authority: authority, Ledger: s.ledger, Peers: s.knownPeers, Recovery: s.replica.latestRecoveryStatement,
+		Revoked: s.replica.Roster.isRevoked, Sites: s.replica.SitesOf,
+		ClaimPerson: s.replica.mayClaimPerson, SimilarNames: s.replica.similarNames, OnAdmit: s.replica.admitDevice, Wall: s.wall,
+		Random: s.random, Log: s.log,
 	})
 	s.running.Go(func() {
 		err := s.issuer.Serve(life, s.listener.Protocol(transport.Enrolment))

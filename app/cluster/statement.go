@@ -35,10 +35,14 @@ type SignedGeneration struct {
 }
 
 // Sign returns the signed statement of a generation that continues from the store's current state.
-func (r *NewGeneration) Sign(ctx context.Context, book *generation.History, abandoned []record.Frontier) (signed SignedGeneration, err error) {
+func (r *NewGeneration) Sign(
+	ctx context.Context, book *generation.History, abandoned []record.Frontier,
+) (signed SignedGeneration, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(r.Folder.Random, salt[:]); err != nil {
-		return signed, fault.Wrap(err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.")
+		return signed, fault.Wrap(
+			err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.",
+		)
 	}
 	statement := generation.Statement{
 		Cluster: r.Cluster, Founder: r.Folder.Device.ID(), Begun: r.Folder.Wall().Unix(), Abandoned: abandoned,
@@ -51,7 +55,9 @@ func (r *NewGeneration) Sign(ctx context.Context, book *generation.History, aban
 			return signed, err
 		}
 		room -= len(tail)
-		statement.Bases = append(statement.Bases, generation.Base{Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail})
+		statement.Bases = append(statement.Bases, generation.Base{
+			Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail,
+		})
 	}
 	if statement.Former, signed.LeftBehind, err = r.otherNodes(ctx); err != nil {
 		return signed, err
@@ -96,7 +102,8 @@ const chainReadBytes = 1 << 20
 func (r *NewGeneration) otherNodes(ctx context.Context) (others []record.DeviceID, active int, err error) {
 	err = r.Store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
-		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && device != r.Folder.Device.ID() {
+		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode &&
+			device != r.Folder.Device.ID() {
 			others = append(others, device)
 			if len(state.Shown(identity.FieldRevoked)) == 0 { // revoked nodes take no part anyway
 				active++

@@ -20,7 +20,8 @@ import (
 func (s *Service) startSyncer(ctx, life context.Context) error {
 	config := syncer.Config{
 		Store: s.replica.Store, Credentials: s.replica.Trust, Dialer: s.dialer, Listener: s.listener.Protocol(transport.Session),
-		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall, Log: s.log,
+		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall,
+		Log: s.log,
 	}
 	config.Version = s.config.Version
 	met := make(chan struct{}, 1)
@@ -145,7 +146,8 @@ func (s *Service) Status() api.SyncStatus {
 	}
 	if behind := s.replica.clock.lag(); behind > 0 {
 		view.Clock = api.ClockStatus{Suspicious: true, Sentence: fmt.Sprintf(
-			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.", behind.Round(time.Minute),
+			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.",
+			behind.Round(time.Minute),
 		)}
 	}
 	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
@@ -161,7 +163,9 @@ func (s *Service) Status() api.SyncStatus {
 		view.Since = &status.Since
 	}
 	if a := status.Import; a != nil {
-		view.InitialSync = &api.InitialSyncProgress{Records: int(a.Records), Of: int(a.Total), PerSecond: int(a.PerSecond), SecondsLeft: int(a.Left.Seconds())}
+		view.InitialSync = &api.InitialSyncProgress{
+			Records: int(a.Records), Of: int(a.Total), PerSecond: int(a.PerSecond), SecondsLeft: int(a.Left.Seconds()),
+		}
 	}
 	for i := range status.Peers {
 		view.Peers = append(view.Peers, s.peerView(&status.Peers[i]))
@@ -176,16 +180,16 @@ func (s *Service) notices(status *syncer.Status) []api.Check {
 		s.log.Warn("what happened to the configuration's folder cannot be told", "error", err)
 	}
 	return slices.Concat(
-		s.haltChecks(), s.historyChecks(status), s.incompleteDataChecks(), s.recoveredCommitChecks(), s.replica.renumberedChecks(context.Background()), s.replica.rollbackChecks(),
-		configuration, s.replica.repairedFileChecks(),
+		s.haltChecks(), s.historyChecks(status), s.incompleteDataChecks(), s.recoveredCommitChecks(),
+		s.replica.renumberedChecks(context.Background()), s.replica.rollbackChecks(), configuration, s.replica.repairedFileChecks(),
 	)
 }
 
 func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 	known, _ := s.replica.Tables.Row(record.ID(p.Device)) // its certificate may have an older name
 	view := api.Peer{
-		Device: p.Device.String(), Name: cmp.Or(known.Title, p.Name), Role: string(p.Role), Address: p.Address, Person: s.replica.PersonRef(p.Person),
-		Connected: p.Connected, Covered: p.Covered,
+		Device: p.Device.String(), Name: cmp.Or(known.Title, p.Name), Role: string(p.Role), Address: p.Address,
+		Person: s.replica.PersonRef(p.Person), Connected: p.Connected, Covered: p.Covered,
 	}
 	if !p.LastExchange.IsZero() {
 		view.LastExchange = &p.LastExchange
@@ -221,7 +225,8 @@ func statusMessage(status *syncer.Status, zone *time.Location) string {
 	case syncer.Offline:
 		return "Cut off since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when a peer is back."
 	case syncer.Paused:
-		return "Working offline since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when you go online again."
+		return "Working offline since " + clockTime(status.Since, zone) +
+			" — everything you do is kept and shared when you go online again."
 	}
 	return "Up to date."
 }

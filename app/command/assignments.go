@@ -45,7 +45,9 @@ func (e *environment) newCommand() *cobra.Command {
 					return err
 				}
 				var made api.RecordView
-				if err := to.call(c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &made); err != nil {
+				if err := to.call(
+					c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &made,
+				); err != nil {
 					return withRequiredFieldsHint(err, kind, fields)
 				}
 				if err := applyLinkEdits(c.Context(), to, made.ID, links); err != nil {
@@ -59,7 +61,8 @@ func (e *environment) newCommand() *cobra.Command {
 
 func (e *environment) changeCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "change NUMBER FIELD=VALUE…", Short: "Change a record: its fields, its state, or what its lists hold", Args: atLeastOneArg("a record's number"),
+		Use: "change NUMBER FIELD=VALUE…", Short: "Change a record: its fields, its state, or what its lists hold",
+		Args: atLeastOneArg("a record's number"),
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -208,7 +211,9 @@ func parseInitialFields(ctx context.Context, to *client, kind *api.KindDetail, t
 
 // buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
 // requires.
-func buildOperations(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) ([]api.MutationRequest, error) {
+func buildOperations(
+	ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string,
+) ([]api.MutationRequest, error) {
 	var operations []api.MutationRequest
 	var step *api.MutationRequest
 	for _, one := range typed {
@@ -289,7 +294,9 @@ func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) er
 			ways = append(ways, next.To+" ("+next.Label+")")
 		}
 	}
-	return fault.Newf(fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To, strings.Join(ways, ", "))
+	return fault.Newf(
+		fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To, strings.Join(ways, ", "),
+	)
 }
 
 // withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
@@ -304,7 +311,9 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.
 			continue
 		}
 		for _, asked := range found.Next[at].Required {
-			filled := slices.ContainsFunc(found.Fields, func(f api.FieldView) bool { return f.Name == asked.Name && f.Value != nil && f.Value != "" })
+			filled := slices.ContainsFunc(found.Fields, func(f api.FieldView) bool {
+				return f.Name == asked.Name && f.Value != nil && f.Value != ""
+			})
 			if change.With[asked.Name] == nil && !filled {
 				typed = append(typed, asked.Name+"="+exampleValues(asked.Choices))
 			}
@@ -402,7 +411,9 @@ func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word stri
 	case record.TypeMoney:
 		cents, ok := parseAmount(word, supportedLanguage(systemLocale()))
 		if !ok {
-			return nil, fault.Newf(fault.Invalid, op, "%s takes an amount without thousands separators, such as 1249.50, not %q.", field.Label, word)
+			return nil, fault.Newf(
+				fault.Invalid, op, "%s takes an amount without thousands separators, such as 1249.50, not %q.", field.Label, word,
+			)
 		}
 		return cents, nil
 	case record.TypeFlag:
@@ -432,7 +443,9 @@ func unknownReferenceError(field *api.FieldMeta, word string) error {
 	if field.Name == trait.FieldCaller {
 		more = fmt.Sprintf(", or note the name alone with %s=%q", trait.FieldCallerName, word)
 	}
-	sentence := fmt.Sprintf("%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, who, word, field.Target, word, more)
+	sentence := fmt.Sprintf(
+		"%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, who, word, field.Target, word, more,
+	)
 	return fault.New(fault.NotFound, "command.value", sentence)
 }
 
@@ -461,7 +474,9 @@ func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, 
 			return at.Format(time.RFC3339), nil
 		}
 	}
-	return nil, fault.Newf(fault.Invalid, "command.value", "%s takes a date such as 2026-03-10 or 2026-03-10 14:00, not %q.", field.Label, word)
+	return nil, fault.Newf(
+		fault.Invalid, "command.value", "%s takes a date such as 2026-03-10 or 2026-03-10 14:00, not %q.", field.Label, word,
+	)
 }
 
 // parseChoice returns the key of the choice with a key or label. Fields without fixed choices accept any text.
@@ -476,7 +491,9 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 	if len(words) == 0 || field.Type != string(record.TypeChoice) {
 		return word, nil
 	}
-	return nil, fault.Newf(fault.Invalid, "command.value", "%s does not take %q. It takes: %s.", field.Label, word, strings.Join(words, ", "))
+	return nil, fault.Newf(
+		fault.Invalid, "command.value", "%s does not take %q. It takes: %s.", field.Label, word, strings.Join(words, ", "),
+	)
 }
 
 // resolveRecordID finds exactly one record by id, by current or former number, with or without leading zeros, or by its full title.
@@ -507,7 +524,9 @@ func resolveRecordID(ctx context.Context, to *client, word, kind string) (string
 		}
 		names = append(names, name)
 	}
-	return "", fault.Newf(fault.Conflict, "command.find", "%q may mean several: %s. Give the whole number, title or id.", word, strings.Join(names, "; "))
+	return "", fault.Newf(
+		fault.Conflict, "command.find", "%q may mean several: %s. Give the whole number, title or id.", word, strings.Join(names, "; "),
+	)
 }
 
 func displayNumber(hit api.SearchHit) string {
@@ -531,7 +550,8 @@ func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 	for _, means := range []func(api.SearchHit) bool{
 		func(hit api.SearchHit) bool { return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word) },
 		former(strings.EqualFold),
-		func(hit api.SearchHit) bool { return ticket.IsTicket(hit.Kind) && own(matchesShortNumber)(hit) }, // a bare number usually means a ticket
+		// a bare number usually means a ticket
+		func(hit api.SearchHit) bool { return ticket.IsTicket(hit.Kind) && own(matchesShortNumber)(hit) },
 		own(matchesShortNumber),
 		former(matchesShortNumber),
 	} {

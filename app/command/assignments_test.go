@@ -23,7 +23,8 @@ func TestRecordIsFoundByShortNumber(t *testing.T) {
 		hit("text", "incident", "INC-LYO-00005", "99 balloons"),
 	}
 	for word, want := range map[string]string{
-		"57": "own", "00057": "own", "INC-57": "own", "KB57": "article", "inc0000057": "former", "10003": "later", "INC10003": "later", "99 balloons": "text", "99": "",
+		"57": "own", "00057": "own", "INC-57": "own", "KB57": "article", "inc0000057": "former", "10003": "later", "INC10003": "later",
+		"99 balloons": "text", "99": "",
 	} {
 		got := ""
 		for _, found := range bestMatches(hits, word) {
@@ -67,12 +68,15 @@ func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
 	step := func(to string) api.MutationRequest {
 		return api.MutationRequest{Op: "transition", Field: "status", To: to}
 	}
-	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).", unreachableStateError(found, step("approved")); fault.SentenceOf(
+	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).",
+		unreachableStateError(found, step("approved")); fault.SentenceOf(
 		err,
 	) != want {
 		t.Errorf("it says %v, want %q", err, want)
 	}
-	missing := withTransitionFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.MutationRequest{step("in_progress")})
+	missing := withTransitionFieldsHint(
+		fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.MutationRequest{step("in_progress")},
+	)
 	if want := "resolution_code=solved|explained"; !strings.Contains(fault.SentenceOf(missing), want) {
 		t.Errorf("it asks for %q, want %q", fault.SentenceOf(missing), want)
 	}
@@ -129,7 +133,8 @@ func TestLinkTypeIsParsedOrDefaulted(t *testing.T) {
 func TestStructuredValueIsFormatted(t *testing.T) {
 	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC).UTC().Format(time.RFC3339)
 	value := map[string]any{"system": "glpi", "number": "3421", "made_sla": true, "steps": float64(12_000_000), "opened": opened}
-	if got, want := formatValue(value, time.UTC), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
+	if got, want := formatValue(value, time.UTC),
+		"made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
 		t.Errorf("it reads %q, want %q", got, want)
 	}
 }

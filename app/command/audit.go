@@ -19,13 +19,15 @@ func (e *environment) auditCommand() *cobra.Command {
 	}
 	c.AddCommand(
 		&cobra.Command{
-			Use: "export FILE", Short: "Write the agreed history with every hash and signature; - is standard output", Args: oneArg("a file"),
+			Use: "export FILE", Short: "Write the agreed history with every hash and signature; - is standard output",
+			Args: oneArg("a file"),
 			RunE: func(c *cobra.Command, args []string) error {
 				return e.withClient(c.Context(), func(to *client) error { return e.saveResponse(c.Context(), to, "/audits", args[0]) })
 			},
 		},
 		&cobra.Command{
-			Use: "verify FILE", Short: "Check every hash and signature of an exported history or an audit pack; needs no data folder", Args: oneArg("a file"),
+			Use: "verify FILE", Short: "Check every hash and signature of an exported history or an audit pack; needs no data folder",
+			Args: oneArg("a file"),
 			RunE: func(_ *cobra.Command, args []string) error { return e.verifyAuditFile(args[0]) },
 		})
 	return c

@@ -40,7 +40,9 @@ func (e *environment) backupCommand() *cobra.Command {
 					)
 					if made.DamagedFiles > 0 {
 						damaged := pluralise(made.DamagedFiles, "damaged attachment", "damaged attachments")
-						fmt.Fprintf(w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged)
+						fmt.Fprintf(
+							w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged,
+						)
 					}
 				})
 			})
@@ -72,7 +74,10 @@ func (e *environment) restoreCommand() *cobra.Command {
 			return e.print(done, func(w io.Writer) {
 				printRecovered(w, &done)
 				fmt.Fprintln(w, "Whoever works on this device does so in the name of the person who made the backup.")
-				fmt.Fprintln(w, "Numbers that were given after the backup are given again; a ticket that another device still brings gets a new one.")
+				fmt.Fprintln(
+					w,
+					"Numbers that were given after the backup are given again; a ticket that another device still brings gets a new one.",
+				)
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
@@ -80,6 +85,8 @@ func (e *environment) restoreCommand() *cobra.Command {
 	encryptFlag(c, &encrypt)
 	deviceFlag(c, &device)
 	anywayFlag(c, &anyway)
-	c.Flags().StringVar(&key, "recovery-key", "", "the recovery key of the time of the backup, or the file that holds it; also "+recoveryKeyVariable)
+	c.Flags().StringVar(
+		&key, "recovery-key", "", "the recovery key of the time of the backup, or the file that holds it; also "+recoveryKeyVariable,
+	)
 	return c
 }

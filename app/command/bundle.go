@@ -60,10 +60,16 @@ func (e *environment) bundleExportCommand() *cobra.Command {
 			return e.withClient(c.Context(), func(to *client) error { return e.exportBundle(c.Context(), to, args[0], flags) })
 		},
 	}
-	c.Flags().StringVar(&flags.device, "for", "", "the name or id of the device that it is made for: it begins where that device was last known to be")
-	c.Flags().StringVar(&flags.request.Commits, "commits", "lacking", "agreed changes: those that readers are not known to hold (lacking), all, or none")
+	c.Flags().StringVar(
+		&flags.device, "for", "", "the name or id of the device that it is made for: it begins where that device was last known to be",
+	)
+	c.Flags().StringVar(
+		&flags.request.Commits, "commits", "lacking", "agreed changes: those that readers are not known to hold (lacking), all, or none",
+	)
 	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, "leave attached files out")
-	c.Flags().StringVar(&flags.partSize, "part-size", "", "write parts of at most this size, such as 32MB; one file of any size when left out")
+	c.Flags().StringVar(
+		&flags.partSize, "part-size", "", "write parts of at most this size, such as 32MB; one file of any size when left out",
+	)
 	return c
 }
 
@@ -75,7 +81,10 @@ func parseBytes(text string) (int64, error) {
 	units := []struct {
 		name  string
 		bytes int64
-	}{{"kib", 1 << 10}, {"mib", 1 << 20}, {"gib", 1 << 30}, {"kb", 1e3}, {"mb", 1e6}, {"gb", 1e9}, {"k", 1e3}, {"m", 1e6}, {"g", 1e9}, {"b", 1}, {"", 1}}
+	}{
+		{"kib", 1 << 10}, {"mib", 1 << 20}, {"gib", 1 << 30}, {"kb", 1e3}, {"mb", 1e6}, {"gb", 1e9}, {"k", 1e3}, {"m", 1e6}, {"g", 1e9},
+		{"b", 1}, {"", 1},
+	}
 	lower := strings.ToLower(strings.TrimSpace(text))
 	for _, unit := range units {
 		digits, is := strings.CutSuffix(lower, unit.name)
@@ -160,7 +169,9 @@ func (e *environment) waitForBundleJob(ctx context.Context, to *client, id strin
 		case "failed":
 			return j, fault.New(fault.Code(j.Problem.Code), j.Problem.Op, j.Problem.Detail)
 		case "cancelled":
-			return j, fault.New(fault.Unavailable, "command.bundle", "The bundle was cancelled. What was read so far stays; nothing else was changed.")
+			return j, fault.New(
+				fault.Unavailable, "command.bundle", "The bundle was cancelled. What was read so far stays; nothing else was changed.",
+			)
 		}
 		select {
 		case <-ctx.Done():
@@ -238,7 +249,10 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 				return e.print(waiting, func(w io.Writer) {
 					for i := range waiting.Bundles {
 						info := &waiting.Bundles[i]
-						fmt.Fprintf(w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.FormatPartNumbers(info.Missing), info.Parts)
+						fmt.Fprintf(
+							w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.FormatPartNumbers(info.Missing),
+							info.Parts,
+						)
 					}
 					if len(waiting.Bundles) == 0 {
 						fmt.Fprintln(w, "No bundle waits for parts.")

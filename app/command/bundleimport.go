@@ -32,14 +32,18 @@ func expandPartFiles(args []string) ([]string, error) {
 		if err == nil {
 			inside, err := filepath.Glob(filepath.Join(escapeGlob(arg), "*"+bundleExtension+"*"))
 			if err != nil || len(inside) == 0 {
-				return nil, fault.Newf(fault.NotFound, "command.bundle", "No bundle is in the folder %s. Name the file itself if it is called otherwise.", arg)
+				return nil, fault.Newf(
+					fault.NotFound, "command.bundle", "No bundle is in the folder %s. Name the file itself if it is called otherwise.", arg,
+				)
 			}
 			files = append(files, inside...)
 			continue
 		}
 		parts, err := filepath.Glob(escapeGlob(arg) + ".[0-9]*[0-9][0-9]")
 		if err != nil || len(parts) == 0 {
-			return nil, fault.Newf(fault.NotFound, "command.bundle", "There is no file %s, and there are no parts %s.001 and so on.", arg, arg)
+			return nil, fault.Newf(
+				fault.NotFound, "command.bundle", "There is no file %s, and there are no parts %s.001 and so on.", arg, arg,
+			)
 		}
 		files = append(files, parts...)
 	}
@@ -124,7 +128,9 @@ func uploadBundleFile(ctx context.Context, to *client, path string) (string, err
 			return announced.ID, nil
 		}
 		if err != nil {
-			return "", fault.Wrap(err, fault.Unavailable, "command.bundle", "The file "+path+" cannot be read to its end. Is the stick still there?")
+			return "", fault.Wrap(
+				err, fault.Unavailable, "command.bundle", "The file "+path+" cannot be read to its end. Is the stick still there?",
+			)
 		}
 	}
 }
@@ -281,7 +287,10 @@ func printInspection(w io.Writer, info *api.BundleInfo) {
 
 func printMissingParts(w io.Writer, info *api.BundleInfo) {
 	if len(info.Missing) > 0 {
-		fmt.Fprintf(w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1], bundle.FormatPartNumbers(info.Missing))
+		fmt.Fprintf(
+			w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1],
+			bundle.FormatPartNumbers(info.Missing),
+		)
 		if waits := slices.Clone(info.Here); len(waits) > 0 {
 			fmt.Fprintf(w, " Here: %s.", bundle.FormatPartNumbers(waits))
 		}

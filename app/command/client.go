@@ -60,10 +60,13 @@ func (e *environment) noSiteError() error {
 
 // hasSite reports whether a data folder holds a site, or once did.
 func hasSite(folder string) bool {
-	return slices.ContainsFunc([]string{filepath.Join("device", "membership.json"), "wiped.json", "restore-unfinished", "rejoin.json"}, func(marker string) bool {
-		_, err := os.Stat(filepath.Join(folder, marker))
-		return !errors.Is(err, fs.ErrNotExist)
-	})
+	return slices.ContainsFunc(
+		[]string{filepath.Join("device", "membership.json"), "wiped.json", "restore-unfinished", "rejoin.json"},
+		func(marker string) bool {
+			_, err := os.Stat(filepath.Join(folder, marker))
+			return !errors.Is(err, fs.ErrNotExist)
+		},
+	)
 }
 
 // awaitCommit waits until the Raft cluster has decided the command's edits, so that the next command sees them committed and numbered.
@@ -156,7 +159,9 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	var problem api.Failure
 	err = json.NewDecoder(response.Body).Decode(&problem)
 	if err != nil && response.StatusCode == http.StatusNotFound {
-		return nil, fault.Wrap(err, fault.Unavailable, "command.call", "An older version of Holdfast still runs on this folder. Quit it and start it again.")
+		return nil, fault.Wrap(
+			err, fault.Unavailable, "command.call", "An older version of Holdfast still runs on this folder. Quit it and start it again.",
+		)
 	}
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Internal, "command.call", "Holdfast gave an answer that could not be read.")

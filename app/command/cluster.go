@@ -48,7 +48,10 @@ func (e *environment) inviteCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&request.Role, "role", "desktop", "desktop or node")
 	c.Flags().StringVar(&request.Site, "site", "", "the code of the device's site; this device's own when left out")
-	c.Flags().StringVar(&request.Person, "person", "", "the person who will work on it, by name or id; left out: somebody new, who says the name on joining")
+	c.Flags().StringVar(
+		&request.Person, "person", "",
+		"the person who will work on it, by name or id; left out: somebody new, who says the name on joining",
+	)
 	c.Flags().IntVar(&request.Hours, "hours", 24, "how long it can be used")
 	return c
 }
@@ -134,7 +137,10 @@ func printMembers(w io.Writer, members api.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tADDRESS\tVOTE\tLEADER\tREACHED")
 	for _, m := range members.Members {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.ObservedOnly), reachedCell(&m, members.ObservedOnly))
+		fmt.Fprintf(
+			table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.ObservedOnly),
+			reachedCell(&m, members.ObservedOnly),
+		)
 	}
 	// Flushing only fails if the terminal does.
 	_ = table.Flush()
@@ -280,7 +286,11 @@ func (e *environment) openapiCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "openapi", Short: "Print the description of the API", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			to := &client{http: &http.Client{Transport: inProcessTransport{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})}}}
+			to := &client{
+				http: &http.Client{
+					Transport: inProcessTransport{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})},
+				},
+			}
 			var description json.RawMessage
 			if err := to.call(c.Context(), http.MethodGet, "/openapi.json", nil, &description); err != nil {
 				return err

@@ -66,7 +66,9 @@ func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 			for _, c := range known {
 				names = append(names, c.name)
 			}
-			return nil, fault.Newf(fault.Invalid, "command.list", "%s has no field called %q. There are: %s.", kind.Label, word, strings.Join(names, ", "))
+			return nil, fault.Newf(
+				fault.Invalid, "command.list", "%s has no field called %q. There are: %s.", kind.Label, word, strings.Join(names, ", "),
+			)
 		}
 		columns = append(columns, *found)
 	}

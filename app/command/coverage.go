@@ -16,7 +16,8 @@ import (
 
 func (e *environment) coverageCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each", Args: oneArg("a framework: itil, cobit or iso27001"),
+		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each",
+		Args: oneArg("a framework: itil, cobit or iso27001"),
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(to *client) error {
 				var coverage governanceapi.FrameworkCoverage
@@ -40,7 +41,10 @@ func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
 		if entry.Proof != nil {
 			serving = append(serving, entry.Proof.Label+": "+entry.Proof.Text)
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title, cmp.Or(strings.Join(serving, "; "), "no control yet"))
+		fmt.Fprintf(
+			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title,
+			cmp.Or(strings.Join(serving, "; "), "no control yet"),
+		)
 	}
 	var counts []string
 	for _, tier := range coverage.Tiers {

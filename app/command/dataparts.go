@@ -16,9 +16,10 @@ import (
 // also hold their own files. The last two are deleted last: the store holds the lock, and the device folder identifies a data folder
 // whose removal was interrupted.
 var dataParts = []string{
-	"backup-trial", "bundles", "configuration.git", "configuration.kept", "control.sock", "drafts", "emergency-pack.json", "ended.txt", "ending", "figures",
-	"import-mappings.json", "incoming", "lists", "logs", "raft", "rejoin.json", "release", "restore-unfinished", "search", "settings.json", "upgrade",
-	"wiped.json", "store", "device",
+	"backup-trial", "bundles", "configuration.git", "configuration.kept", "control.sock", "drafts", "emergency-pack.json", "ended.txt",
+	"ending", "figures",
+	"import-mappings.json", "incoming", "lists", "logs", "raft", "rejoin.json", "release", "restore-unfinished", "search", "settings.json",
+	"upgrade", "wiped.json", "store", "device",
 }
 
 // setAsidePattern matches the timestamped folders that a recovery, a rejoin or a rollback has set aside.
@@ -84,7 +85,9 @@ var webViewEntryPattern = regexp.MustCompile(`^(WebKitCache|CacheStorage|applica
 
 func hasOnlyWebViewEntries(folder string) bool {
 	entries, err := os.ReadDir(folder)
-	return err == nil && !slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return !webViewEntryPattern.MatchString(entry.Name()) })
+	return err == nil && !slices.ContainsFunc(entries, func(entry fs.DirEntry) bool {
+		return !webViewEntryPattern.MatchString(entry.Name())
+	})
 }
 
 func isPlainFolder(path string) bool {

@@ -25,7 +25,8 @@ func (e *environment) devicesCommand() *cobra.Command {
 	var revocation api.RevokeDeviceRequest
 	var sites []string
 	c := &cobra.Command{
-		Use: "devices", Short: "Show the devices of the cluster, name one, say for which sites it is, shut one out, or let it in again", Args: noArgs,
+		Use: "devices", Short: "Show the devices of the cluster, name one, say for which sites it is, shut one out, or let it in again",
+		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if revoke != "" && revocation.Why == "" {
 				return usageError{errors.New("--shut-out needs --why, so that others understand it later")}
@@ -35,7 +36,9 @@ func (e *environment) devicesCommand() *cobra.Command {
 			}
 			if (change == "") != (name == "" && len(sites) == 0) || change != "" && revoke != "" {
 				return usageError{
-					errors.New("--device goes with --name, or with --sites: the site where the device stands, then those whose data it receives as well"),
+					errors.New(
+						"--device goes with --name, or with --sites: the site where the device stands, then those whose data it receives as well",
+					),
 				}
 			}
 			if name != "" && len(sites) > 0 {
@@ -56,10 +59,12 @@ func (e *environment) devicesCommand() *cobra.Command {
 				}
 				method, path, body := http.MethodGet, "/sync/devices", any(nil)
 				if name != "" {
-					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name", api.RenameDeviceRequest{Name: name}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name",
+						api.RenameDeviceRequest{Name: name}
 				}
 				if len(sites) > 0 {
-					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites", api.DeviceSitesRequest{Site: sites[0], Sites: sites[1:]}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites",
+						api.DeviceSitesRequest{Site: sites[0], Sites: sites[1:]}
 				}
 				if revoke != "" {
 					method, path, body = http.MethodPost, "/sync/devices/"+url.PathEscape(revoke)+"/shut-out", revocation
@@ -80,11 +85,15 @@ func (e *environment) devicesCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&revoke, "shut-out", "", "the name or id of a device to shut out of the cluster")
-	c.Flags().StringVar(&reinstate, "let-in", "", "the name or id of a device that was shut out and takes part again, as one that was mislaid")
+	c.Flags().StringVar(
+		&reinstate, "let-in", "", "the name or id of a device that was shut out and takes part again, as one that was mislaid",
+	)
 	c.Flags().StringVar(&change, "device", "", "the name or id of a device to change with --name or --sites")
 	c.Flags().StringVar(&name, "name", "", "what the device is called from now on")
 	c.Flags().StringSliceVar(&sites, "sites", nil, "the codes of the sites that the device is for, the one where it stands first")
-	c.Flags().StringVar(&revocation.As, "as", "left", "left: its changes that are not agreed yet go to review; compromised: they are kept apart")
+	c.Flags().StringVar(
+		&revocation.As, "as", "left", "left: its changes that are not agreed yet go to review; compromised: they are kept apart",
+	)
 	c.Flags().StringVar(&revocation.Why, "why", "", "why it is shut out")
 	c.Flags().BoolVar(&revocation.Wipe, "wipe", false, "remove its data the next time it reaches a node")
 	return c
@@ -169,5 +178,7 @@ func (c *client) deviceID(ctx context.Context, named string, revoked bool) (stri
 	case len(preferred) == 1 || len(found) == 1:
 		return found[0], nil
 	}
-	return "", fault.Newf(fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", named)
+	return "", fault.Newf(
+		fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", named,
+	)
 }

@@ -12,13 +12,16 @@ import (
 
 func (e *environment) diagnosticsCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "diagnostics", Short: "Print how this device is doing without personal data, to read and then send to whoever helps", Args: noArgs,
+		Use: "diagnostics", Short: "Print how this device is doing without personal data, to read and then send to whoever helps",
+		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !hasSite(e.data) {
 				return e.noSiteError()
 			}
 			var found api.Diagnostics
-			err := e.withClient(c.Context(), func(to *client) error { return to.call(c.Context(), http.MethodGet, "/diagnostics", nil, &found) })
+			err := e.withClient(c.Context(), func(to *client) error {
+				return to.call(c.Context(), http.MethodGet, "/diagnostics", nil, &found)
+			})
 			if err != nil { // diagnostics matter most when the folder cannot be opened
 				found = api.Diagnose(e.Version, e.data, nil, err)
 			}

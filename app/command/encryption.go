@@ -23,10 +23,13 @@ const (
 
 // recoveryCodeOnlyNotice warns that a folder that was opened with its recovery code will need the code again.
 const recoveryCodeOnlyNotice = "This computer has no keyring that Holdfast can use, so the data folder needs its recovery code at the next start, too. " +
-	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + passphraseAgainVariable + " beside the code."
+	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + passphraseAgainVariable +
+	" beside the code."
 
 func (e *environment) keys() datafolder.Keys {
-	keys := datafolder.Keys{Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(passphraseAgainVariable), Recovery: e.recovery}
+	keys := datafolder.Keys{
+		Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(passphraseAgainVariable), Recovery: e.recovery,
+	}
 	if keys.Recovery == "" {
 		keys.Recovery = os.Getenv(recoveryVariable)
 	}
@@ -34,7 +37,9 @@ func (e *environment) keys() datafolder.Keys {
 }
 
 func encryptFlag(c *cobra.Command, encrypt *bool) {
-	c.Flags().BoolVar(encrypt, "encrypt", false, "encrypt the data folder, with this computer's keyring or with the passphrase in "+passphraseVariable)
+	c.Flags().BoolVar(
+		encrypt, "encrypt", false, "encrypt the data folder, with this computer's keyring or with the passphrase in "+passphraseVariable,
+	)
 }
 
 // printRecoveryCode prints a recovery code with instructions, unless it is empty.
@@ -43,7 +48,8 @@ func printRecoveryCode(w io.Writer, code string) {
 		return
 	}
 	fmt.Fprintf(w, "The data folder is encrypted. Its recovery code is\n\n    %s\n\n"+
-		"Write it down and keep it away from this computer: it is not shown again, and nothing else opens the folder when keyring or passphrase are lost.\n", code)
+		"Write it down and keep it away from this computer: it is not shown again, and nothing else opens the folder when keyring or passphrase are lost.\n",
+		code)
 }
 
 func (e *environment) recoveryCommand() *cobra.Command {
@@ -59,11 +65,14 @@ func (e *environment) recoveryCommand() *cobra.Command {
 				return fault.New(
 					fault.NotFound,
 					"command.recovery",
-					"The data folder "+e.data+" is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.",
+					"The data folder "+e.data+
+						" is not encrypted and needs no recovery code. To encrypt data, start in a new folder with --encrypt.",
 				)
 			}
 			keys := e.keys()
-			code, err := vault.ReplaceRecoveryCode(e.data, vault.Credentials{Keyring: keys.Keyring, Passphrase: keys.Passphrase, Recovery: keys.Recovery}, rand.Reader)
+			code, err := vault.ReplaceRecoveryCode(
+				e.data, vault.Credentials{Keyring: keys.Keyring, Passphrase: keys.Passphrase, Recovery: keys.Recovery}, rand.Reader,
+			)
 			if err != nil {
 				return err
 			}

@@ -25,15 +25,22 @@ var gatewayEndpoints = []struct {
 	serve         func(*program.Program) http.Handler
 }{
 	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
-	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler { return gateway.ChangeCalendar(p.Handler()) }},
+	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler {
+		return gateway.ChangeCalendar(p.Handler())
+	}},
 	{"on-call.ics", "Calendars subscribe to who is on call at", func(p *program.Program) http.Handler {
 		return gateway.Calendar(p.Handler(), peopleapi.OnCallCalendarPath)
 	}},
 }
 
 func (g *gatewayFlags) addTo(c *cobra.Command) {
-	c.Flags().StringVar(&g.address, "gateway", "", "host:port at which other programs, such as GLPI's agent, reach this device; their addresses are printed")
-	c.Flags().StringVar(&g.certificate, "gateway-certificate", "", "a PEM file with certificate and key, with which the gateway speaks HTTPS")
+	c.Flags().StringVar(
+		&g.address, "gateway", "",
+		"host:port at which other programs, such as GLPI's agent, reach this device; their addresses are printed",
+	)
+	c.Flags().StringVar(
+		&g.certificate, "gateway-certificate", "", "a PEM file with certificate and key, with which the gateway speaks HTTPS",
+	)
 	c.Flags().StringVar(&g.inventories, "inventories", "", "a folder from which inventories of GLPI's agent are taken in by themselves")
 }
 

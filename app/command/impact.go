@@ -21,7 +21,8 @@ func (e *environment) impactCommand() *cobra.Command {
 	var needs bool
 	var depth int
 	c := &cobra.Command{
-		Use: "impact NUMBER", Short: "What breaks if an asset or a service fails, or what it needs", Args: oneArg("a record's number, or its name"),
+		Use: "impact NUMBER", Short: "What breaks if an asset or a service fails, or what it needs",
+		Args:    oneArg("a record's number, or its name"),
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(to *client) error {

@@ -39,11 +39,20 @@ func (e *environment) importCommand() *cobra.Command {
 		},
 	}
 	c.Flags().
-		StringVar(&flags.as, "as", api.ImportAuto, "what FILE is, where it is not what it looks like: jsonl (an export of Holdfast), csv (a table or workbook, one record a line) or servicenow-log (a log of incidents with their steps)")
-	c.Flags().StringVar(&flags.kind, "kind", "", "what each line of a table becomes, where the headings do not tell: incident, problem, service, person…")
+		StringVar(
+			&flags.as, "as", api.ImportAuto,
+			"what FILE is, where it is not what it looks like: jsonl (an export of Holdfast), csv (a table or workbook, one record a line) or servicenow-log (a log of incidents with their steps)",
+		)
+	c.Flags().StringVar(
+		&flags.kind, "kind", "", "what each line of a table becomes, where the headings do not tell: incident, problem, service, person…",
+	)
 	c.Flags().StringVar(&flags.mapping, "mapping", "", "a mapping file; left out, Holdfast proposes one and uses it")
-	c.Flags().StringToStringVar(&flags.answers, "answer", nil, "an answer to a question that the dry run asks, such as dates=day-first or zone=Europe/Berlin")
-	c.Flags().StringToStringVar(&flags.columns, "column", nil, "what a column goes into, such as 'Ticket subject=title'; 'Colour=' leaves it out")
+	c.Flags().StringToStringVar(
+		&flags.answers, "answer", nil, "an answer to a question that the dry run asks, such as dates=day-first or zone=Europe/Berlin",
+	)
+	c.Flags().StringToStringVar(
+		&flags.columns, "column", nil, "what a column goes into, such as 'Ticket subject=title'; 'Colour=' leaves it out",
+	)
 	c.Flags().StringToStringVar(&flags.words, "word", nil, "what a word of the file stands for in a field, such as status:parked=on_hold")
 	c.Flags().BoolVar(&flags.dryRun, "dry-run", false, "say what would be done, and do nothing")
 	return c
@@ -109,7 +118,9 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 	for fieldAndWord, key := range typed {
 		field, word, found := strings.Cut(fieldAndWord, ":")
 		if !found {
-			return nil, usageError{fmt.Errorf("--word takes field:word=key, such as status:parked=on_hold, and not %s=%s", fieldAndWord, key)}
+			return nil, usageError{
+				fmt.Errorf("--word takes field:word=key, such as status:parked=on_hold, and not %s=%s", fieldAndWord, key),
+			}
 		}
 		if words[field] == nil {
 			words[field] = map[string]string{}
@@ -190,7 +201,10 @@ func waitForImport(ctx context.Context, to *client, id, state string, line *prog
 		case "failed":
 			return x, fault.New(fault.Code(x.Problem.Code), x.Problem.Op, x.Problem.Detail)
 		case "cancelled":
-			return x, fault.New(fault.Unavailable, "command.import", "The import was cancelled. What was imported so far stays; running it again completes it.")
+			return x, fault.New(
+				fault.Unavailable, "command.import",
+				"The import was cancelled. What was imported so far stays; running it again completes it.",
+			)
 		}
 		line.show(time.Now(), "%s", describeProgress(&x))
 		select {
@@ -316,7 +330,9 @@ func (e *environment) saveResponse(ctx context.Context, to *client, operation, p
 				"The disk that holds "+path+" is full, so the file is not whole. Free some space, or choose another place, and try again.",
 			)
 		}
-		return fault.Wrap(err, fault.Unavailable, op, "The file is not whole: it cannot be written further, or Holdfast stopped. Try again.")
+		return fault.Wrap(
+			err, fault.Unavailable, op, "The file is not whole: it cannot be written further, or Holdfast stopped. Try again.",
+		)
 	}
 	if path != "-" && !e.asJSON {
 		fmt.Fprintf(e.Stdout, "Wrote %s.\n", path)

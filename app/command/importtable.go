@@ -18,7 +18,8 @@ func unansweredQuestionError(table *api.ImportTable) error {
 	for _, question := range table.Questions {
 		if question.Answer == "" && question.About == "kind" {
 			return fault.Newf(fault.Invalid, "command.import",
-				"The headings do not show which kind of record the rows are. Name the kind, for example with --kind %s.", question.Choices[0].Key)
+				"The headings do not show which kind of record the rows are. Name the kind, for example with --kind %s.",
+				question.Choices[0].Key)
 		}
 		if question.Answer == "" {
 			return fault.Newf(
@@ -55,7 +56,9 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 		fmt.Fprintf(w, "  %-28s %-30s %s\n", column.Name, into, strings.Join(column.Samples, " | "))
 	}
 	for _, word := range table.Words {
-		fmt.Fprintf(w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, describeValueMapping(table, &word), word.Count)
+		fmt.Fprintf(
+			w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, describeValueMapping(table, &word), word.Count,
+		)
 	}
 	for _, question := range table.Questions {
 		fmt.Fprintf(w, "Question: %s", question.About)

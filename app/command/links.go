@@ -22,7 +22,9 @@ type linkEdit struct {
 
 // extractLinkEdits separates the link arguments from the others, which it returns unchanged. id is the edited record's, or "" for a new
 // one. Invalid links are reported before anything is changed.
-func extractLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id string, typed []string) (links []linkEdit, rest []string, err error) {
+func extractLinkEdits(
+	ctx context.Context, to *client, kind *api.KindDetail, id string, typed []string,
+) (links []linkEdit, rest []string, err error) {
 	for _, one := range typed {
 		a, err := parseAssignment(kind, one)
 		if err != nil {

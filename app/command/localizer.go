@@ -63,16 +63,20 @@ func (w localizer) fieldLabel(name, label string) string {
 
 // germanWords translates the labels that are not field labels.
 var germanWords = map[string]string{
-	"Opened": "Angelegt", "Changed": "Geändert", "Created": "Angelegt", "Due": "Fällig", "Kind": "Art", "Site": "Standort", "Number": "Nummer",
+	"Opened": "Angelegt", "Changed": "Geändert", "Created": "Angelegt", "Due": "Fällig", "Kind": "Art", "Site": "Standort",
+	"Number":                "Nummer",
 	"May be a duplicate of": "Vielleicht ein Duplikat von",
 	"Times shown in":        "Zeiten in", "by": "von", "next": "weiter", "yes": "ja", "no": "nein", "reply": "Antwort", "note": "Notiz",
 	"Held until": "Wartet bis", "Times reopened": "Wieder geöffnet",
-	"relates to": "hängt zusammen mit", "is caused by": "wird verursacht von", "causes": "verursacht", "is part of": "ist Teil von", "has as a part": "hat als Teil",
-	"is a duplicate of": "ist ein Duplikat von", "is duplicated by": "hat als Duplikat", "follows up": "folgt auf", "is followed up by": "wird fortgeführt von",
-	"is explained in": "wird erklärt in", "explains": "erklärt", "waits for": "wartet auf", "holds up": "hält auf", "covers": "gilt für",
-	"is covered by": "steht unter dem Vertrag", "renews": "löst ab", "is renewed by": "wird abgelöst von", "affects": "betrifft", "is affected by": "ist betroffen von",
-	"runs on": "läuft auf", "hosts": "trägt", "depends on": "hängt ab von", "is needed by": "wird gebraucht von", "is connected to": "ist verbunden mit",
-	"is backed up by": "wird gesichert von", "backs up": "sichert",
+	"relates to": "hängt zusammen mit", "is caused by": "wird verursacht von", "causes": "verursacht", "is part of": "ist Teil von",
+	"has as a part":     "hat als Teil",
+	"is a duplicate of": "ist ein Duplikat von", "is duplicated by": "hat als Duplikat", "follows up": "folgt auf",
+	"is followed up by": "wird fortgeführt von", "is explained in": "wird erklärt in", "explains": "erklärt", "waits for": "wartet auf",
+	"holds up": "hält auf", "covers": "gilt für", "is covered by": "steht unter dem Vertrag", "renews": "löst ab",
+	"is renewed by": "wird abgelöst von", "affects": "betrifft",
+	"is affected by": "ist betroffen von",
+	"runs on":        "läuft auf", "hosts": "trägt", "depends on": "hängt ab von", "is needed by": "wird gebraucht von",
+	"is connected to": "ist verbunden mit", "is backed up by": "wird gesichert von", "backs up": "sichert",
 }
 
 // translate translates one of the program's own labels.

@@ -49,11 +49,15 @@ func (e *environment) listCommand() *cobra.Command {
 			return e.withClient(c.Context(), func(to *client) error { return e.listRecords(c.Context(), to, args[0], flags) })
 		},
 	}
-	c.Flags().StringArrayVar(&flags.filters, "filter", nil, "field:value, such as status:open, assignee:me or team:Network; give it again for more")
+	c.Flags().StringArrayVar(
+		&flags.filters, "filter", nil, "field:value, such as status:open, assignee:me or team:Network; give it again for more",
+	)
 	c.Flags().StringSliceVar(&flags.columns, "columns", nil, "the fields to print, separated by commas")
 	c.Flags().StringVar(&flags.text, "search", "", "only what a search for this finds")
 	c.Flags().StringVar(&flags.sort, "sort", "-changedAt", "the field to sort by, with - before it for descending")
-	c.Flags().IntVar(&flags.limit, "limit", 0, "how many records to print; 0: all. Without it people see the first 50, and --csv and --json have all")
+	c.Flags().IntVar(
+		&flags.limit, "limit", 0, "how many records to print; 0: all. Without it people see the first 50, and --csv and --json have all",
+	)
 	c.Flags().BoolVar(&flags.csv, "csv", false, "print CSV")
 	return c
 }
@@ -145,7 +149,9 @@ func findKind(ctx context.Context, to *client, word string) (*api.KindDetail, er
 		}
 		names = append(names, kind.Name)
 	}
-	return nil, fault.Newf(fault.Invalid, "command.kind", "There is no kind of record called %q. There are: %s.", word, strings.Join(names, ", "))
+	return nil, fault.Newf(
+		fault.Invalid, "command.kind", "There is no kind of record called %q. There are: %s.", word, strings.Join(names, ", "),
+	)
 }
 
 // pluralKindName returns the plural of a kind's name.

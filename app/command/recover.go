@@ -52,7 +52,9 @@ func (e *environment) recoverCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&key, "recovery-key", "", "the cluster's recovery key, or the file that holds it; also "+recoveryKeyVariable)
-	c.Flags().BoolVar(&incomplete, "incomplete", false, "go on although the database of this folder was damaged and may lack what other devices hold")
+	c.Flags().BoolVar(
+		&incomplete, "incomplete", false, "go on although the database of this folder was damaged and may lack what other devices hold",
+	)
 	anywayFlag(c, &anyway)
 	return c
 }
@@ -65,7 +67,8 @@ func (e *environment) rejoinCommand() *cobra.Command {
 	var listen string
 	var advertise []string
 	c := &cobra.Command{
-		Use: "rejoin INVITE", Short: "Let a node that a recovery left behind, or whose data is damaged, join its cluster again", Args: oneArg("an invite for a node"),
+		Use: "rejoin INVITE", Short: "Let a node that a recovery left behind, or whose data is damaged, join its cluster again",
+		Args: oneArg("an invite for a node"),
 		Long: "Let a node that a recovery left behind, or whose data is damaged, join its cluster again.\n\n" +
 			"It waits until a node of the cluster holds everything that only this one had; Ctrl+C before that changes nothing. Then all that it held is set aside inside its data\n" +
 			"folder, and it joins as a new device. Holdfast must not run on the data folder meanwhile. Should it be interrupted, run it again, with a new invite when that one is used up.",
@@ -73,14 +76,23 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			if !hasSite(e.data) {
 				return e.noSiteError()
 			}
-			config := program.Config{Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger()}
-			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(sentence string) { fmt.Fprintln(e.Stderr, sentence) })
+			config := program.Config{
+				Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger(),
+			}
+			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(sentence string) {
+				fmt.Fprintln(e.Stderr, sentence)
+			})
 			if err != nil {
 				return err
 			}
 			return e.print(done, func(w io.Writer) {
-				fmt.Fprintf(w, "This device belongs to %s again, as a new node in generation %s. Start it on this folder now.\n", done.Cluster, done.Generation)
-				fmt.Fprintf(w, "Everything that it held before is in %s; remove that once you are sure that you do not need it.\n", done.Aside)
+				fmt.Fprintf(
+					w, "This device belongs to %s again, as a new node in generation %s. Start it on this folder now.\n", done.Cluster,
+					done.Generation,
+				)
+				fmt.Fprintf(
+					w, "Everything that it held before is in %s; remove that once you are sure that you do not need it.\n", done.Aside,
+				)
 				printRecoveryCode(w, done.Recovery)
 			})
 		},
@@ -97,13 +109,18 @@ func readRecoveryKey(named string) (string, error) {
 	}
 	raw, err := os.ReadFile(named)
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(named, `/\.`) {
-		return "", fault.New(fault.NotFound, "command.recover", "There is no file "+named+" with the recovery key. Correct the name, or give the key itself.")
+		return "", fault.New(
+			fault.NotFound, "command.recover",
+			"There is no file "+named+" with the recovery key. Correct the name, or give the key itself.",
+		)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return named, nil
 	}
 	if err != nil {
-		return "", fault.Wrap(err, diskfile.Code(err), "command.recover", "The file "+named+" could not be read. Give this user the right to read it.")
+		return "", fault.Wrap(
+			err, diskfile.Code(err), "command.recover", "The file "+named+" could not be read. Give this user the right to read it.",
+		)
 	}
 	return strings.TrimSpace(string(raw)), nil
 }
@@ -180,5 +197,6 @@ func writeRecoveryKeyFile(file, key string) error {
 
 func printRecoveryKey(w io.Writer, key string) {
 	fmt.Fprintf(w, "The cluster's recovery key is\n\n    %s\n\n"+
-		"Write it down and keep it in a safe place, away from the nodes: it is not shown again. With it and any one device, the cluster is begun anew when its nodes are lost.\n", key)
+		"Write it down and keep it in a safe place, away from the nodes: it is not shown again. With it and any one device, the cluster is begun anew when its nodes are lost.\n",
+		key)
 }

@@ -31,7 +31,9 @@ func (e *environment) removeDataCommand() *cobra.Command {
 				return err
 			}
 			if yes && planned.Unshared != "" && !lose {
-				return fault.New(fault.Conflict, removeDataOp, planned.Unshared+" Nothing was deleted. To delete it all the same, add --lose-changes.")
+				return fault.New(
+					fault.Conflict, removeDataOp, planned.Unshared+" Nothing was deleted. To delete it all the same, add --lose-changes.",
+				)
 			}
 			if yes {
 				if err := planned.execute(c.Context()); err != nil {
@@ -71,7 +73,9 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	// Checking for unsynced data opens the folder, which may add files, so it comes before the listing.
 	planned := &removal{Folder: folder, Unshared: e.unsyncedWarning(ctx)}
 	if planned.Paths, planned.Stays, err = classifyEntries(folder); err != nil {
-		return nil, fault.Wrap(err, fault.ReadOnly, removeDataOp, "The folder "+folder+" cannot be read, so nothing was deleted. Check its permissions.")
+		return nil, fault.Wrap(
+			err, fault.ReadOnly, removeDataOp, "The folder "+folder+" cannot be read, so nothing was deleted. Check its permissions.",
+		)
 	}
 	if withWebView {
 		planned.Paths = append(webViewFolders(), planned.Paths...)
@@ -82,7 +86,9 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 // lockIdleFolder fails if Holdfast is running on a folder, and keeps it from starting there until release is called. A folder without a
 // site has no store to lock.
 func lockIdleFolder(ctx context.Context, folder string) (release func(), err error) {
-	running := fault.New(fault.InUse, removeDataOp, "Holdfast runs on "+folder+", so nothing was deleted. Quit it, then give the command again.")
+	running := fault.New(
+		fault.InUse, removeDataOp, "Holdfast runs on "+folder+", so nothing was deleted. Quit it, then give the command again.",
+	)
 	if _, answers := browser.DialControl(ctx, folder); answers {
 		return nil, running
 	}
@@ -114,7 +120,10 @@ func (r *removal) execute(ctx context.Context) error {
 			remove = os.Remove // files that were added since the listing must stay
 		}
 		if err := remove(path); err != nil {
-			return fault.Wrap(err, fault.ReadOnly, removeDataOp, path+" cannot be deleted. Check its permissions and give the command again, or delete it yourself.")
+			return fault.Wrap(
+				err, fault.ReadOnly, removeDataOp,
+				path+" cannot be deleted. Check its permissions and give the command again, or delete it yourself.",
+			)
 		}
 	}
 	r.Deleted = true

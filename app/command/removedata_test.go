@@ -123,7 +123,10 @@ func TestRemovingDataWarnsOfPendingEdits(t *testing.T) {
 func TestRemovingDataKeepsOtherFiles(t *testing.T) {
 	home, data := useTempHome(t)
 	must(t, openProgram(t, data).Close())
-	stays := []string{createFile(t, data, "backup.age"), createFile(t, data, "before-the-move", "notes"), createFile(t, home, "cache", "holdfast", "WebKitCache", "page")}
+	stays := []string{
+		createFile(t, data, "backup.age"), createFile(t, data, "before-the-move", "notes"),
+		createFile(t, home, "cache", "holdfast", "WebKitCache", "page"),
+	}
 	if link := filepath.Join(data, "bundles"); os.Symlink(filepath.Join(home, "disk"), link) == nil {
 		stays = append(stays, link, createFile(t, home, "disk", "file"))
 	}

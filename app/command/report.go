@@ -52,16 +52,19 @@ func (e *environment) reportCommand() *cobra.Command {
 					return to.download(c.Context(), path+"/file?"+query.Encode(), file)
 				}
 				if args[0] == "service" {
-					return fault.New(fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.")
+					return fault.New(
+						fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.",
+					)
 				}
 				return e.printMetric(c.Context(), to, path+"?"+query.Encode(), asCSV)
 			})
 		},
 	}
 	for name, usage := range map[string]string{
-		"from": "the first day, included", "to": "the day after the last, not included", "period": "in place of both: 30d, last_month, 12m and others",
-		"by": "a field, or day, week, month, quarter, year", "statistic": "of times: median, mean or p90", "row": "with --explain: the key of one row",
-		"zone": "where days begin; the site's zone when left out", "language": "en or de",
+		"from": "the first day, included", "to": "the day after the last, not included",
+		"period": "in place of both: 30d, last_month, 12m and others",
+		"by":     "a field, or day, week, month, quarter, year", "statistic": "of times: median, mean or p90",
+		"row": "with --explain: the key of one row", "zone": "where days begin; the site's zone when left out", "language": "en or de",
 	} {
 		passed[name] = c.Flags().String(name, "", usage)
 	}
@@ -148,7 +151,9 @@ func reportCSVRows(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
 		for _, one := range report.Records {
-			lines = append(lines, []string{one.Record.Number, tabular.EscapeFormula(one.Record.Title), one.At.Format(time.RFC3339), tabular.EscapeFormula(one.Text)})
+			lines = append(lines, []string{
+				one.Record.Number, tabular.EscapeFormula(one.Record.Title), one.At.Format(time.RFC3339), tabular.EscapeFormula(one.Text),
+			})
 		}
 		return lines
 	}

@@ -30,7 +30,10 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			kept, is := upgrade.FindCopy(e.data)
 			_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
 			if is && raftErr == nil && !node {
-				return fault.New(fault.Conflict, "command.rollback", "This device is a node, or began its site. "+nodeAfterRollback+"\nTo go on, add --node.")
+				return fault.New(
+					fault.Conflict, "command.rollback",
+					"This device is a node, or began its site. "+nodeAfterRollback+"\nTo go on, add --node.",
+				)
 			}
 			if is && !lose {
 				if err := e.checkNoPendingEdits(c.Context()); err != nil {
@@ -48,9 +51,18 @@ func (e *environment) rollbackCommand() *cobra.Command {
 				return err
 			}
 			return e.print(done, func(w io.Writer) {
-				fmt.Fprintf(w, "The data is as Holdfast %s left it on %s. Install that version now.\n", kept.Release, kept.Made.Format("2006-01-02, 15:04"))
-				fmt.Fprintln(w, "Work done since comes back from devices that are not put back. If there is none, new tickets get numbers that were given before.")
-				fmt.Fprintf(w, "All that was here until now lies in %s, which works offline. holdfast export with that as --data gets it out.\n", done.Aside)
+				fmt.Fprintf(
+					w, "The data is as Holdfast %s left it on %s. Install that version now.\n", kept.Release,
+					kept.Made.Format("2006-01-02, 15:04"),
+				)
+				fmt.Fprintln(
+					w,
+					"Work done since comes back from devices that are not put back. If there is none, new tickets get numbers that were given before.",
+				)
+				fmt.Fprintf(
+					w, "All that was here until now lies in %s, which works offline. holdfast export with that as --data gets it out.\n",
+					done.Aside,
+				)
 				if raftErr == nil {
 					fmt.Fprintln(w, nodeAfterRollback)
 				}

@@ -144,7 +144,9 @@ func (e *environment) rootCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			options := WindowOptions{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale())}
+			options := WindowOptions{
+				Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale()),
+			}
 			if len(args) > 0 {
 				return e.openWindowWith(c.Context(), options, args[0])
 			}
@@ -154,9 +156,16 @@ func (e *environment) rootCommand() *cobra.Command {
 	root.Flags().StringVar(&ready, "ready", "", "file to write once the first screen is shown")
 	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), "the data folder")
 	root.PersistentFlags().
-		StringVar(&e.recovery, "recovery-code", "", "the recovery code of an encrypted data folder, when nothing else opens it; also "+recoveryVariable+"; "+passphraseAgainVariable+" beside "+passphraseVariable+" sets a new passphrase with it")
+		StringVar(
+			&e.recovery, "recovery-code", "",
+			"the recovery code of an encrypted data folder, when nothing else opens it; also "+recoveryVariable+"; "+
+				passphraseAgainVariable+" beside "+passphraseVariable+" sets a new passphrase with it",
+		)
 	root.PersistentFlags().
-		DurationVar(&e.wait, "wait", 30*time.Second, "how long a command that changes something waits until the site's nodes have agreed to it, at most 10m; 0: not at all")
+		DurationVar(
+			&e.wait, "wait", 30*time.Second,
+			"how long a command that changes something waits until the site's nodes have agreed to it, at most 10m; 0: not at all",
+		)
 	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, "print JSON")
 	root.PersistentFlags().BoolVarP(&e.verbose, "verbose", "v", false, "say more about what happens")
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })

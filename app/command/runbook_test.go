@@ -33,7 +33,8 @@ func TestEveryRunbookIsReachableInATerminal(t *testing.T) {
 			t.Errorf("nothing leads to %s", name)
 		}
 	}
-	if _, err := runbookPage("lost-majorty"); fault.CodeOf(err) != fault.NotFound || !strings.Contains(err.Error(), "holdfast runbook lost-majority") {
+	if _, err := runbookPage("lost-majorty"); fault.CodeOf(err) != fault.NotFound ||
+		!strings.Contains(err.Error(), "holdfast runbook lost-majority") {
 		t.Errorf("a slip in the name is told as %v", err)
 	}
 }

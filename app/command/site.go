@@ -92,8 +92,8 @@ func (e *environment) initCommand() *cobra.Command {
 			return e.withSetupClient(c.Context(), func(to *client) error {
 				var setup api.Setup
 				err := to.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
-					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample, "encrypt": encrypt,
-					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin,
+					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
+					"encrypt": encrypt, "language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin,
 				}, &setup)
 				if err != nil {
 					return err
@@ -102,7 +102,9 @@ func (e *environment) initCommand() *cobra.Command {
 					fmt.Fprintf(w, "Site %s (%s) is ready in %s.\n", setup.Site.Name, setup.Site.Code, setup.DataFolder)
 					fmt.Fprintf(w, "Its time zone is %s.\n", setup.Zone)
 					if !berlin {
-						fmt.Fprintln(w, "Its office calendar has no public holidays yet: import yours from an .ics file under Configuration.")
+						fmt.Fprintln(
+							w, "Its office calendar has no public holidays yet: import yours from an .ics file under Configuration.",
+						)
 					}
 					if sample && !starter {
 						fmt.Fprintln(w, "The sample organisation runs the services of the starter pack, so that was added too.")
@@ -127,8 +129,14 @@ func (e *environment) initCommand() *cobra.Command {
 	zoneFlags(c, &zone, &berlin, "")
 	c.Flags().BoolVar(&starter, "starter", false, "add the starter pack of services, teams and articles")
 	c.Flags().
-		BoolVar(&sample, "sample", false, "add a small organisation at work, to look around: people, tickets, a problem and what helps against it. With the starter pack")
-	c.Flags().Uint32Var(&tickets, "tickets", 0, "add the sample organisation with three sites, 120 people and so many tickets in three years, up to 1000000")
+		BoolVar(
+			&sample, "sample", false,
+			"add a small organisation at work, to look around: people, tickets, a problem and what helps against it. With the starter pack",
+		)
+	c.Flags().Uint32Var(
+		&tickets, "tickets", 0,
+		"add the sample organisation with three sites, 120 people and so many tickets in three years, up to 1000000",
+	)
 	c.Flags().Uint32Var(&seed, "seed", 0, "with --tickets: the same seed makes the same people and tickets")
 	encryptFlag(c, &encrypt)
 	recoveryKeyFlag(c, &keyFile)
@@ -236,9 +244,13 @@ func (e *environment) serveCommand() *cobra.Command {
 }
 
 // serveUntilDone serves p to browsers, commands and the gateway until ctx ends, and then closes p.
-func (e *environment) serveUntilDone(ctx context.Context, p *program.Program, listen, ready string, gatewayOptions gatewayFlags) (err error) {
+func (e *environment) serveUntilDone(
+	ctx context.Context, p *program.Program, listen, ready string, gatewayOptions gatewayFlags,
+) (err error) {
 	defer closeInto(p.Close, &err)
-	host, err := browser.Serve(browser.HostConfig{Address: listen, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger()})
+	host, err := browser.Serve(browser.HostConfig{
+		Address: listen, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger(),
+	})
 	if err != nil {
 		return err
 	}
@@ -284,7 +296,10 @@ func (e *environment) withBrowserHint(err error, url string) error {
 	if url == "" {
 		return err
 	}
-	return fault.Wrap(err, fault.InUse, "command.openThere", "Holdfast is already running on this folder ("+e.data+"). Open "+url+" in a browser to see it.")
+	return fault.Wrap(
+		err, fault.InUse, "command.openThere",
+		"Holdfast is already running on this folder ("+e.data+"). Open "+url+" in a browser to see it.",
+	)
 }
 
 // closeInto calls end and stores its error in err, unless err is already set. It is meant to be deferred.
@@ -340,7 +355,9 @@ func (e *environment) nodeCommand() *cobra.Command {
 				c.Context(),
 				p,
 				bootstrap,
-				api.SiteOptions{Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
+				api.SiteOptions{
+					Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin,
+				},
 				api.JoinOptions{Invite: invite, Device: device, Encrypt: encrypt},
 			)
 			printRecoveryCode(e.Stderr, recovery) // a node's standard output is for scripts
@@ -371,7 +388,9 @@ func (e *environment) nodeCommand() *cobra.Command {
 }
 
 func advertiseFlag(c *cobra.Command, into *[]string) {
-	c.Flags().StringSliceVar(into, "advertise", nil, "host:port that others are told to reach this device at, in place of the address it listens on")
+	c.Flags().StringSliceVar(
+		into, "advertise", nil, "host:port that others are told to reach this device at, in place of the address it listens on",
+	)
 }
 
 func closeAfterError(p *program.Program, err error) error {
@@ -383,7 +402,9 @@ func closeAfterError(p *program.Program, err error) error {
 
 // createOrJoinCluster creates or joins a cluster, and returns the recovery code if the folder is encrypted. A node that already belongs
 // to a cluster stays in it.
-func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool, f api.SiteOptions, j api.JoinOptions) (recovery string, err error) {
+func createOrJoinCluster(
+	ctx context.Context, p *program.Program, bootstrap bool, f api.SiteOptions, j api.JoinOptions,
+) (recovery string, err error) {
 	switch {
 	case p.Services() != nil:
 		return "", applyFlagsToExistingNode(ctx, p.Services().Sync, p.Services().Device.String(), j)

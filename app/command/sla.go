@@ -60,9 +60,16 @@ func (e *environment) explainCommand() *cobra.Command {
 	c.Flags().StringVar(&flags.calendar, "calendar", "", "the calendar: the name of its file without .yaml, or its label")
 	c.Flags().StringVar(&flags.start, "start", "", "when the clock starts")
 	c.Flags().
-		StringVar(&flags.target, "target", "", "how long it may take: 4h, 30m, 1h30m, 2d; or as service levels say it: \"1 working day, end of day\"")
-	c.Flags().StringVar(&flags.unit, "target-unit", "", "what the target counts: open (hours of open time, a day being 24 of them) or working-days")
-	c.Flags().StringArrayVar(&flags.pauses, "pause", nil, "FROM/TO, a time in which the clock stands still; may be given several times; without TO it goes on")
+		StringVar(
+			&flags.target, "target", "",
+			"how long it may take: 4h, 30m, 1h30m, 2d; or as service levels say it: \"1 working day, end of day\"",
+		)
+	c.Flags().StringVar(
+		&flags.unit, "target-unit", "", "what the target counts: open (hours of open time, a day being 24 of them) or working-days",
+	)
+	c.Flags().StringArrayVar(
+		&flags.pauses, "pause", nil, "FROM/TO, a time in which the clock stands still; may be given several times; without TO it goes on",
+	)
 	return c
 }
 
@@ -158,7 +165,9 @@ func parseTarget(text, unit string) (sla.Target, error) {
 	case unit == unitOpen && counted && hasDayUnit(text):
 		return sla.Target{Amount: days * 24, Unit: sla.Hours}, nil
 	case counted && hasDayUnit(text):
-		return sla.Target{}, fmt.Errorf("%q may mean working days or 24 open hours each: say --target-unit %s or --target-unit %s", text, unitWorkingDays, unitOpen)
+		return sla.Target{}, fmt.Errorf(
+			"%q may mean working days or 24 open hours each: say --target-unit %s or --target-unit %s", text, unitWorkingDays, unitOpen,
+		)
 	case counted:
 		return sla.Target{}, fmt.Errorf("the target %q has no unit; write %sh for hours or %sm for minutes", text, text, text)
 	}

@@ -68,7 +68,8 @@ func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 	fails := func() error {
 		return fault.New("passphrase_wrong", "test", "The passphrase does not open this data folder.")
 	}
-	if code, message, _ := launch(t, fails, "--data", t.TempDir()); code == 0 || message != "The passphrase does not open this data folder." {
+	if code, message, _ := launch(t, fails, "--data", t.TempDir()); code == 0 ||
+		message != "The passphrase does not open this data folder." {
 		t.Errorf("it ends with %d and tells %q", code, message)
 	}
 	if code, message, _ := launch(t, fails, "--data", t.TempDir(), "--ready", "ready.json"); code == 0 || message != "" {
@@ -76,7 +77,8 @@ func TestStartupErrorsAreShownInAMessageBox(t *testing.T) {
 	}
 	folder := t.TempDir()
 	serveControl(t, folder, http.NotFoundHandler())
-	if code, message, opened := launch(t, fails, "--data", folder); code == 0 || opened != 0 || !strings.Contains(message, "without a window") {
+	if code, message, opened := launch(t, fails, "--data", folder); code == 0 || opened != 0 ||
+		!strings.Contains(message, "without a window") {
 		t.Errorf("beside a Holdfast without a window it ends with %d and tells %q", code, message)
 	}
 	const page = "http://127.0.0.1:7400/?token=abc"

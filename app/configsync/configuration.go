@@ -179,7 +179,9 @@ func (c *Service) commitStarter(ctx context.Context) (config.Hash, error) {
 }
 
 // starterEntry is fixed so that the first commit has the same hash on every device.
-var starterEntry = config.CommitInfo{Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration"}
+var starterEntry = config.CommitInfo{
+	Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration",
+}
 
 // german is the one language besides English in which a site can start.
 const german = "de"
@@ -235,8 +237,9 @@ func (c *Service) activate(ctx context.Context, commit config.Hash) error {
 	}
 	value, problems := c.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return fault.Newf(fault.Invalid, "program.enforce", "The published configuration has a mistake in %s, line %d: %s The one before it stays in force.",
-			problems[0].File, problems[0].Line, problems[0].What)
+		return fault.Newf(fault.Invalid, "program.enforce",
+			"The published configuration has a mistake in %s, line %d: %s The one before it stays in force.", problems[0].File,
+			problems[0].Line, problems[0].What)
 	}
 	rules := c.rulebookOf(value, shortHash(commit))
 	rules.At = c.rulebookAt
@@ -278,7 +281,9 @@ func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
 	tree[logMappingFile] = text
 	loaded, problems := c.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return config.Mapping{}, text, fault.Newf(fault.Invalid, "program.logMapping", "Line %d of the mapping: %s", problems[0].Line, problems[0].What)
+		return config.Mapping{}, text, fault.Newf(
+			fault.Invalid, "program.logMapping", "Line %d of the mapping: %s", problems[0].Line, problems[0].What,
+		)
 	}
 	return loaded.Mappings[logMappingKey], text, nil
 }

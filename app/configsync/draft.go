@@ -26,7 +26,9 @@ func (c *Service) commitInfo(message string) config.CommitInfo {
 func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
-		views = append(views, api.ConfigProblem{File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant})
+		views = append(views, api.ConfigProblem{
+			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Suggestion: p.Meant,
+		})
 	}
 	return views
 }
@@ -52,7 +54,8 @@ func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
 	_, problems, notices := c.env.Schema.Check(tree)
 	status := api.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
-		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree), Unused: []api.ConfigLocation{},
+		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree),
+		Unused: []api.ConfigLocation{},
 	}
 	for _, place := range c.env.Schema.UnusedFiles(tree) {
 		status.Unused = append(status.Unused, api.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
@@ -178,7 +181,9 @@ func (c *Service) Edit(ctx context.Context, name, text, base string) (api.Config
 			)
 		}
 	}
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.commitInfo("Edit "+name))
+	commit, err := c.repository.Commit(
+		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.commitInfo("Edit "+name),
+	)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
@@ -214,7 +219,9 @@ func (c *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, error
 		if err != nil {
 			return nil, err
 		}
-		commits = append(commits, api.ConfigCommit{Hash: string(v.Hash), Author: v.Author, At: c.displayTime(v.At), Message: v.Message, Published: published})
+		commits = append(commits, api.ConfigCommit{
+			Hash: string(v.Hash), Author: v.Author, At: c.displayTime(v.At), Message: v.Message, Published: published,
+		})
 	}
 	return commits, nil
 }
@@ -288,7 +295,9 @@ func (c *Service) Discard(ctx context.Context) error {
 func (c *Service) Runbooks(context.Context) ([]api.Runbook, error) {
 	runbooks := []api.Runbook{}
 	for _, runbook := range c.current.Load().Value.Runbooks {
-		runbooks = append(runbooks, api.Runbook{Path: runbook.Path, Title: runbook.Title, HTML: c.markdown.HTML(runbook.Body), Text: runbook.Body})
+		runbooks = append(runbooks, api.Runbook{
+			Path: runbook.Path, Title: runbook.Title, HTML: c.markdown.HTML(runbook.Body), Text: runbook.Body,
+		})
 	}
 	return runbooks, nil
 }

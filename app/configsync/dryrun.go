@@ -63,7 +63,8 @@ func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds recor
 		seen.Times += len(times)
 		if len(seen.Examples) < maxDryRunExamples {
 			seen.Examples = append(seen.Examples, api.RuleDryRunMatch{
-				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1], Times: len(times),
+				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1],
+				Times: len(times),
 			})
 		}
 	}

@@ -126,7 +126,9 @@ func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, ret
 	}
 	loaded, problems := c.env.Schema.Load(tree)
 	if len(problems) > 0 {
-		return nil, nil, fault.Newf(fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
+		return nil, nil, fault.Newf(
+			fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What,
+		)
 	}
 	rules := c.rulebookOf(loaded, branchDraft)
 	rules.At = c.rulebookAt

@@ -42,7 +42,8 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 			err,
 			fault.NotFound,
 			"program.Merge",
-			"This device does not have the version "+shortHash(hash)+" of the configuration. It comes with the publication that it belongs to.",
+			"This device does not have the version "+shortHash(hash)+
+				" of the configuration. It comes with the publication that it belongs to.",
 		)
 	}
 	draft, err := c.repository.Head(branchDraft)

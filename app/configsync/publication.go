@@ -74,7 +74,9 @@ func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publi
 			return publication, err
 		}
 	}
-	return api.Publication{}, fault.New(fault.Conflict, op, "Others kept publishing at the same moment. Your draft is kept; publish it again.")
+	return api.Publication{}, fault.New(
+		fault.Conflict, op, "Others kept publishing at the same moment. Your draft is kept; publish it again.",
+	)
 }
 
 // maxPublishAttempts limits how often a publication is merged and submitted again after being overtaken.

@@ -168,7 +168,9 @@ func (c *Service) salvageDraft(ctx context.Context, newest, published config.Has
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(ctx, []config.Hash{published}, EditsBetween(before, found), c.commitInfo("Bring back what was left of the draft"))
+	return c.repository.Commit(
+		ctx, []config.Hash{published}, EditsBetween(before, found), c.commitInfo("Bring back what was left of the draft"),
+	)
 }
 
 // VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged.

@@ -27,7 +27,9 @@ func (c *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult
 	}
 	after := maps.Clone(tree)
 	maps.Copy(after, news)
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"))
+	commit, err := c.repository.Commit(
+		ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"),
+	)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}

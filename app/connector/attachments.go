@@ -40,7 +40,9 @@ func (p *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice,
 
 // withFilesPresent returns the notices whose files are all on this node. The others wait without using up their retries, because the
 // author's laptop may be offline for days.
-func (p *mailSender) withFilesPresent(ctx context.Context, records *desk.RecordCache, notices []pendingNotice) (ready []pendingNotice, err error) {
+func (p *mailSender) withFilesPresent(
+	ctx context.Context, records *desk.RecordCache, notices []pendingNotice,
+) (ready []pendingNotice, err error) {
 	for _, one := range notices {
 		missing := slices.DeleteFunc(slices.Clone(one.files), func(f attachment.File) bool {
 			return p.Services.Files.Status(f.Blob).State == api.FileHere
@@ -65,7 +67,9 @@ func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 	}
 	waited := p.Services.Now().Sub(one.delivery.Created.At.Time())
 	if waited >= batchDelay && one.delivery.Text(connection.FieldLastResponse) != missingFile {
-		return p.upsert(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)}})
+		return p.upsert(ctx, desk.Creation{
+			ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)},
+		})
 	}
 	source, warning := records.Get(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
 	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Records().Get(source.ID), warning) {
@@ -80,9 +84,10 @@ func (e envelope) split() (parts []envelope) {
 	var size int64
 	for _, one := range e {
 		more := entryfile.Size(one.files)
-		mixes := len(parts) > 0 && one.Occasion == notification.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other pendingNotice) bool {
-			return other.Occasion == notification.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
-		})
+		mixes := len(parts) > 0 && one.Occasion == notification.Reply &&
+			slices.ContainsFunc(parts[len(parts)-1], func(other pendingNotice) bool {
+				return other.Occasion == notification.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
+			})
 		if size += more; len(parts) == 0 || size > entryfile.BytesMax || mixes {
 			parts, size = append(parts, nil), more
 		}
@@ -109,7 +114,8 @@ func (p *mailSender) attachFiles(letter *mail.Outgoing, e envelope) error {
 			}
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.
-			if address := "/attachments/" + file.ID.String() + "/content"; attachment.IsSafeImage(file.Media) && strings.Contains(one.Text, address) {
+			if address := "/attachments/" + file.ID.String() + "/content"; attachment.IsSafeImage(file.Media) &&
+				strings.Contains(one.Text, address) {
 				part.Placeholder = address
 			}
 			letter.Files = append(letter.Files, part)

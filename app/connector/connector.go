@@ -87,7 +87,8 @@ func (c *Connector) runAsLeader(ctx context.Context) {
 	defer running.Wait()
 	defer cancel()
 	for _, task := range []func(context.Context) error{
-		jobs.reconcileJobs, c.reencryptSecrets, leavers.createChecklists, c.recordSchedules, c.pageOnCall, dispatch.dispatchNewCommits, c.issueReports,
+		jobs.reconcileJobs, c.reencryptSecrets, leavers.createChecklists, c.recordSchedules, c.pageOnCall, dispatch.dispatchNewCommits,
+		c.issueReports,
 		c.whenChanged(c.applyAccessRules, governance.KindGrant, governance.KindCampaign, identity.Person),
 		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
 		c.whenChanged(c.recordControlResults, governance.KindControl, governance.KindEvidence),
@@ -219,5 +220,8 @@ func (c *Connector) SiteFor(records *desk.RecordCache, of *record.State) string 
 // StoreFile stores the content of an attachment. Attachment ids are time-ordered, so the files of one edit keep their order.
 func (c *Connector) StoreFile(ctx context.Context, name, media string, content io.Reader) (attachment.File, error) {
 	blob, size, err := c.Store.Blobs().Put(ctx, content)
-	return attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: blob, Size: size, Name: attachment.SanitiseName(name), Media: attachment.NormaliseMediaType(media)}, err
+	return attachment.File{
+		ID: uuid.Must(uuid.NewV7()), Blob: blob, Size: size, Name: attachment.SanitiseName(name),
+		Media: attachment.NormaliseMediaType(media),
+	}, err
 }

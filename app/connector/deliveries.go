@@ -17,7 +17,8 @@ func (j *job) dueDeliveries(records *desk.RecordCache) (due []*record.State) {
 	for _, one := range records.Find(connection.KindDelivery, connection.WaitingDeliveriesFilter(j.connection.ID)) {
 		timely := !one.Time(connection.FieldNextAttempt).After(j.Services.Now()) || one.Changed.At.Time().Before(j.configuredAt.Time())
 		// A result that this node recorded just before it was killed may not be committed yet.
-		if view := seen.Get(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed && one.Text(connection.FieldDeliveryStatus) == connection.Waiting {
+		if view := seen.Get(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed &&
+			one.Text(connection.FieldDeliveryStatus) == connection.Waiting {
 			due = append(due, one)
 		}
 	}
@@ -29,8 +30,9 @@ func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, sta
 	var notes []desk.Creation
 	for _, one := range deliveries {
 		fields := map[string]record.Value{
-			connection.FieldDeliveryStatus: record.Text(status), connection.FieldLastResponse: j.sanitiseResponse(answer), connection.FieldNextAttempt: nil,
-			connection.FieldAttempts: record.Integer(one.Integer(connection.FieldAttempts) + 1),
+			connection.FieldDeliveryStatus: record.Text(status), connection.FieldLastResponse: j.sanitiseResponse(answer),
+			connection.FieldNextAttempt: nil,
+			connection.FieldAttempts:    record.Integer(one.Integer(connection.FieldAttempts) + 1),
 		}
 		if status == connection.Waiting {
 			fields[connection.FieldNextAttempt] = record.Instant(clock.At(next))

@@ -66,7 +66,8 @@ func (j *job) syncPeople(ctx context.Context) error {
 	if run.Leavers.Count > max(working/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
 		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(tooMany), connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(run),
+			connection.FieldError: record.Text(tooMany), connection.FieldLastResponse: nil,
+			connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
 	updates, spared, err := j.withoutLastAdministrator(updates)
@@ -86,7 +87,8 @@ func (j *job) syncPeople(ctx context.Context) error {
 	if spared {
 		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
 		return j.updateProgress(ctx, map[string]record.Value{
-			connection.FieldError: record.Text(stays), connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(run),
+			connection.FieldError: record.Text(stays), connection.FieldLastResponse: nil,
+			connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
 	return j.reportSuccess(ctx, run)

@@ -36,7 +36,9 @@ var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionCo
 
 // OutgoingMailboxes returns the mailboxes that can send, oldest first.
 func OutgoingMailboxes(shelf *desk.RecordCache) []*record.State {
-	return slices.DeleteFunc(shelf.Find(connection.KindMailbox, nil), func(one *record.State) bool { return !slices.Contains(connection.Jobs(one), connection.Outbound) })
+	return slices.DeleteFunc(shelf.Find(connection.KindMailbox, nil), func(one *record.State) bool {
+		return !slices.Contains(connection.Jobs(one), connection.Outbound)
+	})
 }
 
 // dispatchNewCommits processes the unread commits of all spaces.
@@ -65,7 +67,9 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets 
 	if d.next[space] == 0 {
 		oldest := slices.MinFunc(outlets, func(a, b *record.State) int { return cmp.Compare(a.Created.At, b.Created.At) })
 		// A mailbox that only received mail for a year must not send that year's replies now.
-		d.next[space], err = d.Store.LogSince(space, max(savedPosition, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-lookbackMax))))
+		d.next[space], err = d.Store.LogSince(
+			space, max(savedPosition, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-lookbackMax))),
+		)
 		return err
 	}
 	commits, err := d.Store.CommitsWithRedacted(space, d.next[space], logBatchBytes)
@@ -82,7 +86,10 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets 
 	}
 	d.next[space] += uint64(len(commits))
 	if at := commits[len(commits)-1].Time; batch.hasRelevantEdits && at.Time().Sub(savedPosition.Time()) > time.Minute {
-		return d.upsert(ctx, desk.Creation{ID: progressID, Kind: connection.KindProgress, Fields: map[string]record.Value{connection.FieldPosition: connection.EncodePosition(at)}})
+		return d.upsert(ctx, desk.Creation{
+			ID: progressID, Kind: connection.KindProgress,
+			Fields: map[string]record.Value{connection.FieldPosition: connection.EncodePosition(at)},
+		})
 	}
 	return nil
 }
@@ -103,11 +110,14 @@ type deliveryBatch struct {
 func (n *deliveryBatch) addCommit(commit *store.Commit) {
 	var outcome record.Outcome
 	edit, err := record.Open(commit.Sealed)
-	if commit.Redacted || err != nil || slices.Contains(silentActions, edit.Action) || record.DecodeOutcome(commit.Outcome, &outcome) != nil {
+	if commit.Redacted || err != nil || slices.Contains(silentActions, edit.Action) ||
+		record.DecodeOutcome(commit.Outcome, &outcome) != nil {
 		return
 	}
 	n.hasRelevantEdits = true
-	outlets := slices.DeleteFunc(slices.Clone(n.outgoing), func(one *record.State) bool { return commit.Time.Time().Before(one.Created.At.Time()) })
+	outlets := slices.DeleteFunc(slices.Clone(n.outgoing), func(one *record.State) bool {
+		return commit.Time.Time().Before(one.Created.At.Time())
+	})
 	for _, id := range outcome.Records() {
 		state := n.records.Get(id)
 		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Internal) {
@@ -115,7 +125,10 @@ func (n *deliveryBatch) addCommit(commit *store.Commit) {
 		}
 		for _, hook := range outlets {
 			if hook.Kind == connection.KindWebhook && n.isSubscribed(hook, state.Kind) {
-				n.addDelivery(hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{}, webhookPayload(state, edit, &outcome))
+				n.addDelivery(
+					hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{},
+					webhookPayload(state, edit, &outcome),
+				)
 			}
 		}
 		n.addMailDeliveries(state, edit.ID, outlets)
@@ -130,7 +143,10 @@ func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 		for _, one := range peopleservice.Notices(n.records, about) {
 			if one.Edit == edit && one.Source == state.ID && !notified[one.DedupKey()] && n.shouldMail(&one, about) {
 				notified[one.DedupKey()] = true
-				n.addDelivery(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
+				n.addDelivery(
+					n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person,
+					one.Key(),
+				)
 			}
 		}
 	}
@@ -140,7 +156,8 @@ func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 func (n *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
 	kind, known := n.desk.Kinds().Kind(name)
 	wanted := hook.Texts(connection.FieldKinds)
-	return len(wanted) == 0 && ticket.IsTicket(name) || known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
+	return len(wanted) == 0 && ticket.IsTicket(name) ||
+		known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
 }
 
 // shouldMail reports whether a notice is sent by mail, considering the recipient's address and preferences.
@@ -168,7 +185,9 @@ func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State)
 		func(one *record.State) bool { return n.SiteFor(n.records, one) == about.Space.Site() },
 		func(*record.State) bool { return true },
 	} {
-		if at := slices.IndexFunc(outlets, func(one *record.State) bool { return one.Kind == connection.KindMailbox && fits(one) }); at >= 0 {
+		if at := slices.IndexFunc(outlets, func(one *record.State) bool {
+			return one.Kind == connection.KindMailbox && fits(one)
+		}); at >= 0 {
 			return outlets[at]
 		}
 	}
@@ -177,13 +196,16 @@ func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State)
 
 // addDelivery drafts a delivery through the connection by, unless it exists already or is a survey that the connection does not send.
 func (n *deliveryBatch) addDelivery(by, about *record.State, id, to record.ID, payload string) {
-	if by == nil || n.records.Get(id) != nil || notification.OccasionOfKey(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
+	if by == nil || n.records.Get(id) != nil ||
+		notification.OccasionOfKey(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
 	draft, _, err := n.desk.CreationDraft(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
 		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionUpsert, Fields: map[string]record.Value{
-			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(by.ID), connection.FieldAbout: record.Ref(about.ID),
-			connection.FieldRecipient: record.Ref(to), connection.FieldTopic: record.Text(payload), connection.FieldDeliveryStatus: record.Text(connection.Waiting),
+			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(by.ID),
+			connection.FieldAbout:     record.Ref(about.ID),
+			connection.FieldRecipient: record.Ref(to), connection.FieldTopic: record.Text(payload),
+			connection.FieldDeliveryStatus: record.Text(connection.Waiting),
 		},
 	})
 	if n.err = cmp.Or(n.err, err); err == nil {

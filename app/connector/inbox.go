@@ -105,7 +105,9 @@ func (r *mailReader) unreadableList() string {
 // receiveBatch imports messages. It moves the bookmark and marks them as read only once the resulting edits are committed.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
 	records := r.desk.CommittedRecords()
-	arrival := integrationservice.IncomingMail{Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber}
+	arrival := integrationservice.IncomingMail{
+		Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber,
+	}
 	if arrival.Book, err = r.AddressBook(); err != nil {
 		return err
 	}
@@ -130,10 +132,14 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mail
 	if interrupted == nil {
 		return nil
 	}
-	return cmp.Or(r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(r.bookmark)}), interrupted)
+	return cmp.Or(
+		r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(r.bookmark)}), interrupted,
+	)
 }
 
-func (r *mailReader) fetchAndReceive(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.IncomingMail, uid imap.UID) ([]record.EditID, error) {
+func (r *mailReader) fetchAndReceive(
+	ctx context.Context, inbox *remote.Inbox, arrival integrationservice.IncomingMail, uid imap.UID,
+) ([]record.EditID, error) {
 	if r.unmarked[uid] {
 		return nil, nil
 	}

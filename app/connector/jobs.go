@@ -40,7 +40,9 @@ const retryMax = time.Minute
 // reconcileJobs starts, restarts and stops jobs so that they match the committed connections.
 func (c *supervisor) reconcileJobs(ctx context.Context) error {
 	records, wanted := c.desk.CommittedRecords(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool { return !connection.IsActive(one) }) {
+	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool {
+		return !connection.IsActive(one)
+	}) {
 		changed := state.Changed.At
 		if secret := records.Get(connection.SecretID(state.ID)); secret != nil {
 			changed = max(changed, secret.Changed.At)
@@ -93,7 +95,8 @@ func (j *job) start(ctx context.Context, direction string) {
 				j.reportFailure(ctx, err)
 				sleep(ctx, backoff)
 				wait = 0
-			} else if j.succeeded { // servers end sessions, for example when a token expires; that is only a problem if the next one fails too
+				// servers end sessions, for example when a token expires; that is only a problem if the next one fails too
+			} else if j.succeeded {
 				wait = 0
 			} else if ctx.Err() == nil {
 				j.reportFailure(ctx, err)
@@ -111,7 +114,9 @@ func (j *job) updateProgress(ctx context.Context, fields map[string]record.Value
 // reportSuccess clears the job's error and saves its position.
 func (j *job) reportSuccess(ctx context.Context, position any) error {
 	j.succeeded = true
-	return j.updateProgress(ctx, map[string]record.Value{connection.FieldError: nil, connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(position)})
+	return j.updateProgress(ctx, map[string]record.Value{
+		connection.FieldError: nil, connection.FieldLastResponse: nil, connection.FieldPosition: connection.EncodePosition(position),
+	})
 }
 
 // reportFailure stores and logs an error, unless the progress record already shows it.
@@ -120,7 +125,9 @@ func (j *job) reportFailure(ctx context.Context, failure error) {
 	if before := j.progress(); before != nil && before.Text(connection.FieldError) == sentence && before.Changed.At >= j.configuredAt {
 		return
 	}
-	fields := map[string]record.Value{connection.FieldError: record.Text(sentence), connection.FieldLastResponse: j.sanitiseResponse(errors.Unwrap(failure))}
+	fields := map[string]record.Value{
+		connection.FieldError: record.Text(sentence), connection.FieldLastResponse: j.sanitiseResponse(errors.Unwrap(failure)),
+	}
 	if err := j.updateProgress(ctx, fields); ctx.Err() == nil {
 		j.Log.Warn("a connection does not work", "connection", j.connection.ID, "why", sentence, "noted", err == nil)
 	}

@@ -26,8 +26,8 @@ const referencesMax = 10
 
 func (c *Connector) newMail(mailbox *record.State, to mail.Address, subject, text string) *mail.Outgoing {
 	return &mail.Outgoing{
-		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
-		Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
+		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject,
+		Date: c.Services.Now(), Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
 	}
 }
 
@@ -59,10 +59,13 @@ func (p *mailSender) subject(about *record.State) string {
 
 // renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
 func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) string {
-	return peopleconfig.Wording(p.Services.Config.Published().Configuration()).Render(cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion, notification.Placeholders{
-		Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.subject(one.about)), Title: one.about.Text(trait.FieldTitle),
-		By: cmp.Or(p.desk.NameOf(one.Author), p.connection.Text(trait.FieldTitle)), Text: text,
-	})
+	return peopleconfig.Wording(p.Services.Config.Published().Configuration()).Render(
+		cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion,
+		notification.Placeholders{
+			Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.subject(one.about)),
+			Title: one.about.Text(trait.FieldTitle), By: cmp.Or(p.desk.NameOf(one.Author), p.connection.Text(trait.FieldTitle)), Text: text,
+		},
+	)
 }
 
 // compose builds the mail for an envelope, and never returns a nil mail. The error is a *remote.Rejection if its files are too large or
@@ -77,7 +80,9 @@ func (p *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgo
 		headed = append(headed, "**"+p.subject(one.about)+"**", parts[len(parts)-1])
 	}
 	if len(abouts) > 1 {
-		digest := p.newMail(p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
+		digest := p.newMail(
+			p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"),
+		)
 		// a reply to a digest belongs to none of its records
 		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
@@ -118,19 +123,25 @@ func (p *mailSender) footer(records *desk.RecordCache, e envelope) string {
 	first := e.primaryNotice()
 	var lines []string
 	unanswered := []string{notification.Approval, notification.Survey, notification.Page} // these contain their own instructions
-	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.Inbound) && !slices.Contains(unanswered, first.Occasion) {
+	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.Inbound) &&
+		!slices.Contains(unanswered, first.Occasion) {
 		lines = append(lines, p.renderTemplate(first, notification.Footer, ""))
 	}
-	shown := first.Occasion == notification.Approval || ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)
+	shown := first.Occasion == notification.Approval ||
+		ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)
 	if portal := ActivePortal(records); shown && portal != nil && connection.PortalAddress(portal) != "" {
-		lines = append(lines, p.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
+		lines = append(
+			lines, p.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"),
+		)
 	}
 	return strings.Join(lines, "\n")
 }
 
 // ActivePortal returns the record of the portal that is being served, or nil.
 func ActivePortal(records *desk.RecordCache) *record.State {
-	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(one *record.State) bool { return !connection.IsActive(one) })...)
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(one *record.State) bool {
+		return !connection.IsActive(one)
+	})...)
 }
 
 // threadReferences returns an id that all mails about a record share, followed by the ids of the latest incoming mails. It leaves out
@@ -138,12 +149,16 @@ func ActivePortal(records *desk.RecordCache) *record.State {
 func threadReferences(records *desk.RecordCache, about *record.State, from string) (ids []string) {
 	private := map[record.EditID]bool{}
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
-		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) || !ticket.AudienceIncludes(ticket.AudienceOf(about.ID, reply), about.ID)
+		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) ||
+			!ticket.AudienceIncludes(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
 	for _, one := range records.Referring(connection.KindMail, connection.FieldAbout, about.ID) {
-		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {
+		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] &&
+			one.Text(connection.FieldMessageID) != "" {
 			ids = append(ids, one.Text(connection.FieldMessageID))
 		}
 	}
-	return append([]string{mail.MessageID(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
+	return append(
+		[]string{mail.MessageID(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...,
+	)
 }

@@ -131,7 +131,8 @@ func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 		case slices.ContainsFunc(e, func(one pendingNotice) bool { return one.Occasion == notification.Page }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
-		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.IsForRequester(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
+		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.IsForRequester(one.Occasion) }),
+			!p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)
@@ -201,14 +202,21 @@ func (p *mailSender) handleRejection(ctx context.Context, records *desk.RecordCa
 		return err
 	}
 	first := e[0]
-	bounce := mail.Bounce{Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: p.sanitiseResponse(rejection).AsText()}
+	bounce := mail.Bounce{
+		Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: p.sanitiseResponse(rejection).AsText(),
+	}
 	if bounce.IsBadAddress() {
-		if err := p.upsert(ctx, desk.Creation{ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)}}); err != nil {
+		if err := p.upsert(ctx, desk.Creation{
+			ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)},
+		}); err != nil {
 			return err
 		}
 	}
 	if !notification.IsForRequester(first.Occasion) { // a warning that cannot be mailed would cause another warning
 		return nil
 	}
-	return p.commit(ctx, integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(p.connection, bounce)))
+	return p.commit(
+		ctx,
+		integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(p.connection, bounce)),
+	)
 }

@@ -24,10 +24,14 @@ import (
 func (c *Connector) issueReports(ctx context.Context) error {
 	records := c.desk.CommittedRecords()
 	for _, report := range records.Find(reporting.KindReport, nil) {
-		ended, unscheduled := metrics.NamedPeriod(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
+		ended, unscheduled := metrics.NamedPeriod(
+			report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())),
+		)
 		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
-		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool { return item.Edit == report.Changed.Edit })
+		refused := slices.ContainsFunc(report.Fields[trait.FieldNotes].Items, func(item record.Item) bool {
+			return item.Edit == report.Changed.Edit
+		})
 		if unscheduled != nil || issued || refused && report.Changed.Author == (record.ID{}) {
 			continue
 		}

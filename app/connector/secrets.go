@@ -67,7 +67,9 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	}
 	secret, meant := strings.CutPrefix(string(plain), connection.SecretAudience(of)+"\n")
 	if err != nil || !meant {
-		return "", fault.New(fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.")
+		return "", fault.New(
+			fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.",
+		)
 	}
 	return secret, nil
 }
@@ -86,7 +88,10 @@ func (c *Connector) reencryptSecrets(ctx context.Context) error {
 		}
 		sealed, err := c.EncryptSecret(state, secret)
 		if err == nil {
-			err = c.commit(ctx, record.Draft{Space: stored.Space, Action: desk.ActionUpsert, Mutations: []record.Mutation{stored.SetMutation(connection.FieldSealed, sealed)}})
+			err = c.commit(ctx, record.Draft{
+				Space: stored.Space, Action: desk.ActionUpsert,
+				Mutations: []record.Mutation{stored.SetMutation(connection.FieldSealed, sealed)},
+			})
 		}
 		if err != nil {
 			return err

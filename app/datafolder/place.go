@@ -26,7 +26,9 @@ type Place struct {
 func readPlace(path string) (at Place, err error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
-		return at, fault.Wrap(err, diskfile.Code(err), "program.readPlace", "The data folder's device folder cannot be read. Check its permissions.")
+		return at, fault.Wrap(
+			err, diskfile.Code(err), "program.readPlace", "The data folder's device folder cannot be read. Check its permissions.",
+		)
 	}
 	if err := json.Unmarshal(raw, &at); err != nil {
 		return Place{}, fault.Wrap(

@@ -51,7 +51,10 @@ func TestFirstChangeGoesAtOnceAndTheRestTogether(t *testing.T) {
 		})
 		want := []timedEvent{
 			{time.Second, Changed{Revision: "1", IDs: []string{"c"}, Kinds: []string{"incident"}}},
-			{time.Second + eventInterval, Changed{Revision: "3", IDs: []string{"a", "b"}, Kinds: []string{"article", "incident"}, Sync: true}},
+			{
+				time.Second + eventInterval,
+				Changed{Revision: "3", IDs: []string{"a", "b"}, Kinds: []string{"article", "incident"}, Sync: true},
+			},
 		}
 		if fmt.Sprint(out) != fmt.Sprint(want) {
 			t.Fatalf("want %v, got %v", want, out)
@@ -87,8 +90,14 @@ func TestBatchingLosesNoChanges(t *testing.T) {
 			[]Changed{ticketChange("1", "b"), ticketChange("2", "a"), ticketChange("3", "b")},
 			`{"revision":"3","ids":["a","b"],"kinds":["incident"],"sync":false,"config":false}`,
 		},
-		{"many of a kind", []Changed{many, ticketChange("2", "a")}, `{"revision":"2","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
-		{"many later", []Changed{ticketChange("1", "a"), many}, `{"revision":"","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
+		{
+			"many of a kind", []Changed{many, ticketChange("2", "a")},
+			`{"revision":"2","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`,
+		},
+		{
+			"many later", []Changed{ticketChange("1", "a"), many},
+			`{"revision":"","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`,
+		},
 		{
 			"too many to name",
 			[]Changed{{IDs: hundreds, Kinds: []string{"incident"}}, ticketChange("2", "a")},
@@ -100,7 +109,10 @@ func TestBatchingLosesNoChanges(t *testing.T) {
 			`{"revision":"2","ids":["a"],"kinds":["incident"],"sync":true,"config":false}`,
 		},
 		{"configuration", []Changed{{Revision: "1", Config: true}}, `{"revision":"1","ids":[],"kinds":[],"sync":false,"config":true}`},
-		{"everything", []Changed{{Revision: "1"}, ticketChange("2", "a"), {Sync: true}}, `{"revision":"","ids":[],"kinds":[],"sync":false,"config":false}`},
+		{
+			"everything", []Changed{{Revision: "1"}, ticketChange("2", "a"), {Sync: true}},
+			`{"revision":"","ids":[],"kinds":[],"sync":false,"config":false}`,
+		},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

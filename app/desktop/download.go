@@ -38,7 +38,9 @@ func (w *Window) saveAll(path string, addresses []string) error {
 		}
 		for _, target := range targets {
 			if _, err := os.Lstat(target); !errors.Is(err, fs.ErrNotExist) {
-				return fault.New(fault.Conflict, "desktop.SaveAnswers", "There is a file "+target+" already. Choose another name, or remove it.")
+				return fault.New(
+					fault.Conflict, "desktop.SaveAnswers", "There is a file "+target+" already. Choose another name, or remove it.",
+				)
 			}
 		}
 	}

@@ -42,14 +42,17 @@ func TestResponsesAreSavedToTheChosenPath(t *testing.T) {
 			t.Errorf("%s has %d bytes: %v", name, len(raw), err)
 		}
 	}
-	if got, err := (&Window{shell: &fakeShell{}}).SaveAnswers(FileDialogOptions{}, []string{"/api/v1/part/1"}); err != nil || !got.Cancelled {
+	if got, err := (&Window{shell: &fakeShell{}}).SaveAnswers(
+		FileDialogOptions{}, []string{"/api/v1/part/1"},
+	); err != nil || !got.Cancelled {
 		t.Fatal(got, err)
 	}
 }
 
 func TestFailedDownloadLeavesNoFile(t *testing.T) {
 	for code, addresses := range map[fault.Code][]string{
-		fault.NotFound: {"/api/v1/nothing"}, fault.Unavailable: {"/api/v1/cut"}, fault.Invalid: {"https://example.org/api/v1/part/1"}, fault.Conflict: {"/api/v1/part/1", "/api/v1/part/2"},
+		fault.NotFound: {"/api/v1/nothing"}, fault.Unavailable: {"/api/v1/cut"}, fault.Invalid: {"https://example.org/api/v1/part/1"},
+		fault.Conflict: {"/api/v1/part/1", "/api/v1/part/2"},
 	} {
 		folder := t.TempDir()
 		taken := filepath.Join(folder, "work.002")

@@ -43,9 +43,10 @@ func shortcut(text string) *keys.Accelerator {
 }
 
 var germanMenu = map[string]string{
-	"File": "Datei", "New ticket": "Neues Ticket", "Import…": "Importieren …", "Export…": "Exportieren …", "Settings": "Einstellungen", "Quit": "Beenden",
-	"Go": "Gehe zu", "Search or run a command…": "Suchen oder Befehl ausführen …", "My work": "Meine Arbeit", "Today's jobs": "Einsätze heute",
-	"Tickets": "Tickets", "Catalogue": "Katalog", "Knowledge": "Wissen", "Sync": "Abgleich",
+	"File": "Datei", "New ticket": "Neues Ticket", "Import…": "Importieren …", "Export…": "Exportieren …", "Settings": "Einstellungen",
+	"Quit": "Beenden",
+	"Go":   "Gehe zu", "Search or run a command…": "Suchen oder Befehl ausführen …", "My work": "Meine Arbeit",
+	"Today's jobs": "Einsätze heute", "Tickets": "Tickets", "Catalogue": "Katalog", "Knowledge": "Wissen", "Sync": "Abgleich",
 	"View": "Ansicht", "Larger": "Größer", "Smaller": "Kleiner", "Usual size": "Übliche Größe",
 	"Work offline or go back online": "Offline oder wieder online arbeiten",
 	"Help":                           "Hilfe", "Manual": "Handbuch", "Keyboard map": "Tastenkürzel", "About Holdfast": "Über Holdfast",

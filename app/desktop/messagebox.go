@@ -15,7 +15,9 @@ var messageCommands = []messageCommand{
 	},
 	func(title, text string) []string { return []string{"kdialog", "--title", title, "--error", text} },
 	func(title, text string) []string {
-		return []string{"osascript", "-e", "on run argv", "-e", "display alert (item 1 of argv) message (item 2 of argv)", "-e", "end run", title, text}
+		return []string{
+			"osascript", "-e", "on run argv", "-e", "display alert (item 1 of argv) message (item 2 of argv)", "-e", "end run", title, text,
+		}
 	},
 	func(title, text string) []string { return []string{"xmessage", "-center", "-title", title, text} },
 	func(title, text string) []string {

@@ -13,7 +13,8 @@ func TestMessageIsShownByTheBestInstalledProgram(t *testing.T) {
 		there []string
 		by    string
 	}{
-		{[]string{"xmessage", "zenity", "notify-send"}, "zenity"}, {[]string{"notify-send", "xmessage"}, "xmessage"}, {[]string{"notify-send"}, "notify-send"}, {nil, ""},
+		{[]string{"xmessage", "zenity", "notify-send"}, "zenity"}, {[]string{"notify-send", "xmessage"}, "xmessage"},
+		{[]string{"notify-send"}, "notify-send"}, {nil, ""},
 	} {
 		by := ""
 		err := showWithFirstAvailable(messageCommands, func(command []string) error {

@@ -30,5 +30,7 @@ func allowForeground() {}
 
 // showMessageBox shows a message with whichever program this computer has for it, and waits until it is closed.
 func showMessageBox(title, text string) error {
-	return showWithFirstAvailable(messageCommands, func(command []string) error { return exec.Command(command[0], command[1:]...).Run() }, title, text)
+	return showWithFirstAvailable(
+		messageCommands, func(command []string) error { return exec.Command(command[0], command[1:]...).Run() }, title, text,
+	)
 }

@@ -18,7 +18,9 @@ var (
 func (a *adapter) monitors() (found []monitorBounds) {
 	const goOn = 1
 	each := syscall.NewCallback(func(_, _ uintptr, corners *windows.Rect, _ uintptr) uintptr {
-		found = append(found, monitorBounds{int(corners.Left), int(corners.Top), int(corners.Right - corners.Left), int(corners.Bottom - corners.Top)})
+		found = append(found, monitorBounds{
+			int(corners.Left), int(corners.Top), int(corners.Right - corners.Left), int(corners.Bottom - corners.Top),
+		})
 		return goOn
 	})
 	_, _, _ = enumDisplayMonitors.Call(0, 0, each, 0) // none found: the window is centred

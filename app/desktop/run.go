@@ -89,9 +89,12 @@ func newHost(ctx context.Context, o Options) *host {
 	h := &host{o: o, outer: ctx, wails: &adapter{}, started: make(chan struct{}), loaded: make(chan struct{}), handed: make(chan struct{})}
 	h.ctx, h.cancel = context.WithCancel(ctx)
 	handedOver := func() { h.once.handed.Do(func() { close(h.handed) }) }
-	h.window = &Window{shell: h.wails, pid: os.Getpid(), handler: o.Handler, handedOver: handedOver, readyFile: o.ReadyFile, failed: func(err error) {
-		o.Log.Error("the ready file could not be written", "path", o.ReadyFile, "error", err)
-	}}
+	h.window = &Window{
+		shell: h.wails, pid: os.Getpid(), handler: o.Handler, handedOver: handedOver, readyFile: o.ReadyFile,
+		failed: func(err error) {
+			o.Log.Error("the ready file could not be written", "path", o.ReadyFile, "error", err)
+		},
+	}
 	h.window.pendingLink = o.PendingLink
 	return h
 }

@@ -118,7 +118,9 @@ func (d *Drafts) Save(draft Draft, sequence Sequence) error {
 	}
 	before, known := d.drafts[draft.Key]
 	if !known && len(d.drafts) >= limit.DraftsMax || d.bytes-len(before.Value)+len(draft.Value) > limit.DraftsBytesMax {
-		return fault.New(fault.Invalid, op, "There are too many texts that were begun and not saved to keep another one. Save or discard some of them.")
+		return fault.New(
+			fault.Invalid, op, "There are too many texts that were begun and not saved to keep another one. Save or discard some of them.",
+		)
 	}
 	return d.put(draft)
 }

@@ -34,7 +34,10 @@ func saveDrafts(t *testing.T, d *drafts.Drafts, pairs ...string) {
 	for i := 0; i < len(pairs); i += 2 {
 		raw, err := json.Marshal(pairs[i+1])
 		if err == nil {
-			err = d.Save(drafts.Draft{Key: pairs[i], At: noon.Add(time.Duration(i) * time.Minute), Value: raw}, drafts.Sequence{Page: rand.Text(), Number: 1})
+			err = d.Save(
+				drafts.Draft{Key: pairs[i], At: noon.Add(time.Duration(i) * time.Minute), Value: raw},
+				drafts.Sequence{Page: rand.Text(), Number: 1},
+			)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -82,7 +85,9 @@ func TestOutOfOrderUpdatesAreIgnored(t *testing.T) {
 	d := openDrafts(t.TempDir(), nil)
 	keep := func(page string, number int64, text string) {
 		t.Helper()
-		if err := d.Save(drafts.Draft{Key: "note", At: noon, Value: json.RawMessage(text)}, drafts.Sequence{Page: page, Number: number}); err != nil {
+		if err := d.Save(
+			drafts.Draft{Key: "note", At: noon, Value: json.RawMessage(text)}, drafts.Sequence{Page: page, Number: number},
+		); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -146,7 +151,9 @@ func TestDamagedDraftDoesNotAffectOthers(t *testing.T) {
 		t.Fatal(err)
 	}
 	damaged := filepath.Join(folder, files[0].Name())
-	if err := errors.Join(os.WriteFile(damaged, []byte("torn"), 0o600), os.WriteFile(filepath.Join(folder, ".left.123"), nil, 0o600)); err != nil {
+	if err := errors.Join(
+		os.WriteFile(damaged, []byte("torn"), 0o600), os.WriteFile(filepath.Join(folder, ".left.123"), nil, 0o600),
+	); err != nil {
 		t.Fatal(err)
 	}
 	saveDrafts(t, openDrafts(folder, key), "b", "2")

@@ -72,7 +72,9 @@ func (k *Writer) State() (state State, err error) {
 		err = json.Unmarshal(raw, &state)
 	}
 	if err != nil {
-		return State{}, fault.Wrap(err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.")
+		return State{}, fault.Wrap(
+			err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.",
+		)
 	}
 	state.Trouble, _ = k.lastError.Load().(string)
 	return state, nil
@@ -143,7 +145,9 @@ func (k *Writer) writeAndSave(ctx context.Context, state State) error {
 
 func (k *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
-		return fault.New(fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.")
+		return fault.New(
+			fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.",
+		)
 	}
 	files, err := k.Render(ctx, state)
 	if err != nil {
@@ -164,5 +168,8 @@ func (k *Writer) writeFiles(ctx context.Context, state State) error {
 }
 
 func writeFault(err error) error {
-	return fault.Wrap(err, diskfile.Code(err), "pack.write", "The emergency pack could not be written. Check that its folder has room and can be written.")
+	return fault.Wrap(
+		err, diskfile.Code(err), "pack.write",
+		"The emergency pack could not be written. Check that its folder has room and can be written.",
+	)
 }

@@ -110,7 +110,9 @@ func (f *Files) Policy() (policy prefs.Files, fixed bool) {
 // SetPolicy chooses which files this device keeps.
 func (f *Files) SetPolicy(policy prefs.Files) error {
 	if f.cfg.KeepsAll {
-		return fault.New(fault.Invalid, "keeping.SetPolicy", "This device keeps all files for its site, because it takes part in agreeing on changes.")
+		return fault.New(
+			fault.Invalid, "keeping.SetPolicy", "This device keeps all files for its site, because it takes part in agreeing on changes.",
+		)
 	}
 	if err := f.cfg.Prefs.Update(func(s *prefs.Settings) { s.Files = policy }); err != nil {
 		return err
@@ -232,7 +234,9 @@ func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 	info, known := f.known[h]
 	f.mu.Unlock()
 	if known && info.size != total {
-		return false, fault.New(fault.Invalid, "keeping.WriteChunk", "A peer's file has another size than the one that was attached. It was refused.")
+		return false, fault.New(
+			fault.Invalid, "keeping.WriteChunk", "A peer's file has another size than the one that was attached. It was refused.",
+		)
 	}
 	return f.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 }

@@ -56,12 +56,17 @@ func newFixture(t *testing.T, node bool) *fixture {
 	var err error
 	b.store, err = store.Open(
 		t.Context(),
-		store.Config{Dir: filepath.Join(t.TempDir(), "store"), Device: signer{ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, 32))}, Wall: b.now},
+		store.Config{
+			Dir: filepath.Join(t.TempDir(), "store"), Device: signer{ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, 32))}, Wall: b.now,
+		},
 	)
 	b.check(err)
 	own, err := prefs.Open(filepath.Join(t.TempDir(), "settings.json"))
 	b.check(err)
-	b.files = New(Config{Store: b.store, Blobs: b.store.Blobs(), Prefs: own, KeepsAll: node, IsExcluded: b.isRevoked, Wall: b.now, Log: slog.New(slog.DiscardHandler)})
+	b.files = New(Config{
+		Store: b.store, Blobs: b.store.Blobs(), Prefs: own, KeepsAll: node, IsExcluded: b.isRevoked, Wall: b.now,
+		Log: slog.New(slog.DiscardHandler),
+	})
 	b.files.SetSharing(b)
 	t.Cleanup(func() {
 		if err := b.files.Close(); err != nil {
@@ -206,7 +211,8 @@ func TestAPeerCannotSendMoreThanWasAttached(t *testing.T) {
 	b := newFixture(t, false)
 	hash := b.attach([]byte("content"))
 	b.expectWanted(hash)
-	if _, err := b.files.WriteChunk(t.Context(), hash, 0, 1<<30, make([]byte, 1000)); !fault.Is(err, fault.Invalid) || b.files.Partial(hash) != 0 {
+	if _, err := b.files.WriteChunk(t.Context(), hash, 0, 1<<30, make([]byte, 1000)); !fault.Is(err, fault.Invalid) ||
+		b.files.Partial(hash) != 0 {
 		t.Errorf("a gigabyte was taken for seven bytes: %v, %d bytes", err, b.files.Partial(hash))
 	}
 	if done, err := b.files.WriteChunk(t.Context(), hash, 0, 7, []byte("content")); !done || err != nil {

@@ -44,7 +44,9 @@ func OpenFolder(path string, take ImportInventories) (*Folder, error) {
 		root, err = os.OpenRoot(path)
 	}
 	if err != nil {
-		return nil, fault.Wrap(err, diskfile.Code(err), "gateway.OpenFolder", "The folder "+path+" cannot be written. Name another one with --inventories.")
+		return nil, fault.Wrap(
+			err, diskfile.Code(err), "gateway.OpenFolder", "The folder "+path+" cannot be written. Name another one with --inventories.",
+		)
 	}
 	return &Folder{root: root, importAll: take}, nil
 }
@@ -82,7 +84,8 @@ func (f *Folder) Scan(ctx context.Context) error {
 	f.seen = map[string]fs.FileInfo{}
 	for _, entry := range entries {
 		info, err := entry.Info()
-		if err != nil || !info.Mode().IsRegular() || !slices.Contains([]string{".json", ".xml", ".ocs"}, strings.ToLower(filepath.Ext(info.Name()))) {
+		if err != nil || !info.Mode().IsRegular() ||
+			!slices.Contains([]string{".json", ".xml", ".ocs"}, strings.ToLower(filepath.Ext(info.Name()))) {
 			continue
 		}
 		f.seen[info.Name()] = info

@@ -73,8 +73,8 @@ func Serve(c Config) (*Gateway, error) {
 	}
 	g.public = slices.DeleteFunc(g.public, func(endpoint publicEndpoint) bool { return endpoint.handler == nil })
 	g.server = &http.Server{
-		Handler: http.HandlerFunc(g.route), ReadHeaderTimeout: headerTimeout, IdleTimeout: headerTimeout, ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
-		MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
+		Handler: http.HandlerFunc(g.route), ReadHeaderTimeout: headerTimeout, IdleTimeout: headerTimeout, ReadTimeout: requestTimeout,
+		WriteTimeout: requestTimeout, MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
 	}
 	g.serving.Go(func() {
 		if err := g.server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -94,7 +94,10 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 		}
 	}
 	if listener, err = net.Listen("tcp", c.Address); err != nil {
-		return nil, "", fault.Wrap(err, fault.Unavailable, op, "The address "+c.Address+" cannot be used. Give --gateway a free port of this computer, as HOST:PORT.")
+		return nil, "", fault.Wrap(
+			err, fault.Unavailable, op,
+			"The address "+c.Address+" cannot be used. Give --gateway a free port of this computer, as HOST:PORT.",
+		)
 	}
 	listener = netutil.LimitListener(listener, connectionsMax)
 	host, _, _ := net.SplitHostPort(c.Address) // Listen has already accepted the address

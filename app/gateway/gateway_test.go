@@ -27,8 +27,9 @@ func TestEndpointIsServedOnlyAtItsOwnSecretURL(t *testing.T) {
 	}
 	open := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 	served, err := gateway.Serve(gateway.Config{
-		Address: "127.0.0.1:0", Certificate: file, Secret: []byte("secret"), Endpoints: map[string]http.Handler{"front": open, "back": open},
-		Log: slog.New(slog.DiscardHandler),
+		Address: "127.0.0.1:0", Certificate: file, Secret: []byte("secret"),
+		Endpoints: map[string]http.Handler{"front": open, "back": open},
+		Log:       slog.New(slog.DiscardHandler),
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -19,8 +19,9 @@ type Script struct {
 // and devices.
 var scriptRoutes = map[string][]string{
 	http.MethodGet: {
-		"/kinds", "/records", "/records/{id}", "/records/{id}/links", "/records/{id}/history", "/records/{id}/attachments/{item}/content", "/tickets",
-		"/tickets/{id}", "/board", "/calendar", "/search", "/on-call", "/continuity/status", "/reports", "/reports/{name}", "/openapi.json",
+		"/kinds", "/records", "/records/{id}", "/records/{id}/links", "/records/{id}/history", "/records/{id}/attachments/{item}/content",
+		"/tickets", "/tickets/{id}", "/board", "/calendar", "/search", "/on-call", "/continuity/status", "/reports", "/reports/{name}",
+		"/openapi.json",
 	},
 	http.MethodPost: {"/records/{kind}", "/records/{id}/changes", "/records/{id}/links"},
 }
@@ -47,7 +48,10 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 		}
 	}
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
-		writeProblem(w, http.StatusNotFound, fault.NotFound, "The gateway has the operations on records only. The others answer on the device itself.")
+		writeProblem(
+			w, http.StatusNotFound, fault.NotFound,
+			"The gateway has the operations on records only. The others answer on the device itself.",
+		)
 	})
 	return mux
 }
@@ -55,5 +59,7 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 func writeProblem(w http.ResponseWriter, status int, code fault.Code, sentence string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(api.Failure{Status: status, Title: http.StatusText(status), Code: string(code), Op: "gateway.Scripts", Detail: sentence})
+	_ = json.NewEncoder(w).Encode(api.Failure{
+		Status: status, Title: http.StatusText(status), Code: string(code), Op: "gateway.Scripts", Detail: sentence,
+	})
 }

@@ -28,7 +28,9 @@ func applyCorrections(mapping exchange.TableMapping, by *api.ImportCorrections) 
 	}
 	for about, answer := range by.Answers {
 		if about != exchange.QuestionKind && !mapping.SetAnswer(about, answer) {
-			return mapping, fault.Newf(fault.Invalid, "imports.corrected", "There is no question about %s. Those that there are stand in the plan.", about)
+			return mapping, fault.Newf(
+				fault.Invalid, "imports.corrected", "There is no question about %s. Those that there are stand in the plan.", about,
+			)
 		}
 	}
 	return mapping, nil

@@ -26,8 +26,10 @@ func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference 
 		}
 		field, _ := kind.Field(difference.Field)
 		result = append(result, api.ImportDifference{
-			Record: api.Ref{ID: difference.Record.String(), Kind: difference.Kind, Title: difference.Title}, Field: difference.Field, Label: field.Label, Type: string(field.Type),
-			Here: x.formatValue(s, difference.Kind, field, difference.Here), There: x.formatValue(s, difference.Kind, field, difference.There), Kept: difference.Kept, Day: field.Day,
+			Record: api.Ref{ID: difference.Record.String(), Kind: difference.Kind, Title: difference.Title}, Field: difference.Field,
+			Label: field.Label, Type: string(field.Type),
+			Here:  x.formatValue(s, difference.Kind, field, difference.Here),
+			There: x.formatValue(s, difference.Kind, field, difference.There), Kept: difference.Kept, Day: field.Day,
 		})
 	}
 	return result

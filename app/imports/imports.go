@@ -106,7 +106,9 @@ const keyBytes = 32
 func New(c Config) (*Imports, error) {
 	const op = "imports.New"
 	if err := errors.Join(os.RemoveAll(c.Dir), os.MkdirAll(c.Dir, 0o700)); err != nil {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions and start Holdfast again.")
+		return nil, fault.Wrap(
+			err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions and start Holdfast again.",
+		)
 	}
 	key := make([]byte, keyBytes)
 	if _, err := rand.Read(key); err != nil {
@@ -139,7 +141,9 @@ const jobsMax = 64
 func (x *Imports) Begin(_ context.Context, wish api.ImportRequest) (api.Import, error) {
 	const op = "imports.Begin"
 	if may, err := x.config.May("ticket.import"); err != nil || !may {
-		return api.Import{}, errors.Join(err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."))
+		return api.Import{}, errors.Join(
+			err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."),
+		)
 	}
 	id, err := uuid.NewRandom()
 	if err != nil {
@@ -274,7 +278,9 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 		}
 		summary := exchange.NewSummary()
 		if !source.hasOpenQuestions {
-			summary, err = exchange.Plan(ctx, x.withValidation(j, exchange.WithAttachments(ctx, source, x.config.Files, true)), x.progress(j))
+			summary, err = exchange.Plan(
+				ctx, x.withValidation(j, exchange.WithAttachments(ctx, source, x.config.Files, true)), x.progress(j),
+			)
 		}
 		x.update(j, func(view *api.Import) {
 			view.Plan = x.planOf(&summary)
@@ -307,7 +313,10 @@ func (x *Imports) Run(_ context.Context, id string) error {
 		}
 		defer source.close()
 		if source.hasOpenQuestions {
-			return fault.New(fault.Invalid, "imports.Run", "The file can be read in two ways. Answer the questions in the plan, and have it checked again.")
+			return fault.New(
+				fault.Invalid, "imports.Run",
+				"The file can be read in two ways. Answer the questions in the plan, and have it checked again.",
+			)
 		}
 		if err := x.saveMapping(source); err != nil {
 			return err
@@ -364,7 +373,9 @@ func applyOutcome(view *api.Import, err error) {
 		view.State = "cancelled"
 	default:
 		view.State = "failed"
-		view.Problem = &api.Failure{Type: "about:blank", Title: "Import failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "imports"}
+		view.Problem = &api.Failure{
+			Type: "about:blank", Title: "Import failed", Code: string(fault.CodeOf(err)), Detail: fault.SentenceOf(err), Op: "imports",
+		}
 	}
 }
 
@@ -416,7 +427,9 @@ func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))
 	}
 	for _, match := range s.Matches {
-		plan.Matches = append(plan.Matches, api.ImportMatch{Line: match.Line, Kind: match.Kind, Name: match.Name, ID: match.ID.String(), Title: match.Title})
+		plan.Matches = append(plan.Matches, api.ImportMatch{
+			Line: match.Line, Kind: match.Kind, Name: match.Name, ID: match.ID.String(), Title: match.Title,
+		})
 	}
 	for _, problem := range s.Problems {
 		plan.Errors = append(plan.Errors, api.ImportError{Line: problem.Line, Reason: problem.Reason})

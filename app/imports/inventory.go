@@ -63,10 +63,14 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 		return nil, err
 	}
 	if len(raw) > inventory.BytesMax {
-		return nil, fault.New(fault.Invalid, "imports.inventory", "The inventory is larger than 16 MB. Let the agent leave out what nobody needs.")
+		return nil, fault.New(
+			fault.Invalid, "imports.inventory", "The inventory is larger than 16 MB. Let the agent leave out what nobody needs.",
+		)
 	}
 	report, err := inventory.Read(raw)
-	return report, fault.Wrap(err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.")
+	return report, fault.Wrap(
+		err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.",
+	)
 }
 
 // openInventory reads an import's file as an inventory.

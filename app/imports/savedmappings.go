@@ -80,7 +80,9 @@ func (k *savedMappings) save(headings []string, mapping exchange.TableMapping, n
 	defer k.mu.Unlock()
 	k.byHeadings[headingsKey(headings)] = savedMapping{Used: now, Mapping: mapping, KindChecked: true}
 	for len(k.byHeadings) > savedMappingsMax {
-		oldest := slices.MinFunc(slices.Collect(maps.Keys(k.byHeadings)), func(a, b string) int { return k.byHeadings[a].Used.Compare(k.byHeadings[b].Used) })
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(k.byHeadings)), func(a, b string) int {
+			return k.byHeadings[a].Used.Compare(k.byHeadings[b].Used)
+		})
 		delete(k.byHeadings, oldest)
 	}
 	if k.path == "" {

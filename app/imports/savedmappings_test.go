@@ -70,10 +70,12 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 	}
 	none := ""
 	got, err := applyCorrections(mapping, &api.ImportCorrections{
-		Key: &none, Columns: map[string]string{"Wer": "", "Wo": "location"}, Words: map[string]map[string]string{"status": {"b": "closed"}}, Answers: map[string]string{"dates": "day-first"},
+		Key: &none, Columns: map[string]string{"Wer": "", "Wo": "location"}, Words: map[string]map[string]string{"status": {"b": "closed"}},
+		Answers: map[string]string{"dates": "day-first"},
 	})
 	want := exchange.TableMapping{
-		Kind: "incident", Fields: map[string]string{"Was": "title", "Wo": "location"}, Words: map[string]exchange.Words{"status": {"a": "new", "b": "closed"}}, Answers: exchange.Answers{Dates: "day-first"},
+		Kind: "incident", Fields: map[string]string{"Was": "title", "Wo": "location"},
+		Words: map[string]exchange.Words{"status": {"a": "new", "b": "closed"}}, Answers: exchange.Answers{Dates: "day-first"},
 	}
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("corrected is %+v, %v, want %+v", got, err, want)
@@ -81,7 +83,8 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 	if mapping.Fields["Wer"] != "caller" || mapping.Words["status"]["b"] != "" {
 		t.Errorf("what is kept changed along: %+v", mapping)
 	}
-	if got, err = applyCorrections(mapping, &api.ImportCorrections{Kind: "person"}); err != nil || !reflect.DeepEqual(got, exchange.TableMapping{Kind: "person"}) {
+	if got, err = applyCorrections(mapping, &api.ImportCorrections{Kind: "person"}); err != nil ||
+		!reflect.DeepEqual(got, exchange.TableMapping{Kind: "person"}) {
 		t.Errorf("for another kind it is %+v, %v", got, err)
 	}
 	if _, err = applyCorrections(mapping, &api.ImportCorrections{Answers: map[string]string{"colour": "red"}}); err == nil {

@@ -170,7 +170,8 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 	}
 	options := exchange.TableOptions{
 		Corrected: corrections.Columns,
-		Space:     x.space(), Views: x.config.Store, Directory: s.directory, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
+		Space:     x.space(), Views: x.config.Store, Directory: s.directory, Choice: x.choice, Phase: x.config.Phase,
+		Initial: x.config.Initial,
 		Zone:    x.config.Zone(),
 		Columns: s.columns, SavedMapping: kept, Survey: s.survey, OnScanned: s.onScanned, Now: x.config.Wall(), FromAgent: s.agent,
 		Outdated: outdated,

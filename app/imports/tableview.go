@@ -10,7 +10,8 @@ import (
 // tableView converts a table's layout to its API form.
 func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	view := &api.ImportTable{
-		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []api.ImportColumn{}, Fields: []api.Choice{}, Words: []api.ImportValueMapping{}, Questions: []api.ImportQuestion{},
+		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []api.ImportColumn{}, Fields: []api.Choice{},
+		Words: []api.ImportValueMapping{}, Questions: []api.ImportQuestion{},
 	}
 	for i, heading := range layout.Headings {
 		column := api.ImportColumn{Name: heading, Field: layout.FieldOf(heading), Samples: []string{}}
@@ -28,7 +29,8 @@ func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	}
 	for _, word := range layout.Words {
 		view.Words = append(view.Words, api.ImportValueMapping{
-			Field: word.Field, Word: word.Word, Key: word.Key, Known: word.Known, Kept: !word.Known && exchange.AcceptsUnknownWords(word.Field), Count: word.Count,
+			Field: word.Field, Word: word.Word, Key: word.Key, Known: word.Known,
+			Kept: !word.Known && exchange.AcceptsUnknownWords(word.Field), Count: word.Count,
 		})
 	}
 	for _, question := range layout.Questions {

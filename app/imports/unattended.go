@@ -84,7 +84,8 @@ func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	}
 	note := uuid.NewSHA1(item.Record, []byte(words))
 	existing, err := n.imports.config.Store.View(item.Record)
-	if err != nil || existing == nil || slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {
+	if err != nil || existing == nil ||
+		slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {
 		return item, err
 	}
 	item.Skip, item.Space = "", existing.Space

@@ -23,7 +23,9 @@ func TestFullExportKeepsLinksCustomFieldsAndViews(t *testing.T) {
 		t.Fatal(err)
 	}
 	from.Publish(t)
-	problem := apptest.Post[api.RecordView](t, from, "/records/problem", apptest.CreateBody("title", "Noise in the lab", "own_lab", "north"))
+	problem := apptest.Post[api.RecordView](
+		t, from, "/records/problem", apptest.CreateBody("title", "Noise in the lab", "own_lab", "north"),
+	)
 	view := apptest.Post[api.RecordView](t, from, "/records/view", apptest.CreateBody("title", "Labs", "for", "site", "kinds", "problem"))
 	from.WaitCommitted(t)
 	var export bytes.Buffer
@@ -107,9 +109,18 @@ func TestFullExportKeepsAttachmentsAndMatchesPeople(t *testing.T) {
 	file := attachment.File{Blob: blob, Name: "pages.txt", Size: size, Media: "text/plain"}
 	person := from.Actor().Person
 	for _, intent := range []desk.Intent{
-		{Record: id, Mutations: []record.Mutation{{Op: record.OpAppend, Field: attachment.Field, Item: record.ID{7}, Value: file.Value()}, {Op: record.OpSet, Field: trait.FieldAssignee, Value: record.Ref(person)}}},
+		{
+			Record: id,
+			Mutations: []record.Mutation{
+				{Op: record.OpAppend, Field: attachment.Field, Item: record.ID{7}, Value: file.Value()},
+				{Op: record.OpSet, Field: trait.FieldAssignee, Value: record.Ref(person)},
+			},
+		},
 		{Record: gone, Mutations: []record.Mutation{{Op: record.OpArchive}}},
-		{Record: person, Mutations: []record.Mutation{{Op: record.OpSet, Field: identity.FieldEmail, Value: record.Text("ana@example.org")}}},
+		{
+			Record:    person,
+			Mutations: []record.Mutation{{Op: record.OpSet, Field: identity.FieldEmail, Value: record.Text("ana@example.org")}},
+		},
 	} {
 		if _, err := from.Desk().Edit(t.Context(), from.Actor(), intent); err != nil {
 			t.Fatal(err)

@@ -38,10 +38,13 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 		"8;Lamp breaks;;;Ben Low;Low;new;;attic;;;;nein;",
 	}, "\n")
 	imported := p.ImportTable(t, "problem", table, api.ImportCorrections{})
-	if imported.Result == nil || imported.Result.Create["problem"] != 2 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
+	if imported.Result == nil || imported.Result.Create["problem"] != 2 || imported.Result.Create["person"] != 1 ||
+		imported.Result.Failed > 0 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	if unknown := slices.IndexFunc(imported.Table.Words, func(w api.ImportValueMapping) bool { return w.Word == "attic" && !w.Known }); unknown < 0 {
+	if unknown := slices.IndexFunc(imported.Table.Words, func(w api.ImportValueMapping) bool {
+		return w.Word == "attic" && !w.Known
+	}); unknown < 0 {
 		t.Errorf("nobody says that there is no attic: %+v", imported.Table.Words)
 	}
 	var list api.RecordList
@@ -107,7 +110,8 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 		if again != table {
 			kind = "" // detected from the record numbers
 		}
-		if plan := p.ImportTable(t, kind, again, api.ImportCorrections{}); plan.Result != nil || plan.Plan.Skip != 2 || plan.Plan.Failed > 0 ||
+		if plan := p.ImportTable(t, kind, again, api.ImportCorrections{}); plan.Result != nil || plan.Plan.Skip != 2 ||
+			plan.Plan.Failed > 0 ||
 			len(plan.Plan.Kept) > 0 {
 			t.Errorf("%s would do %+v, kept %v, failed %+v", name, plan.Plan, plan.Plan.Kept, plan.Plan.Errors)
 		}
@@ -121,8 +125,12 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 // Records imported from another site can be found by their former numbers, and references between the rows are resolved.
 func TestImportResolvesFormerNumbersOfAnotherSite(t *testing.T) {
 	p := apptest.New(t)
-	imported := p.ImportDetected(t, "Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n")
-	if imported.Result.Create["problem"] != 2 || imported.Result.Failed != 1 || !strings.Contains(imported.Result.Errors[0].Reason, "PRB-BER-00077") {
+	imported := p.ImportDetected(
+		t,
+		"Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n",
+	)
+	if imported.Result.Create["problem"] != 2 || imported.Result.Failed != 1 ||
+		!strings.Contains(imported.Result.Errors[0].Reason, "PRB-BER-00077") {
 		t.Fatalf("it did %+v", imported.Result)
 	}
 	var found api.SearchResult

@@ -27,7 +27,8 @@ func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 		t.Errorf("the old number finds %+v", hit)
 	}
 	for site, sentence := range map[string]string{"LYO": "search for LYO", "GEN": "No site is called"} {
-		if code, body := p.Fetch(t, "/records?kind=incident&filter=site:"+site); code != http.StatusUnprocessableEntity && code != http.StatusBadRequest ||
+		if code, body := p.Fetch(t, "/records?kind=incident&filter=site:"+site); code != http.StatusUnprocessableEntity &&
+			code != http.StatusBadRequest ||
 			!strings.Contains(string(body), sentence) {
 			t.Errorf("a filter for %s is answered with %d %s, want %q", site, code, body, sentence)
 		}
@@ -53,7 +54,8 @@ func TestImportedTicketIsCreatedByItsRequester(t *testing.T) {
 		waittest.For(t, "a hit for "+number, func() (any, bool) {
 			_, body := p.Fetch(t, "/search?kind=incident&q="+number)
 			// A provisional number that happens to begin with the same digit ranks lower.
-			return string(body), json.Unmarshal(body, &found) == nil && len(found.Hits) > 0 && slices.Contains(found.Hits[0].Formerly, number)
+			return string(body), json.Unmarshal(body, &found) == nil && len(found.Hits) > 0 &&
+				slices.Contains(found.Hits[0].Formerly, number)
 		})
 		var ticket api.RecordView
 		_, body := p.Fetch(t, "/records/"+found.Hits[0].ID)

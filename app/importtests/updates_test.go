@@ -24,7 +24,8 @@ func TestDuplicateNamesAreImportedOnceWithAWarning(t *testing.T) {
 	}
 
 	const namesakes = "Name,E-mail\nMiller,a@one.example\nMiller,b@two.example\n"
-	if plan := p.ImportTable(t, "supplier", namesakes, api.ImportCorrections{}).Plan; plan.Create["supplier"] != 2 || len(plan.Warnings) != 1 {
+	if plan := p.ImportTable(t, "supplier", namesakes, api.ImportCorrections{}).Plan; plan.Create["supplier"] != 2 ||
+		len(plan.Warnings) != 1 {
 		t.Errorf("two suppliers of one name give %+v", plan)
 	}
 	if plan := p.ImportTable(t, "supplier", namesakes, api.ImportCorrections{}).Plan; plan.Skip != 2 || plan.Failed > 0 {

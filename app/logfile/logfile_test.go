@@ -18,11 +18,16 @@ func TestNoTextReachesTheFile(t *testing.T) {
 	data := t.TempDir()
 	var terminal strings.Builder
 	log := Tee(slog.New(slog.NewTextHandler(&terminal, nil)), data)
-	cause := fault.Wrap(&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", "A secret is too long.")
-	log.With("who", "secret").WithGroup("of").Warn("not saved", "error", cause, "count", 3, "fields", map[string]string{"title": "secret"}, "plain", errors.New("secret"))
+	cause := fault.Wrap(
+		&fs.PathError{Op: "write", Path: "secret", Err: syscall.ENOSPC}, fault.Invalid, "desk.Create", "A secret is too long.",
+	)
+	log.With("who", "secret").WithGroup("of").Warn(
+		"not saved", "error", cause, "count", 3, "fields", map[string]string{"title": "secret"}, "plain", errors.New("secret"),
+	)
 	log.Error("database: secret")
 	kept := strings.Join(Tail(data, 10), "")
-	if strings.Contains(kept, "secret") || !strings.Contains(kept, `of.error="invalid in desk.Create: `+syscall.ENOSPC.Error()+`" of.count=3`) {
+	if strings.Contains(kept, "secret") ||
+		!strings.Contains(kept, `of.error="invalid in desk.Create: `+syscall.ENOSPC.Error()+`" of.count=3`) {
 		t.Errorf("the file says %s", kept)
 	}
 	if !strings.Contains(terminal.String(), "A secret is too long.") {

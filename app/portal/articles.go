@@ -14,7 +14,8 @@ import (
 // visitors who are not members.
 func (v *visit) publishedArticle(id record.ID) *record.State {
 	state := v.services.Desk.CommittedRecords().Get(id)
-	if state == nil || state.Archived || !v.IsMember() || state.Text(knowledge.FieldStatus) != knowledge.Published || !state.Shown(knowledge.FieldInPortal).AsFlag() {
+	if state == nil || state.Archived || !v.IsMember() || state.Text(knowledge.FieldStatus) != knowledge.Published ||
+		!state.Shown(knowledge.FieldInPortal).AsFlag() {
 		return nil
 	}
 	return state
@@ -24,7 +25,9 @@ func (v *visit) articleListPage() error {
 	table := v.services.Tables.For(knowledge.Article)
 	ids := table.Matching(map[string][]string{knowledge.FieldInPortal: {query.Yes}})
 	if words := v.FormValue("q"); words != "" {
-		hits, err := v.services.Search.Search(v.r.Context(), search.Request{Text: words, Kinds: []string{knowledge.Article}, Limit: table.Len()})
+		hits, err := v.services.Search.Search(v.r.Context(), search.Request{
+			Text: words, Kinds: []string{knowledge.Article}, Limit: table.Len(),
+		})
 		if err != nil {
 			return err
 		}
@@ -47,5 +50,7 @@ func (v *visit) articlePage() error {
 	if state == nil {
 		return errPageNotFound
 	}
-	return v.render("article", state.Text(knowledge.FieldTitle), message{RecordID: state.ID, Text: state.Text(knowledge.FieldBody), Files: attachment.Of(state)})
+	return v.render("article", state.Text(knowledge.FieldTitle), message{
+		RecordID: state.ID, Text: state.Text(knowledge.FieldBody), Files: attachment.Of(state),
+	})
 }

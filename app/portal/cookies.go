@@ -33,8 +33,9 @@ func (v *visit) cookieSignature(name, content string) string {
 func (v *visit) setSignedCookie(name, value string, lifetime time.Duration) {
 	content := base64.RawURLEncoding.EncodeToString([]byte(v.services.Now().Add(lifetime).UTC().Format(time.RFC3339) + " " + value))
 	http.SetCookie(v.w, &http.Cookie{
-		Name: name, Value: content + "." + v.cookieSignature(name, content), Path: connection.PortalPath, MaxAge: cmp.Or(int(lifetime.Seconds()), -1),
-		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(v.baseURL(), "https:"),
+		Name: name, Value: content + "." + v.cookieSignature(name, content), Path: connection.PortalPath,
+		MaxAge: cmp.Or(int(lifetime.Seconds()), -1), HttpOnly: true, SameSite: http.SameSiteLaxMode,
+		Secure: strings.HasPrefix(v.baseURL(), "https:"),
 	})
 }
 
@@ -47,7 +48,8 @@ func (v *visit) signedCookie(name string) string {
 	content, signature, _ := strings.Cut(cookie.Value, ".")
 	plain, err := base64.RawURLEncoding.DecodeString(content)
 	until, value, _ := strings.Cut(string(plain), " ")
-	if err != nil || !hmac.Equal([]byte(signature), []byte(v.cookieSignature(name, content))) || until < v.services.Now().UTC().Format(time.RFC3339) {
+	if err != nil || !hmac.Equal([]byte(signature), []byte(v.cookieSignature(name, content))) ||
+		until < v.services.Now().UTC().Format(time.RFC3339) {
 		return ""
 	}
 	return value

@@ -63,7 +63,9 @@ const pageSize = 25
 // listTickets returns, newest first, one page of the tickets that the given people requested or that the visitor watches.
 func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workflow.Phase) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
-	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageSize}
+	wanted := query.Request{
+		Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageSize,
+	}
 	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
 	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
 	if !slices.Contains(phases, desk.PhaseMerged) {
@@ -110,11 +112,15 @@ func (v *visit) homePage() (err error) {
 
 func (v *visit) ticketListPage() error {
 	from, _ := strconv.ParseUint(v.FormValue("from"), 10, 24) // an invalid offset means the first page
-	lines, more, err := v.listTickets(v.colleagues(), int(from), workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed, desk.PhaseMerged)
+	lines, more, err := v.listTickets(
+		v.colleagues(), int(from), workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed, desk.PhaseMerged,
+	)
 	if err != nil {
 		return err
 	}
-	return v.render("tickets", v.Translate("Your tickets and your team's"), map[string]any{"Lines": lines, "More": more, "Next": from + pageSize})
+	return v.render("tickets", v.Translate("Your tickets and your team's"), map[string]any{
+		"Lines": lines, "More": more, "Next": from + pageSize,
+	})
 }
 
 func (v *visit) statusPage() error {

@@ -60,7 +60,8 @@ func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
 			return one != nil && v.followsDirectly(one)
 		})
 	}
-	return reply.Value.AsNamed()[trait.ItemExternal].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
+	return reply.Value.AsNamed()[trait.ItemExternal].AsFlag() &&
+		(t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
 }
 
 // followsDirectly reports whether the visitor takes part in a ticket, or a colleague requested it.

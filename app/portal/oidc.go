@@ -40,8 +40,9 @@ func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Con
 		return nil, nil, nil, err
 	}
 	return ctx, provider, &oauth2.Config{
-		ClientID: v.settings.Text(connection.FieldClient), ClientSecret: secret, Endpoint: provider.Endpoint(), RedirectURL: v.baseURL() + "sign-in/callback",
-		Scopes: []string{oidc.ScopeOpenID, "email", "profile"},
+		ClientID: v.settings.Text(connection.FieldClient), ClientSecret: secret, Endpoint: provider.Endpoint(),
+		RedirectURL: v.baseURL() + "sign-in/callback",
+		Scopes:      []string{oidc.ScopeOpenID, "email", "profile"},
 	}, nil
 }
 
@@ -90,7 +91,9 @@ func (v *visit) exchangeCode() (user claims, err error) {
 		return user, err
 	}
 	raw, _ := token.Extra("id_token").(string)
-	identity, err := provider.Verifier(&oidc.Config{ClientID: client.ClientID, Now: func() time.Time { return v.services.Now().Add(-clockSkewMax) }}).Verify(ctx, raw)
+	identity, err := provider.Verifier(&oidc.Config{
+		ClientID: client.ClientID, Now: func() time.Time { return v.services.Now().Add(-clockSkewMax) },
+	}).Verify(ctx, raw)
 	if err != nil || identity.Nonce != begun[1] {
 		return user, cmp.Or(err, errors.New("the token is that of another sign-in"))
 	}

@@ -76,7 +76,9 @@ func (v *visit) orderPage() error {
 	}
 	var questions []question
 	for _, q := range chosen.Questions {
-		questions = append(questions, question{q, "answer-" + q.Key, answers[q.Key], validationMessages[checked.Wrong[q.Key]], slices.Contains(checked.Asked, q.Key)})
+		questions = append(questions, question{
+			q, "answer-" + q.Key, answers[q.Key], validationMessages[checked.Wrong[q.Key]], slices.Contains(checked.Asked, q.Key),
+		})
 	}
 	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Stands": checked})
 }

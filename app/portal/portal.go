@@ -40,14 +40,16 @@ func New(c Config) http.Handler {
 		}
 	}
 	add(anybody, map[string]func(*visit) error{
-		"GET sign-in": (*visit).signInPage, "POST sign-in/mail": (*visit).requestSignInLink, "POST sign-in/directory": (*visit).signInByDirectory,
-		"GET sign-in/link/{token}": (*visit).linkPage, "POST sign-in/link/{token}": (*visit).signInByLink,
-		"GET sign-in/provider": (*visit).redirectToProvider, "GET sign-in/callback": (*visit).providerCallback, "POST sign-out": (*visit).signOut,
-		"GET colour.css": (*visit).colourStylesheet, "GET ": func(*visit) error { return errPageNotFound },
+		"GET sign-in": (*visit).signInPage, "POST sign-in/mail": (*visit).requestSignInLink,
+		"POST sign-in/directory": (*visit).signInByDirectory, "GET sign-in/link/{token}": (*visit).linkPage,
+		"POST sign-in/link/{token}": (*visit).signInByLink, "GET sign-in/provider": (*visit).redirectToProvider,
+		"GET sign-in/callback": (*visit).providerCallback, "POST sign-out": (*visit).signOut, "GET colour.css": (*visit).colourStylesheet,
+		"GET ": func(*visit) error { return errPageNotFound },
 	})
 	add(guests, map[string]func(*visit) error{
-		"GET {$}": (*visit).homePage, "GET tickets": (*visit).ticketListPage, "GET report": (*visit).incidentPage, "POST report": (*visit).submitIncident,
-		"GET records/{id}": (*visit).recordPage, "POST records/{id}": (*visit).submitReply, "POST records/{id}/vote": (*visit).submitVote,
+		"GET {$}": (*visit).homePage, "GET tickets": (*visit).ticketListPage, "GET report": (*visit).incidentPage,
+		"POST report": (*visit).submitIncident, "GET records/{id}": (*visit).recordPage, "POST records/{id}": (*visit).submitReply,
+		"POST records/{id}/vote":                      (*visit).submitVote,
 		"POST records/{id}/survey":                    (*visit).submitRating,
 		"GET records/{id}/attachments/{file}/content": (*visit).downloadFile,
 	})

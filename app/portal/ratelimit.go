@@ -45,7 +45,8 @@ func (t *rateLimiter) allow(key string, limit int, now time.Time) bool {
 func (v *visit) allowSignInAttempt(name string) bool {
 	computer, _, _ := net.SplitHostPort(v.r.RemoteAddr)
 	now := v.services.Now()
-	if !v.portal.limiter.allow(computer, attemptsPerIPMax, now) || !v.portal.limiter.allow("name "+strings.ToLower(name), attemptsPerNameMax, now) {
+	if !v.portal.limiter.allow(computer, attemptsPerIPMax, now) ||
+		!v.portal.limiter.allow("name "+strings.ToLower(name), attemptsPerNameMax, now) {
 		v.ErrorMessage = "That was tried too often. Wait a quarter of an hour."
 	}
 	return v.ErrorMessage == ""

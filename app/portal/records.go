@@ -88,7 +88,8 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 		s.Deciders = append(s.Deciders, v.services.Desk.NameOf(person))
 	}
 	s.Outcome = cmp.Or(state.Text(trait.FieldResolutionText), markdown.Escape(state.Text(trait.FieldRejectReason)))
-	s.Survey = ticketservice.IsRateable(v.services.Desk, state) && state.Ref(trait.FieldCaller) == v.person.ID && len(state.Fields[ticket.FieldRatings].Items) == 0
+	s.Survey = ticketservice.IsRateable(v.services.Desk, state) && state.Ref(trait.FieldCaller) == v.person.ID &&
+		len(state.Fields[ticket.FieldRatings].Items) == 0
 	s.AcceptsReplies = v.services.Desk.PhaseOf(current) != string(workflow.Closed)
 	return s, nil
 }
@@ -117,7 +118,8 @@ func (v *visit) visibleMessages(t thread) (all []message) {
 		text, quoted := trait.SplitComment(item.Value)
 		one := v.messageOn(t.state, item.Origin, text, files.Files(item.ID))
 		// The history below the mail of an agent or a supplier may quote internal mail.
-		if item.Author == v.person.ID || item.Value.AsNamed()[trait.ItemExternal].AsFlag() && ticketservice.IsParticipant(t.state, item.Author) {
+		if item.Author == v.person.ID ||
+			item.Value.AsNamed()[trait.ItemExternal].AsFlag() && ticketservice.IsParticipant(t.state, item.Author) {
 			one.Quoted = quoted
 		}
 		all = append(all, one)
@@ -126,7 +128,10 @@ func (v *visit) visibleMessages(t thread) (all []message) {
 }
 
 func (v *visit) messageOn(state *record.State, origin record.Origin, text string, files []attachment.File) message {
-	return message{RecordID: state.ID, Author: cmp.Or(v.services.Desk.NameOf(origin.Author), v.PortalName()), Text: text, At: origin.When(), Files: files}
+	return message{
+		RecordID: state.ID, Author: cmp.Or(v.services.Desk.NameOf(origin.Author), v.PortalName()), Text: text, At: origin.When(),
+		Files: files,
+	}
 }
 
 func (v *visit) recordPage() error {
@@ -184,7 +189,9 @@ func (v *visit) submitVote() error {
 	if err != nil || page.Asked == nil {
 		return errPageNotFound
 	}
-	ballot := desk.Ballot{Round: round, Yes: v.FormValue("vote") == "yes", Reason: v.FormValue("reason"), Alone: page.Asked.Approval.Escalated}
+	ballot := desk.Ballot{
+		Round: round, Yes: v.FormValue("vote") == "yes", Reason: v.FormValue("reason"), Alone: page.Asked.Approval.Escalated,
+	}
 	if _, err := v.services.Desk.Approvals().Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
 		v.ErrorMessage = fault.SentenceOf(err)
 		return v.recordPage()

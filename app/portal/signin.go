@@ -20,7 +20,9 @@ const unknownVisitor = "The service desk does not know you, or no longer. Ask th
 
 // mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
-	return cmp.Or(slices.DeleteFunc(connector.OutgoingMailboxes(v.services.Desk.CommittedRecords()), func(one *record.State) bool { return !connection.IsActive(one) })...)
+	return cmp.Or(slices.DeleteFunc(connector.OutgoingMailboxes(v.services.Desk.CommittedRecords()), func(one *record.State) bool {
+		return !connection.IsActive(one)
+	})...)
 }
 
 func (v *visit) canMailLinks() bool {
@@ -32,7 +34,9 @@ func (v *visit) directory() *record.State {
 }
 
 func (v *visit) signInPage() error {
-	methods := struct{ Mail, Directory, Provider bool }{v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != ""}
+	methods := struct{ Mail, Directory, Provider bool }{
+		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
+	}
 	return v.render("sign-in", v.Translate("Sign in"), methods)
 }
 
@@ -137,7 +141,9 @@ func (v *visit) startSession(who mail.Address, field, account string) error {
 		return v.rejectSignIn(unknownVisitor)
 	}
 	if field != "" {
-		if err := v.save(v.services.Desk.UpsertDrafts(desk.Creation{ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)}})); err != nil {
+		if err := v.save(v.services.Desk.UpsertDrafts(desk.Creation{
+			ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)},
+		})); err != nil {
 			return err
 		}
 	}

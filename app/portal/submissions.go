@@ -44,7 +44,10 @@ func (v *visit) save(drafts []record.Draft, err error) error {
 // readMessage builds a message from the form and stores its files. The id is derived from everything submitted, so a double click sends
 // once, while going back and writing something else sends that too.
 func (v *visit) readMessage() (*ticketservice.Message, error) {
-	m := &ticketservice.Message{ID: uuid.NewSHA1(v.person.ID, []byte(v.IdempotencyKey()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal, From: v.person.ID, Text: v.FormValue("text")}
+	m := &ticketservice.Message{
+		ID: uuid.NewSHA1(v.person.ID, []byte(v.IdempotencyKey()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal,
+		From: v.person.ID, Text: v.FormValue("text"),
+	}
 	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
 	if len(files) > filesMax {
 		return nil, fault.New(fault.Invalid, "portal", "Go back and send at most 20 files at once.")
@@ -75,8 +78,9 @@ func (v *visit) submitIncident() error {
 		return v.incidentPage()
 	}
 	return v.createTicket(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(v.FormValue("text"))), ticket.FieldLocation: record.Text(v.FormValue("place")),
-		trait.FieldCaller: record.Ref(v.person.ID), ticket.FieldChannel: record.Text("self_service"),
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(v.FormValue("text"))),
+		ticket.FieldLocation: record.Text(v.FormValue("place")), trait.FieldCaller: record.Ref(v.person.ID),
+		ticket.FieldChannel: record.Text("self_service"),
 	}})
 }
 

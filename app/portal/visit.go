@@ -57,9 +57,14 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 		return nil, err
 	}
 	committed := node.Services.Desk.CommittedRecords()
-	v := &visit{portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Records(), settings: connector.ActivePortal(committed)}
+	v := &visit{
+		portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Records(),
+		settings: connector.ActivePortal(committed),
+	}
 	if v.settings == nil {
-		return nil, fault.New(fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.")
+		return nil, fault.New(
+			fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.",
+		)
 	}
 	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
 	if person := cmp.Or(committed.Get(id), v.records.Get(id)); person != nil && identity.IsActive(person) {
@@ -125,7 +130,8 @@ func (v *visit) renderError(err error) {
 	status := map[fault.Code]int{fault.NotFound: http.StatusNotFound, fault.Invalid: http.StatusBadRequest}[fault.CodeOf(err)]
 	if v.ErrorMessage = fault.SentenceOf(err); status == 0 {
 		v.node.Log.Warn("a page of the portal fails", "page", v.r.Pattern, "error", err)
-		status, v.ErrorMessage = http.StatusServiceUnavailable, "That does not work right now. Go back and try again later, or call the service desk."
+		status, v.ErrorMessage = http.StatusServiceUnavailable,
+			"That does not work right now. Go back and try again later, or call the service desk."
 	}
 	if v.renderWithStatus(status, "failed", v.Translate("That did not work"), nil) != nil {
 		http.Error(v.w, v.ErrorMessage, status)
@@ -159,7 +165,9 @@ func (v *visit) site() string {
 func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
 func (v *visit) isOwnDomain(address string) bool {
-	return slices.ContainsFunc(v.settings.Texts(connection.FieldDomains), func(domain string) bool { return mail.Domain(domain) == mail.Domain(address) })
+	return slices.ContainsFunc(v.settings.Texts(connection.FieldDomains), func(domain string) bool {
+		return mail.Domain(domain) == mail.Domain(address)
+	})
 }
 
 // IsMember reports whether the visitor belongs to the organisation: they are in its directory, have a role, or have an address in one

@@ -199,7 +199,8 @@ type document struct {
 
 // The formats of the file, oldest first.
 const (
-	formatFirst   = 1 // theme, language, density, window, data folder, sync pause; attached files and devices nearby came later and have defaults
+	// theme, language, density, window, data folder, sync pause; attached files and devices nearby came later and have defaults
+	formatFirst   = 1
 	formatCurrent = formatFirst
 )
 

@@ -33,8 +33,8 @@ func saveTickets(t *testing.T, p *Program, count int) []record.EditID {
 	return ids
 }
 
-// TestADeviceThatWasAwayFor400DaysLosesNothing is scenario 14 on whole programs: certificates have expired, the node keeps its log for 30 days, and 300 edits
-// wait on the desktop.
+// TestADeviceThatWasAwayFor400DaysLosesNothing is scenario 14 on whole programs: certificates have expired, the node keeps its log for
+// 30 days, and 300 edits wait on the desktop.
 func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	t.Parallel()
 	var passed atomic.Int64
@@ -45,7 +45,9 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if err := p.Prefs().Update(func(s *prefs.Settings) { s.KeepLogDays = 30 }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+		Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true,
+	}); err != nil {
 		t.Fatal(err)
 	}
 	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteRequest{Role: "desktop", Hours: 1})
@@ -89,7 +91,8 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	}
 	waittest.For(t, "the device to catch up", func() (any, bool) {
 		s := other.currentSite().store
-		return fmt.Sprintf("%d tentative edits, frontier %+v", s.PendingCount(), s.Frontier(lyon)), s.PendingCount() == 0 && s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.currentSite().store.Frontier(lyon)
+		return fmt.Sprintf("%d tentative edits, frontier %+v", s.PendingCount(), s.Frontier(lyon)), s.PendingCount() == 0 &&
+			s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.currentSite().store.Frontier(lyon)
 	})
 	for _, id := range waiting {
 		if outcome, decided := other.currentSite().store.Outcome(id); !decided || outcome.Result != record.Applied {

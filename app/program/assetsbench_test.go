@@ -39,7 +39,8 @@ func benchmarkPath(p *Program, path string) func(*testing.B) {
 	}
 }
 
-// BenchmarkAssets asks for lists, a stock-take of a building with a fiftieth of all devices, and takes in an inventory, with 10,000 assets and with 100,000.
+// BenchmarkAssets asks for lists, a stock-take of a building with a fiftieth of all devices, and takes in an inventory, with 10,000
+// assets and with 100,000.
 func BenchmarkAssets(b *testing.B) {
 	p := foundSite(b, b.TempDir())
 	defer closeProgram(b, p)
@@ -77,5 +78,6 @@ func inventoryOf(name, model string, programs ...string) []byte {
 	}
 	listed, _ := json.Marshal(software)
 	return fmt.Appendf(nil, `{"deviceid": "agent", "content": {"hardware": {"name": %[1]q, "chassis_type": "Notebook"},
-		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`, name, model, listed)
+		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`,
+		name, model, listed)
 }

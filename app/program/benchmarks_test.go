@@ -59,7 +59,9 @@ func closeProgram(b testing.TB, p *Program) {
 func foundSite(b testing.TB, folder string) *Program {
 	b.Helper()
 	p := openAt(b, folder)
-	if _, err := p.CreateSite(b.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
+	if _, err := p.CreateSite(b.Context(), api.SiteOptions{
+		Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true,
+	}); err != nil {
 		b.Fatal(err)
 	}
 	return p
@@ -96,19 +98,29 @@ func ticketDrafts(b testing.TB, from, count int, author record.ID) []record.Draf
 		set := func(field, text string) record.Mutation {
 			return record.Mutation{Op: record.OpSet, Record: id, Field: field, Value: record.Text(text)}
 		}
-		list = append(list, record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: exchange.Action, Mutations: []record.Mutation{
-			{Op: record.OpCreate, Record: id, Kind: "incident"}, set("title", fmt.Sprintf("Printer %d on floor %d prints blank pages", n, n%9)),
-			{
-				Op:     record.OpText,
-				Record: id,
-				Field:  "description",
-				Value:  record.Text(fmt.Sprintf("Since this morning. Serial SN-%06d, address 10.%d.%d.%d.", n, n>>16&255, n>>8&255, n&255)),
+		list = append(list, record.Draft{
+			Space: record.SiteSpace("LYO"), Author: author, Action: exchange.Action,
+			Mutations: []record.Mutation{
+				{Op: record.OpCreate, Record: id, Kind: "incident"},
+				set("title", fmt.Sprintf("Printer %d on floor %d prints blank pages", n, n%9)),
+				{
+					Op:     record.OpText,
+					Record: id,
+					Field:  "description",
+					Value: record.Text(fmt.Sprintf(
+						"Since this morning. Serial SN-%06d, address 10.%d.%d.%d.", n, n>>16&255, n>>8&255, n&255,
+					)),
+				},
+				{
+					Op: record.OpTransition, Record: id, Field: "status",
+					Value: record.Text([]string{"new", "in_progress", "on_hold", "closed"}[n%4]),
+				},
+				set("impact", "2"), set("urgency", "2"), set("priority", "3"),
+				set("category", []string{"hardware", "network", "mail"}[n%3]), set("channel", "phone"),
+				set("location", fmt.Sprint("Building ", n%12)),
+				{Op: record.OpAdd, Record: id, Field: "tags", Value: record.Text([]string{"vip", "printer", "floor"}[n%3])},
 			},
-			{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text([]string{"new", "in_progress", "on_hold", "closed"}[n%4])},
-			set("impact", "2"), set("urgency", "2"), set("priority", "3"), set("category", []string{"hardware", "network", "mail"}[n%3]),
-			set("channel", "phone"), set("location", fmt.Sprint("Building ", n%12)),
-			{Op: record.OpAdd, Record: id, Field: "tags", Value: record.Text([]string{"vip", "printer", "floor"}[n%3])},
-		}})
+		})
 	}
 	return list
 }
@@ -129,7 +141,9 @@ func fillWith(b testing.TB, p *Program, from, count int, made func(b testing.TB,
 	b.Helper()
 	writer := &scheduler.PacedStore{Store: p.site.store, Ahead: scheduler.MaxUncommitted, Patience: time.Minute}
 	for done := 0; done < count; done += limit.BatchEdits {
-		if _, err := writer.Append(b.Context(), made(b, from+done, min(limit.BatchEdits, count-done), p.site.actor().Person)...); err != nil {
+		if _, err := writer.Append(
+			b.Context(), made(b, from+done, min(limit.BatchEdits, count-done), p.site.actor().Person)...,
+		); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -224,8 +238,8 @@ func BenchmarkDisk(b *testing.B) {
 	}
 }
 
-// BenchmarkIncrementalSync measures from the end of "Work offline" until 1,000 tickets that were changed meanwhile are here: changed one after the other, as
-// people do, or in one step. Both desktops hold 100,000 tickets and have nothing else to do.
+// BenchmarkIncrementalSync measures from the end of "Work offline" until 1,000 tickets that were changed meanwhile are here: changed
+// one after the other, as people do, or in one step. Both desktops hold 100,000 tickets and have nothing else to do.
 func BenchmarkIncrementalSync(b *testing.B) {
 	const changed = 1000
 	for name, together := range map[string]int{"singly": 1, "together": changed} {
@@ -307,9 +321,12 @@ func BenchmarkSeen(b *testing.B) {
 			b.Fatal(err)
 		}
 		start := time.Now()
-		_, err = other.site.desk.Create(b.Context(), other.site.actor(), desk.Creation{ID: id, Kind: "incident", Fields: map[string]record.Value{
-			"title": record.Text("Seen"), "caller": record.Ref(other.site.actor().Person), "channel": record.Text("phone"),
-		}})
+		_, err = other.site.desk.Create(b.Context(), other.site.actor(), desk.Creation{
+			ID: id, Kind: "incident",
+			Fields: map[string]record.Value{
+				"title": record.Text("Seen"), "caller": record.Ref(other.site.actor().Person), "channel": record.Text("phone"),
+			},
+		})
 		if err != nil {
 			b.Fatal(err)
 		}

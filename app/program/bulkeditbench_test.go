@@ -40,7 +40,9 @@ func BenchmarkChangeTogether(b *testing.B) {
 		}
 		start = time.Now()
 		for _, made := range slices.Clone(done.Edits[:alone]) {
-			callAPI(b, p, "POST", "/records/"+made.Record+"/changes", map[string]any{"changes": []map[string]any{{"op": "add", "field": "tags", "value": "alone"}}})
+			callAPI(b, p, "POST", "/records/"+made.Record+"/changes", map[string]any{
+				"changes": []map[string]any{{"op": "add", "field": "tags", "value": "alone"}},
+			})
 		}
 		single := time.Since(start) * count / alone
 		b.ReportMetric(whole.Seconds(), "s/10,000")

@@ -18,10 +18,14 @@ func BenchmarkChanges(b *testing.B) {
 	first := time.Now().UTC().Truncate(time.Hour)
 	changes := draftsOfKind(p, func(n int) desk.Creation {
 		start := clock.At(first.Add(time.Duration(n*7%(365*24)) * time.Hour))
-		return desk.Creation{Kind: "change", Elements: map[string][]record.Value{"assets": {record.Ref(record.ID{1, byte(n % 200)})}}, Fields: map[string]record.Value{
-			"title": record.Text(fmt.Sprint("Change ", n)), "type": record.Text("normal"), "start": record.Instant(start), "end": record.Instant(start.Add(2 * time.Hour)),
-			"implementer": record.Ref(record.ID{2, byte(n % 10)}),
-		}}
+		return desk.Creation{
+			Kind: "change", Elements: map[string][]record.Value{"assets": {record.Ref(record.ID{1, byte(n % 200)})}},
+			Fields: map[string]record.Value{
+				"title": record.Text(fmt.Sprint("Change ", n)), "type": record.Text("normal"), "start": record.Instant(start),
+				"end":         record.Instant(start.Add(2 * time.Hour)),
+				"implementer": record.Ref(record.ID{2, byte(n % 10)}),
+			},
+		}
 	})
 	quarter := "from=" + first.Format(time.RFC3339) + "&to=" + first.AddDate(0, 3, 0).Format(time.RFC3339)
 	made := 0

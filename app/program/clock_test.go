@@ -44,7 +44,9 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	defer closeProgram(t, p)
 	clock := &manualClock{}
 	clock.now.Store(time.Now().UnixMilli())
-	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
+	q, err := openWith(t, Config{
+		Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,7 +68,9 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool { return clockSkewMessage(s) != "" }))
+	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool {
+		return clockSkewMessage(s) != ""
+	}))
 	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Set the wrong one right") {
 		t.Errorf("the desktop does not say what is wrong and what to do: %s", said)
 	}

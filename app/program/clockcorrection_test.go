@@ -18,7 +18,9 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 	defer closeProgram(t, p)
 	clock := &manualClock{}
 	clock.now.Store(time.Now().Add(-time.Hour).UnixMilli())
-	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
+	q, err := openWith(t, Config{
+		Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +43,9 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		offset := off()
 		return offset, (offset + time.Hour).Abs() < 5*time.Minute
 	})
-	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s api.SyncStatus) bool { return s.Clock.Suspicious && s.State == "up_to_date" })
+	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s api.SyncStatus) bool {
+		return s.Clock.Suspicious && s.State == "up_to_date"
+	})
 	if err := q.Services().Sync.Pause(); err != nil { // without a network too
 		t.Fatal(err)
 	}

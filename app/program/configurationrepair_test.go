@@ -127,7 +127,10 @@ func TestAnyDamagedFileOfTheConfigurationIsRepaired(t *testing.T) {
 		}
 		commit, now := configurationState(t, c)
 		if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
-			t.Errorf("%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published, len(configsync.EditsBetween(draft, now)))
+			t.Errorf(
+				"%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published,
+				len(configsync.EditsBetween(draft, now)),
+			)
 		}
 		damaged, err := c.Repository().CountDamaged(t.Context(), published)
 		if err != nil || damaged > 0 {

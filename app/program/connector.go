@@ -26,7 +26,9 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site == nil || !p.site.replica.IsNode() {
-		return nil, fault.New(fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.")
+		return nil, fault.New(
+			fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.",
+		)
 	}
 	return p.site.connector, nil
 }
@@ -49,7 +51,9 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 func (p *Program) HandlerAs(person record.ID) http.Handler {
 	operations, made := p.handlersByPerson.Load(person)
 	if !made {
-		operations, _ = p.handlersByPerson.LoadOrStore(person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
+		operations, _ = p.handlersByPerson.LoadOrStore(
+			person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}),
+		)
 	}
 	return operations.(http.Handler)
 }

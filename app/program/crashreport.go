@@ -95,8 +95,9 @@ func crashChecks(output []byte) []api.Check {
 	}
 	return []api.Check{
 		{
-			Name:     checkCrashed,
-			Sentence: "The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " + lastCrashName + " of the data folder; please report it.",
+			Name: checkCrashed,
+			Sentence: "The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " +
+				lastCrashName + " of the data folder; please report it.",
 		},
 	}
 }

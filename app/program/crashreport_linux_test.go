@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// endingPart names the environment variable that makes this test binary a part of the test, endingFolder that of the folder on which a small disk is put.
+	// endingPart names the environment variable that makes this test binary a part of the test, endingFolder that of the folder on
+	// which a small disk is put.
 	endingPart   = "HOLDFAST_PROGRAM_TEST_ENDING"
 	endingFolder = endingPart + "_FOLDER"
 

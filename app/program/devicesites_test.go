@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person writes from then on
-// belongs to the new one.
+// TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person
+// writes from then on belongs to the new one.
 func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	t.Parallel()
 	p := foundSite(t, t.TempDir())
@@ -75,7 +75,8 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	set(api.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
 	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
-		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) && other.currentSite().store.PendingCount() == 0
+		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) &&
+			other.currentSite().store.PendingCount() == 0
 	})
 }
 

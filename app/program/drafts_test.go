@@ -33,7 +33,9 @@ func TestErasingAFieldDeletesItsDraft(t *testing.T) {
 	made := createTicket(t, p)
 	saveDraftText(t, p, made, "title", "Fussmatte")
 	saveDraftText(t, p, made, "description", "It rains.")
-	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), made, desk.ErasureRequest{Field: "title", Why: "It was a secret"}); err != nil {
+	if _, err := p.site.desk.Erase(
+		t.Context(), p.site.actor(), made, desk.ErasureRequest{Field: "title", Why: "It was a secret"},
+	); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "only the draft of the description to be left", func() (any, bool) {

@@ -66,7 +66,9 @@ func foundEncrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string
 	}
 	defer closeProgram(t, p)
 	// What is typed into the first run lies in the clear until the folder has its key.
-	if err := p.Drafts().Save(drafts.Draft{Key: "setup-start", Value: []byte(`"` + secret + `"`)}, drafts.Sequence{Page: "page", Number: 1}); err != nil {
+	if err := p.Drafts().Save(
+		drafts.Draft{Key: "setup-start", Value: []byte(`"` + secret + `"`)}, drafts.Sequence{Page: "page", Number: 1},
+	); err != nil {
 		t.Fatal(err)
 	}
 	recovery, err = p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true})
@@ -227,7 +229,8 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if plan := waitForImportState(t, imports, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 || !slices.Equal(plan.Samples, []string{secret}) {
+	if plan := waitForImportState(t, imports, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 ||
+		!slices.Equal(plan.Samples, []string{secret}) {
 		t.Errorf("the table on its way in is read as %+v", plan)
 	}
 	if on, err := os.ReadDir(filepath.Join(p.DataFolder(), "incoming")); err != nil || len(on) != 1 {
@@ -280,7 +283,10 @@ func TestPassphraseWrong(t *testing.T) {
 	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
 	checkRefused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
 	checkOpens(t, folder, datafolder.Keys{Passphrase: passphrase}, made)
-	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed, "HOLDFAST_PASSPHRASE_AGAIN")
+	checkRefused(
+		t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed,
+		"HOLDFAST_PASSPHRASE_AGAIN",
+	)
 	checkRefused(
 		t,
 		folder,

@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// BenchmarkFirstSync measures from the moment a new desktop joins until it lists some tickets, lists all of them, and has their history too.
+// BenchmarkFirstSync measures from the moment a new desktop joins until it lists some tickets, lists all of them, and has their history
+// too.
 func BenchmarkFirstSync(b *testing.B) {
 	for name, count := range map[string]int{"10k": 10_000, "100k": 100_000} {
 		b.Run(name, func(b *testing.B) {

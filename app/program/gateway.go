@@ -22,7 +22,9 @@ func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Invento
 	s := p.site
 	p.mu.Unlock()
 	if s == nil {
-		notYet := fault.New(fault.Unavailable, "program.TakeInventories", "This device has no site open yet. Send the inventory again later.")
+		notYet := fault.New(
+			fault.Unavailable, "program.TakeInventories", "This device has no site open yet. Send the inventory again later.",
+		)
 		return slices.Repeat([]error{notYet}, len(all))
 	}
 	return s.imports.ImportInventories(ctx, all...)
@@ -46,7 +48,9 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 func (p *Program) AlertsOf(source, token string) (gateway.RecordAlerts, error) {
 	s := p.currentSite()
 	if s == nil || s.cluster.Node() == nil {
-		return nil, fault.New(fault.Unavailable, "program.AlertsOf", "This device is no sync node, or is still starting. Send alerts to a node.")
+		return nil, fault.New(
+			fault.Unavailable, "program.AlertsOf", "This device is no sync node, or is still starting. Send alerts to a node.",
+		)
 	}
 	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)
 	if err != nil {

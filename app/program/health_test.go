@@ -29,7 +29,8 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 			Mutations: []record.Mutation{{Op: record.OpText, Record: gone, Field: "description", Value: record.Text("Typed for nothing?")}},
 		},
 		record.Draft{Space: lyon, Author: p.site.actor().Person, Action: "import", Mutations: []record.Mutation{
-			{Op: record.OpCreate, Record: kept, Kind: "incident"}, {Op: record.OpSet, Record: kept, Field: "title", Value: record.Text("Behind it")},
+			{Op: record.OpCreate, Record: kept, Kind: "incident"},
+			{Op: record.OpSet, Record: kept, Field: "title", Value: record.Text("Behind it")},
 			{Op: record.OpTransition, Record: kept, Field: "status", Value: record.Text("new")},
 		}},
 	)
@@ -41,7 +42,8 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 		t.Fatalf("waiting are %+v", waiting)
 	}
 	first, second := waiting.Edits[0], waiting.Edits[1]
-	if len(first.MissingRecords) != 1 || first.MissingRecords[0] != gone.String() || first.BlockedBy != "" || len(first.Texts) != 1 || first.Texts[0].Text != "Typed for nothing?" {
+	if len(first.MissingRecords) != 1 || first.MissingRecords[0] != gone.String() || first.BlockedBy != "" || len(first.Texts) != 1 ||
+		first.Texts[0].Text != "Typed for nothing?" {
 		t.Errorf("the first says %+v", first)
 	}
 	if second.BlockedBy != first.Edit || len(second.MissingRecords) != 0 {
@@ -68,7 +70,8 @@ func TestClusterHealthShowsRecoverability(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	care := callAPIAndDecode[api.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
-	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 || care.BackupFile == "" {
+	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 ||
+		care.BackupFile == "" {
 		t.Errorf("a new site's care is %+v", care)
 	}
 	if key := callAPIAndDecode[api.RecoveryKey](t, p, http.MethodPost, "/sync/recovery-key", nil); key.Key == "" {

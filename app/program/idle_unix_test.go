@@ -19,7 +19,10 @@ const idleWindow = 20 * time.Second
 // BenchmarkIdle measures what a node and a desktop that are connected, up to date and left alone take of the processor, together.
 func BenchmarkIdle(b *testing.B) {
 	node, err := openWith(b,
-		Config{Data: filepath.Join(b.TempDir(), "node"), Version: "test", Role: Node, Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)},
+		Config{
+			Data: filepath.Join(b.TempDir(), "node"), Version: "test", Role: Node, Listen: "127.0.0.1:0",
+			Log: slog.New(slog.DiscardHandler),
+		},
 	)
 	if err != nil {
 		b.Fatal(err)

@@ -124,9 +124,12 @@ func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
 			t.Errorf("once it is decided: %v", err)
 		}
 	})
-	if _, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{ID: invite, Kind: identity.Invite, Fields: map[string]record.Value{
-		identity.FieldTitle: record.Text("Ben's laptop"), identity.FieldDevice: record.Text(device.String()),
-	}}); err != nil {
+	if _, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{
+		ID: invite, Kind: identity.Invite,
+		Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text("Ben's laptop"), identity.FieldDevice: record.Text(device.String()),
+		},
+	}); err != nil {
 		t.Fatal(err)
 	}
 	waiting.Wait()

@@ -11,13 +11,17 @@ import (
 )
 
 func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
-	for language, want := range map[string]struct{ service, state string }{"": {"Remote access (VPN)", "On hold"}, "de": {"Zugang von unterwegs (VPN)", "Zurückgestellt"}} {
+	for language, want := range map[string]struct{ service, state string }{
+		"": {"Remote access (VPN)", "On hold"}, "de": {"Zugang von unterwegs (VPN)", "Zurückgestellt"},
+	} {
 		p, err := tryOpen(t, t.TempDir(), datafolder.Keys{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer closeProgram(t, p)
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+			Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true,
+		}); err != nil {
 			t.Fatal(err)
 		}
 		waittest.For(t, "the service "+want.service, func() (any, bool) {

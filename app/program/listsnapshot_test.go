@@ -52,7 +52,10 @@ func listContents(t failing, tables *query.Tables, kinds record.Catalogue) []str
 					row.Conflicts,
 					row.Parked,
 				)
-				for _, facet := range []string{query.FacetKind, query.FacetSite, query.FacetPhase, query.FacetMark, "status", "priority", "assignee", "service", "tags"} {
+				for _, facet := range []string{
+					query.FacetKind, query.FacetSite, query.FacetPhase, query.FacetMark, "status", "priority", "assignee", "service",
+					"tags",
+				} {
 					line += fmt.Sprint(";", table.Values(row, facet))
 				}
 				all = append(all, line)
@@ -216,7 +219,10 @@ func TestRestoredListsFollowServiceAndConfiguration(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := p.Services().Config.Edit(t.Context(), "sla/critical.yaml", strings.Replace(file.Text, "first_response: 10 minutes", "first_response: 4 minutes", 1), file.Commit); err != nil {
+			if _, err := p.Services().Config.Edit(
+				t.Context(), "sla/critical.yaml", strings.Replace(file.Text, "first_response: 10 minutes", "first_response: 4 minutes", 1),
+				file.Commit,
+			); err != nil {
 				t.Fatal(err)
 			}
 			publish(t, p)
@@ -276,14 +282,19 @@ func editSomething(t *testing.T, p *Program, draw *rand.Rand, tickets []record.I
 		return append(tickets, createTentativeTicket(t, p))
 	case what == 4: // it will be parked: a caller is missing
 		refused := uuid.Must(uuid.NewV7())
-		if _, err := p.site.store.Append(t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: p.site.actor().Person, Mutations: []record.Mutation{
-			{Op: record.OpCreate, Record: refused, Kind: ticket.Incident}, {Op: record.OpSet, Record: refused, Field: trait.FieldTitle, Value: record.Text("Refused")},
-		}}); err != nil {
+		if _, err := p.site.store.Append(t.Context(), record.Draft{
+			Space: record.SiteSpace("LYO"), Author: p.site.actor().Person,
+			Mutations: []record.Mutation{
+				{Op: record.OpCreate, Record: refused, Kind: ticket.Incident},
+				{Op: record.OpSet, Record: refused, Field: trait.FieldTitle, Value: record.Text("Refused")},
+			},
+		}); err != nil {
 			t.Fatal(err)
 		}
 		return tickets
 	case what == 5:
-		id, mutation = service, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text([]string{"standard", "critical"}[draw.IntN(2)])}
+		id, mutation = service,
+			record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text([]string{"standard", "critical"}[draw.IntN(2)])}
 	case what == 6:
 		mutation = record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service)}
 	case what == 7:
@@ -292,7 +303,8 @@ func editSomething(t *testing.T, p *Program, draw *rand.Rand, tickets []record.I
 		mutation = record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: record.Text(fmt.Sprint("Title ", draw.IntN(100)))}
 	}
 	_, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: []record.Mutation{mutation}})
-	if err != nil && !fault.Is(err, fault.NotFound) && !fault.Is(err, fault.Forbidden) { // a ticket that has not come yet; a technician changes no services
+	// a ticket that has not come yet; a technician changes no services
+	if err != nil && !fault.Is(err, fault.NotFound) && !fault.Is(err, fault.Forbidden) {
 		t.Fatal(err)
 	}
 	return tickets

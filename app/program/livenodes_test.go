@@ -29,7 +29,9 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 		return frontier, frontier == p.currentSite().store.Frontier("org")
 	})
 	closeProgram(t, desktop)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
+	if _, err := recovery.Recover(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key},
+	); !fault.Is(err, recovery.NodesAnswer) ||
 		!strings.Contains(fault.SentenceOf(err), cluster.DefaultDeviceName()) {
 		t.Errorf("a recovery beside a node that answers: %v", err)
 	}
@@ -37,13 +39,19 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
+	if _, err := recovery.Restore(
+		t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key},
+	); !fault.Is(err, recovery.NodesAnswer) {
 		t.Errorf("a restore beside a node that answers: %v", err)
 	}
-	if done, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
+	if done, err := recovery.Restore(
+		t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key, Anyway: true},
+	); err != nil || done.Former != 1 {
 		t.Errorf("a restore that is wanted all the same: %+v, %v", done, err)
 	}
-	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Recover(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Anyway: true},
+	); err != nil {
 		t.Errorf("a recovery that is wanted all the same: %v", err)
 	}
 }
@@ -92,7 +100,9 @@ func TestRejoinRefusesAHealthyNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	closeProgram(t, node)
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(string) {}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Rejoin(
+		t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(string) {},
+	); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a node that nobody left behind: %v", err)
 	}
 }

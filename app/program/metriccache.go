@@ -12,7 +12,8 @@ const metricCacheFile = "figures"
 func (s *site) newMetricCache() *metriccache.Cache {
 	p := s.program
 	return &metriccache.Cache{Config: metriccache.Config{
-		Store: s.store, Desk: s.desk, Rules: s.metricCacheKey, File: p.folder.Path(metricCacheFile), Key: p.folder.Key, Now: p.config.Wall, Log: p.config.Log,
+		Store: s.store, Desk: s.desk, Rules: s.metricCacheKey, File: p.folder.Path(metricCacheFile), Key: p.folder.Key, Now: p.config.Wall,
+		Log: p.config.Log,
 	}}
 }
 

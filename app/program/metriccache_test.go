@@ -32,7 +32,10 @@ func threeYearsOfTickets(count int) string {
 		if i%50 == 0 {
 			status, resolved = "In progress", ""
 		}
-		lines = append(lines, fmt.Sprintf("T%d,Fault,%s,%s,%s,Team %d,%d,User %d", i, status, opened.Format(time.RFC3339), resolved, i%12, 1+i%4, i%120))
+		lines = append(
+			lines,
+			fmt.Sprintf("T%d,Fault,%s,%s,%s,Team %d,%d,User %d", i, status, opened.Format(time.RFC3339), resolved, i%12, 1+i%4, i%120),
+		)
 	}
 	return strings.Join(lines, "\n")
 }
@@ -46,7 +49,8 @@ func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
 	createTentativeTicket(t, p)
 	for _, damaged := range []bool{false, true} {
 		closeProgram(t, p)
-		if _, err := os.Stat(p.folder.Path(metricCacheFile)); err != nil || damaged && os.Truncate(p.folder.Path(metricCacheFile), 999) != nil {
+		if _, err := os.Stat(p.folder.Path(metricCacheFile)); err != nil ||
+			damaged && os.Truncate(p.folder.Path(metricCacheFile), 999) != nil {
 			t.Fatal(err)
 		}
 		p = openAt(t, folder)

@@ -20,7 +20,9 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 	id, lyon := uuid.Must(uuid.NewV7()), record.SiteSpace("LYO")
 	write := func(action string, mutations ...record.Mutation) {
 		t.Helper()
-		if _, err := p.site.store.Append(t.Context(), record.Draft{Space: lyon, Author: p.site.actor().Person, Action: action, Mutations: mutations}); err != nil {
+		if _, err := p.site.store.Append(t.Context(), record.Draft{
+			Space: lyon, Author: p.site.actor().Person, Action: action, Mutations: mutations,
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -20,7 +20,8 @@ import (
 // asProblems are as many problems, with the same words as the tickets of these numbers.
 func asProblems(_ testing.TB, from, count int, author record.ID) []record.Draft {
 	states := map[string]string{
-		"new": problem.New, "in_progress": problem.Analysis, "on_hold": problem.Fixing, "resolved": problem.Resolved, "closed": problem.Closed,
+		"new": problem.New, "in_progress": problem.Analysis, "on_hold": problem.Fixing, "resolved": problem.Resolved,
+		"closed": problem.Closed,
 	}
 	drafts := tickettest.Drafts(from, count, record.SiteSpace("LYO"), author)
 	for i := range drafts {

@@ -169,7 +169,8 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 			for _, at := range []*Program{p, away} {
 				waittest.True(t, "all publications to be in force", func() bool {
 					tree := at.site.config.InForce().Tree
-					return strings.Contains(tree["runbooks/site-cut-off.md"], "First.\nSecond.\n") && strings.Contains(tree["categories.yaml"], other)
+					return strings.Contains(tree["runbooks/site-cut-off.md"], "First.\nSecond.\n") &&
+						strings.Contains(tree["categories.yaml"], other)
 				})
 			}
 			if left, err := away.site.config.OvertakenPublications(t.Context()); err != nil || len(left) != 0 {
@@ -329,7 +330,8 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	for _, at := range []*Program{p, other, third} {
 		waitForConfiguration(t, at, last.Commit)
 		version, err := at.site.config.Repository().Version(config.Hash(last.Commit))
-		if err != nil || len(version.Parents) != 2 || string(version.Parents[0]) != first.Commit || string(version.Parents[1]) != second.Commit {
+		if err != nil || len(version.Parents) != 2 || string(version.Parents[0]) != first.Commit ||
+			string(version.Parents[1]) != second.Commit {
 			t.Errorf("the merge has the parents %v, want %s and %s: %v", version.Parents, first.Commit, second.Commit, err)
 		}
 	}

@@ -26,7 +26,9 @@ func (s *site) purgeDerived(ctx context.Context) error {
 	}
 	// The index deletes obsolete files in its own time; the next start makes sure that they are gone.
 	if err := s.index.Purge(ctx); err != nil {
-		return fault.Wrap(err, fault.Unavailable, "program.purge", "The search index could not be written anew. It will be at the next start.")
+		return fault.Wrap(
+			err, fault.Unavailable, "program.purge", "The search index could not be written anew. It will be at the next start.",
+		)
 	}
 	return nil
 }

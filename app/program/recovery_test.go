@@ -229,19 +229,24 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	}
 	for step, at := range stops.folders {
 		t.Run(step, func(t *testing.T) {
-			if p, err := openWith(t, silentConfig(at)); !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast restore") {
+			if p, err := openWith(t, silentConfig(at)); !fault.Is(err, fault.Conflict) ||
+				!strings.Contains(fault.SentenceOf(err), "holdfast restore") {
 				if err == nil {
 					closeProgram(t, p)
 				}
 				t.Errorf("half a restore is opened: %v", err)
 			}
-			if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(at)), recovery.RestoreOptions{File: file, Key: key}); err != nil {
+			if _, err := recovery.Restore(
+				t.Context(), ForRecovery(silentConfig(at)), recovery.RestoreOptions{File: file, Key: key},
+			); err != nil {
 				t.Fatal(err)
 			}
 			checkRecovered(t, at, id)
 		})
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Restore(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key},
+	); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a folder in use is restored over: %v", err)
 	}
 }
@@ -279,7 +284,9 @@ func TestAnInterruptedBackupCanBeRepeated(t *testing.T) {
 		t.Error("the trial restore is left")
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true},
+	); err != nil {
 		t.Fatal(err)
 	}
 	checkRecovered(t, folder, id)
@@ -312,7 +319,9 @@ func TestABackupIsNotDisturbedByAnotherOne(t *testing.T) {
 		t.Fatalf("the first says %v, the second %v", err, second)
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true},
+	); err != nil {
 		t.Fatal(err)
 	}
 	checkRecovered(t, folder, id)
@@ -418,7 +427,8 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		commit := covered(desktop)
 		return commit, commit == 12
 	})
-	if state, err = p.site.store.Committed(clusterrecovery.ClusterID); err != nil || len(state.Fields[clusterrecovery.FieldCovered].Elements) != 1 {
+	if state, err = p.site.store.Committed(clusterrecovery.ClusterID); err != nil ||
+		len(state.Fields[clusterrecovery.FieldCovered].Elements) != 1 {
 		t.Errorf("what a later backup holds is told of still: %v", err)
 	}
 }
@@ -438,7 +448,9 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 		t.Error("the refused recovery changed something")
 	}
 	closeProgram(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
+	if _, err := recovery.Recover(
+		t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Incomplete: true},
+	); fault.Is(err, recovery.DataIncomplete) {
 		t.Errorf("it does not go on although the person said so: %v", err)
 	}
 }

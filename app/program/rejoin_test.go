@@ -40,7 +40,8 @@ func clusterWithLeftBehindNode(t *testing.T) (home string, recovered *Program, o
 	}
 	only = uuid.Must(uuid.NewV7())
 	_, err = p.site.store.Append(t.Context(), record.Draft{
-		Space: record.SiteSpace("LYO"), Author: p.site.actor().Person, Action: exchange.Action, Blobs: []record.Hash{file}, Mutations: []record.Mutation{
+		Space: record.SiteSpace("LYO"), Author: p.site.actor().Person, Action: exchange.Action, Blobs: []record.Hash{file},
+		Mutations: []record.Mutation{
 			{Op: record.OpCreate, Record: only, Kind: "incident"},
 			{Op: record.OpSet, Record: only, Field: "title", Value: record.Text(secret)},
 			{Op: record.OpTransition, Record: only, Field: "status", Value: record.Text("new")},
@@ -124,7 +125,9 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 	if own := recovered.folder.Device.ID(); !recovered.site.replica.IsExcluded(before) || recovered.site.replica.IsExcluded(own) {
 		t.Error("files that only the lost node is known to keep are dropped")
 	}
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), inviteFor(t, recovered, "desktop"), func(string) {}); !fault.Is(err, fault.Invalid) {
+	if _, err := recovery.Rejoin(
+		t.Context(), ForRecovery(silentConfig(home)), inviteFor(t, recovered, "desktop"), func(string) {},
+	); !fault.Is(err, fault.Invalid) {
 		t.Errorf("with an invite for a desktop: %v", err)
 	}
 	invite := inviteFor(t, recovered, "node")
@@ -196,7 +199,9 @@ func TestRejoinRefusesDevicesThatWereNotLeftBehind(t *testing.T) {
 	desktop := joinDesktop(t, p, elsewhere)
 	closeProgram(t, desktop)
 	invite := inviteFor(t, p, "node")
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(elsewhere)), invite, func(string) {}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Rejoin(
+		t.Context(), ForRecovery(silentConfig(elsewhere)), invite, func(string) {},
+	); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a desktop: %v", err)
 	}
 	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), invite, func(string) {}); !fault.Is(err, fault.InUse) {

@@ -67,7 +67,9 @@ func TestARevokedNodeLeavesTheRaftCluster(t *testing.T) {
 			defer closeProgram(t, stays)
 			defer closeProgram(t, out)
 			id := out.folder.Device.ID()
-			if err := stays.Services().Sync.Revoke(t.Context(), id.String(), api.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}); err != nil {
+			if err := stays.Services().Sync.Revoke(
+				t.Context(), id.String(), api.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"},
+			); err != nil {
 				t.Fatal(err)
 			}
 			waittest.For(t, "the remaining node to lead alone and disconnect the other", func() (any, bool) {
@@ -75,9 +77,12 @@ func TestARevokedNodeLeavesTheRaftCluster(t *testing.T) {
 				return left, len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.cluster.Node().Leader().Self &&
 					!slices.Contains(stays.site.cluster.Listener().Connected(), id)
 			})
-			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
-				identity.FieldTitle: record.Text("Bern"), identity.FieldCode: record.Text("BER"),
-			}})
+			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{
+				Kind: identity.Site,
+				Fields: map[string]record.Value{
+					identity.FieldTitle: record.Text("Bern"), identity.FieldCode: record.Text("BER"),
+				},
+			})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -11,8 +11,8 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// TestCertificatesAreRenewed opens two devices again when a third of their certificates' time is over: both go on with new ones, at once and
-// after another start.
+// TestCertificatesAreRenewed opens two devices again when a third of their certificates' time is over: both go on with new ones, at
+// once and after another start.
 func TestCertificatesAreRenewed(t *testing.T) {
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
@@ -71,7 +71,9 @@ func TestALongAbsentLaptopFindsAMovedNode(t *testing.T) {
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	open := func(folder, listen string, role Role) *Program {
-		p, err := openWith(t, Config{Data: folder, Version: "test", Listen: listen, Wall: wall, Role: role, Log: slog.New(slog.DiscardHandler)})
+		p, err := openWith(t, Config{
+			Data: folder, Version: "test", Listen: listen, Wall: wall, Role: role, Log: slog.New(slog.DiscardHandler),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -77,7 +77,9 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 		return err
 	}
 	if got := s.replica.Trust.Identity().Sites; !slices.Equal(got, wanted) {
-		return fault.New(fault.Unavailable, "program.stand", "The node that renewed the certificate does not know yet for which sites this device is.")
+		return fault.New(
+			fault.Unavailable, "program.stand", "The node that renewed the certificate does not know yet for which sites this device is.",
+		)
 	}
 	if len(leaving) > 0 || wanted[0] != identity.Site() { // the user works at another site from now on
 		return p.reopenSite(ctx)
@@ -101,7 +103,9 @@ func (p *Program) reopenSite(ctx context.Context) error {
 	entered, err := p.openSite(ctx, membership, false)
 	if err != nil {
 		p.site = nil
-		return fault.Wrap(err, fault.CodeOf(err), "program.reenter", "The site could not be entered again. Start Holdfast anew; nothing was lost.")
+		return fault.Wrap(
+			err, fault.CodeOf(err), "program.reenter", "The site could not be entered again. Start Holdfast anew; nothing was lost.",
+		)
 	}
 	p.site = entered
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
@@ -123,7 +127,8 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 				err,
 				fault.ReadOnly,
 				"program.leaveOthers",
-				"What this device made of another site's records could not be removed. Check the permissions of "+s.program.folder.Path(derived)+".",
+				"What this device made of another site's records could not be removed. Check the permissions of "+
+					s.program.folder.Path(derived)+".",
 			)
 		}
 	}

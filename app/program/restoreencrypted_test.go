@@ -18,7 +18,9 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	p, file, key, id := siteWithBackup(t)
 	closeProgram(t, p)
 	config := silentConfig(filepath.Join(t.TempDir(), "new"))
-	if _, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.RestoreOptions{File: file, Key: key, Encrypt: true}); err == nil {
+	if _, err := recovery.Restore(
+		t.Context(), ForRecovery(config), recovery.RestoreOptions{File: file, Key: key, Encrypt: true},
+	); err == nil {
 		t.Fatal("a folder is encrypted with nothing that could open it")
 	}
 	if _, err := os.Stat(config.Data); err == nil {

@@ -34,7 +34,8 @@ func BenchmarkTheSample(b *testing.B) {
 			p := openAt(b, folder)
 			defer closeProgram(b, p)
 			for _, path := range []string{
-				"/tickets?view=open&sort=due&limit=50", "/records?kind=asset&limit=50", "/search?limit=20&q=paper+jam", "/reports/created?period=12m&by=team",
+				"/tickets?view=open&sort=due&limit=50", "/records?kind=asset&limit=50", "/search?limit=20&q=paper+jam",
+				"/reports/created?period=12m&by=team",
 			} {
 				b.Run(path[1:], func(b *testing.B) {
 					callAPIAndDecode[any](b, p, http.MethodGet, path, nil) // the first one sorts, or reads all tickets

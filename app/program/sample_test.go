@@ -16,13 +16,16 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// The sample organisation tells one story: similar incidents lead to a problem whose cause and workaround are known, and everything happened before now.
+// The sample organisation tells one story: similar incidents lead to a problem whose cause and workaround are known, and everything
+// happened before now.
 func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 	for _, language := range []string{"", "de"} {
 		p := openAt(t, t.TempDir())
 		defer closeProgram(t, p)
 		begun := time.Now()
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+			Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true,
+		}); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("%q begins in %v", language, time.Since(begun))
@@ -53,9 +56,11 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 			t.Errorf("%q: the problem is linked with %s", language, body)
 		}
 		for query, want := range map[string]int{
-			"kind=incident&view=all": 6, "kind=incident&filter=status:resolved": 2, "kind=incident&filter=status:closed": 1, "kind=incident&filter=assignee:me": 1,
-			"kind=request&filter=status:awaiting_approval": 1, "kind=service&filter=stage:live": 8, "kind=article&filter=status:published": 1, "kind=person": 8,
-			"kind=asset": 20, "kind=asset&filter=status:in_use&filter=user:-": 14,
+			"kind=incident&view=all": 6, "kind=incident&filter=status:resolved": 2, "kind=incident&filter=status:closed": 1,
+			"kind=incident&filter=assignee:me":             1,
+			"kind=request&filter=status:awaiting_approval": 1, "kind=service&filter=stage:live": 8,
+			"kind=article&filter=status:published": 1, "kind=person": 8, "kind=asset": 20,
+			"kind=asset&filter=status:in_use&filter=user:-": 14,
 		} {
 			if got := list(query).Total; got != want {
 				t.Errorf("%q: %s finds %d, want %d", language, query, got, want)
@@ -64,7 +69,10 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		checkImpact(t, p, list)
 		for _, row := range list("kind=incident&kind=request&view=all").Records {
 			if row.Priority == nil || row.CreatedAt.After(begun) || row.ChangedAt.Before(row.CreatedAt) {
-				t.Errorf("%q: %s has priority %v, was made at %v and changed at %v", language, row.Title, row.Priority, row.CreatedAt, row.ChangedAt)
+				t.Errorf(
+					"%q: %s has priority %v, was made at %v and changed at %v", language, row.Title, row.Priority, row.CreatedAt,
+					row.ChangedAt,
+				)
 			}
 		}
 		if status, body := getRaw(t, p, "/conflicts"); status != http.StatusOK || !strings.Contains(string(body), `"conflicts":[]`) ||
@@ -87,7 +95,8 @@ func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordLis
 	}
 	gateway := list("kind=asset&q=lyo-vpn-01").Records[0]
 	hit := impactOf(gateway.ID, "direction=breaks")
-	if hit.Total != 1 || len(hit.Nodes) != 2 || hit.Nodes[0].Class != "server" || len(hit.Edges) != 1 || hit.Edges[0].As != "hosts" || hit.Nodes[1].WorkCount != 5 {
+	if hit.Total != 1 || len(hit.Nodes) != 2 || hit.Nodes[0].Class != "server" || len(hit.Edges) != 1 || hit.Edges[0].As != "hosts" ||
+		hit.Nodes[1].WorkCount != 5 {
 		t.Errorf("with the gateway break: %+v", hit)
 	}
 	incident := slices.IndexFunc(hit.Nodes[1].Work, func(work api.RecordSummary) bool { return work.Kind == ticket.Incident })
@@ -102,7 +111,9 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	withPast := func(seed uint32, language string) (*Program, string) {
 		p := openAt(t, t.TempDir())
 		t.Cleanup(func() { closeProgram(t, p) })
-		if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true}); err != nil {
+		if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+			Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true,
+		}); err != nil {
 			t.Fatal(err)
 		}
 		return p, reportText(t, p, "created?period=all&by=caller")
@@ -115,7 +126,8 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 		t.Error("two seeds gave the same callers")
 	}
 	count := func(query string) int { return getWhenListed[api.RecordList](t, p, "/records?view=all&"+query).Total }
-	if people, sites, all := count("kind=person"), count("kind=site"), count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
+	if people, sites, all := count("kind=person"), count("kind=site"),
+		count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
 		t.Errorf("%d people at %d sites have %d tickets", people, sites, all)
 	}
 	for _, kind := range strings.Fields(`asset change contract outage major_incident risk budget problem plan alert visit improvement service_review expense

@@ -205,8 +205,9 @@ func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string,
 	}
 	defer p.releasePort()
 	joined, err := enrol.Applicant{
-		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person), CheckSimilarNames: j.RejectSimilarName, Addresses: addresses,
-		Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall, Random: p.config.Random,
+		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person),
+		CheckSimilarNames: j.RejectSimilarName, Addresses: addresses, Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall,
+		Random: p.config.Random,
 	}.Join(ctx, invite)
 	if err != nil {
 		return "", err

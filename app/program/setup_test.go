@@ -29,7 +29,9 @@ func TestASiteThatCannotBeReopenedIsNotReplaced(t *testing.T) {
 	if err := p.reopenSite(over); err == nil || p.Services() != nil {
 		t.Fatalf("it was entered again: %v", err)
 	}
-	if _, err := p.CreateSite(t.Context(), api.SiteOptions{Name: "Bern office", Code: "BER", Person: "Ben"}); !fault.Is(err, fault.Conflict) {
+	if _, err := p.CreateSite(t.Context(), api.SiteOptions{
+		Name: "Bern office", Code: "BER", Person: "Ben",
+	}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("another site is begun: %v", err)
 	}
 	if _, err := p.Join(t.Context(), api.JoinOptions{Invite: invite, Person: "Ben"}); !fault.Is(err, fault.Conflict) {
@@ -86,7 +88,9 @@ func TestAFounderWhoDoesNotWaitForTheAnswerHasASite(t *testing.T) {
 	defer closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := p.CreateSite(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.CreateSite(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.SiteOptions{
+		Name: "Lyon office", Code: "LYO", Person: "Ana",
+	}); err != nil {
 		t.Error(err)
 	}
 	createTicket(t, p)

@@ -174,7 +174,8 @@ func (s *site) configsyncConfig() configsync.Config {
 // newDesk returns a desk that asks rulebook for the current rules each time.
 func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
 	return desk.New(desk.Config{
-		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, IsSystemDevice: s.replica.IsLatestFounder, Log: s.program.config.Log,
+		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, IsSystemDevice: s.replica.IsLatestFounder,
+		Log:       s.program.config.Log,
 		Backlinks: func(id record.ID) []record.ID { return s.tables.LinkingTo(id) },
 		Having: func(kind string, wanted map[string][]string) []record.ID {
 			if s.tables == nil || s.tables.For(kind) == nil {
@@ -203,7 +204,9 @@ func (s *site) startProjection(ctx context.Context) error {
 	})
 	s.tables, s.replica.Tables = s.feed.Tables(), s.feed.Tables()
 	var err error
-	if s.index, err = projection.OpenIndex(ctx, s.store, search.Config{Dir: p.folder.Path("search"), Key: p.folder.Key, Log: p.config.Log}); err != nil {
+	if s.index, err = projection.OpenIndex(ctx, s.store, search.Config{
+		Dir: p.folder.Path("search"), Key: p.folder.Key, Log: p.config.Log,
+	}); err != nil {
 		return err
 	}
 	s.onClose(s.index.Close)
@@ -256,7 +259,8 @@ func (s *site) startCluster(ctx context.Context) error {
 	s.cluster, err = cluster.Start(ctx, cluster.Config{
 		Replica: s.replica, Founding: s.founding, Version: p.config.Version,
 		Listen: p.config.Listen, Advertise: p.config.Advertise, TakeReserved: p.takeReserved,
-		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone, CrashChecks: s.crashWarnings,
+		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone,
+		CrashChecks:  s.crashWarnings,
 		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
 		PurgeDerived: s.purgeDerived,
 		StartLeaderJobs: func(life context.Context, raft *node.Node, running *sync.WaitGroup) {
@@ -280,7 +284,8 @@ func (s *site) actor() desk.Actor { return s.replica.Actor() }
 func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
-		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds, Actor: s.actor(),
+		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
+		Actor: s.actor(),
 		DeviceWalker: func(meant func(string) bool) exchange.Walker {
 			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: meant}
 		},
@@ -292,7 +297,8 @@ func (s *site) startImports(context.Context) error {
 			return s.desk.PredictRefusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
 		},
 		Zone:       s.zone,
-		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase, MappingsPath: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase,
+		MappingsPath: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	if err != nil {
 		return err
@@ -333,8 +339,8 @@ func (s *site) newServices() *api.Services {
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackKeeper(), MetricCache: s.metricCache,
-		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
-		ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
+		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall,
+		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}
 }
 

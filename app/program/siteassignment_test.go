@@ -31,11 +31,14 @@ func createBerlinTicket(t *testing.T, p *Program) (record.ID, record.Hash) {
 	id := uuid.Must(uuid.NewV7())
 	_, err = s.store.Append(
 		t.Context(),
-		record.Draft{Space: berlin, Author: s.actor().Person, Action: exchange.Action, Blobs: []record.Hash{file}, Mutations: []record.Mutation{
-			{Op: record.OpCreate, Record: id, Kind: "incident"},
-			{Op: record.OpSet, Record: id, Field: "title", Value: record.Text("Printer " + marker + " jams")},
-			{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text("new")},
-		}},
+		record.Draft{
+			Space: berlin, Author: s.actor().Person, Action: exchange.Action, Blobs: []record.Hash{file},
+			Mutations: []record.Mutation{
+				{Op: record.OpCreate, Record: id, Kind: "incident"},
+				{Op: record.OpSet, Record: id, Field: "title", Value: record.Text("Printer " + marker + " jams")},
+				{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text("new")},
+			},
+		},
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -139,7 +142,8 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 	var written []record.ID
 	agreed := func() bool {
 		at, store := p.currentSite().store, other.currentSite().store
-		return len(written) > 0 && store.PendingIn(berlin) == 0 && store.Frontier(berlin) == at.Frontier(berlin) && seen(other, written[len(written)-1]) &&
+		return len(written) > 0 && store.PendingIn(berlin) == 0 && store.Frontier(berlin) == at.Frontier(berlin) &&
+			seen(other, written[len(written)-1]) &&
 			seen(p, written[len(written)-1])
 	}
 	for range 3 {

@@ -20,7 +20,9 @@ func TestStarterPackUpdatesGoIntoTheDraft(t *testing.T) {
 		t.Fatal("the macro is not there to begin with")
 	}
 	callAPIAndDecode[api.ConfigEditResult](t, p, http.MethodPut, "/config/file?path="+macro, map[string]any{"text": "", "base": now.Commit})
-	if news := callAPIAndDecode[api.StarterUpdates](t, p, http.MethodGet, "/config/starter", nil); !slices.Equal(news.Files, []string{macro}) {
+	if news := callAPIAndDecode[api.StarterUpdates](t, p, http.MethodGet, "/config/starter", nil); !slices.Equal(
+		news.Files, []string{macro},
+	) {
 		t.Errorf("without the macro it lacks %v", news.Files)
 	}
 	if taken := callAPIAndDecode[api.ConfigEditResult](t, p, http.MethodPost, "/config/starter", nil); len(taken.Problems) > 0 {

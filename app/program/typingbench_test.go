@@ -31,10 +31,13 @@ func BenchmarkWhileTyping(b *testing.B) {
 	words := func(round int) string { return strings.Join(queries[round%len(queries)].Words, " ") }
 	var drafts []record.Draft
 	for i := range articles {
-		draft, _, err := p.site.desk.CreationDraft(p.site.actor(), desk.Creation{Kind: knowledge.Article, Action: desk.ActionImport, Fields: map[string]record.Value{
-			knowledge.FieldTitle: record.Text(fmt.Sprintf("%s %d", words(i), i)), knowledge.FieldBody: record.Text(words(i + 1)),
-			knowledge.FieldStatus: record.Text(knowledge.Published),
-		}})
+		draft, _, err := p.site.desk.CreationDraft(p.site.actor(), desk.Creation{
+			Kind: knowledge.Article, Action: desk.ActionImport,
+			Fields: map[string]record.Value{
+				knowledge.FieldTitle: record.Text(fmt.Sprintf("%s %d", words(i), i)), knowledge.FieldBody: record.Text(words(i + 1)),
+				knowledge.FieldStatus: record.Text(knowledge.Published),
+			},
+		})
 		if err != nil {
 			b.Fatal(err)
 		}

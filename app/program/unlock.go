@@ -41,7 +41,9 @@ func (p *Program) Unlock(ctx context.Context, with api.UnlockOptions) error {
 	if p.lockedBy == "" {
 		return nil
 	}
-	keys := datafolder.Keys{Keyring: p.config.Keys.Keyring, Passphrase: with.Passphrase, Again: with.Passphrase, Recovery: with.RecoveryCode}
+	keys := datafolder.Keys{
+		Keyring: p.config.Keys.Keyring, Passphrase: with.Passphrase, Again: with.Passphrase, Recovery: with.RecoveryCode,
+	}
 	if err := p.folder.Unlock(keys); err != nil {
 		return err
 	}

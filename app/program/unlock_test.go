@@ -14,7 +14,9 @@ import (
 // openLikeTheWindow opens a folder as the desktop window does, so that it may stay locked.
 func openLikeTheWindow(t *testing.T, folder string, keys datafolder.Keys) *Program {
 	t.Helper()
-	p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler)})
+	p, err := openWith(t, Config{
+		Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +36,9 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 		t.Fatal(err)
 	}
 	made := createTicket(t, p)
-	if err := p.Drafts().Save(drafts.Draft{Key: "new", Value: []byte(`"half a ticket"`)}, drafts.Sequence{Page: "page", Number: 1}); err != nil {
+	if err := p.Drafts().Save(
+		drafts.Draft{Key: "new", Value: []byte(`"half a ticket"`)}, drafts.Sequence{Page: "page", Number: 1},
+	); err != nil {
 		t.Fatal(err)
 	}
 	closeProgram(t, p)

@@ -114,11 +114,16 @@ func (p *Program) removeSite() error {
 	}
 	for _, part := range append(parts, siteParts...) {
 		if err := os.RemoveAll(p.folder.Path(part)); err != nil {
-			return fault.Wrap(err, fault.ReadOnly, op, "The data of this device was to be removed, but "+p.folder.Path(part)+" cannot be deleted. Delete it yourself.")
+			return fault.Wrap(
+				err, fault.ReadOnly, op,
+				"The data of this device was to be removed, but "+p.folder.Path(part)+" cannot be deleted. Delete it yourself.",
+			)
 		}
 	}
 	if err := os.MkdirAll(p.folder.Path("device"), 0o700); err != nil {
-		return fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Choose another with --data, or change its permissions.")
+		return fault.Wrap(
+			err, fault.ReadOnly, op, "The data folder cannot be written. Choose another with --data, or change its permissions.",
+		)
 	}
 	p.folder.Key = nil
 	if err := p.drafts.Reopen(nil); err != nil {

@@ -19,7 +19,9 @@ func joinWithManualClock(t *testing.T) (p, q *Program, hands *manualClock, id re
 	p = foundSite(t, t.TempDir())
 	hands = &manualClock{}
 	hands.now.Store(time.Now().UnixMilli())
-	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: hands.wall, Log: slog.New(slog.DiscardHandler)})
+	q, err := openWith(t, Config{
+		Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: hands.wall, Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +113,9 @@ func TestTheYear2099DragsNobodyAlong(t *testing.T) {
 	defer closeProgram(t, p)
 	defer closeProgram(t, q)
 	var far *record.Edit
-	workOfflineAt(t, q, hands, time.Until(time.Date(2099, 7, 1, 0, 0, 0, 0, time.UTC)), func() { far = rename(t, q, id, "Written in 2099") })
+	workOfflineAt(t, q, hands, time.Until(time.Date(2099, 7, 1, 0, 0, 0, 0, time.UTC)), func() {
+		far = rename(t, q, id, "Written in 2099")
+	})
 	if far.Time.Time().Year() != 2099 {
 		t.Fatalf("the raw time is %v", far.Time.Time())
 	}

@@ -225,7 +225,8 @@ func (f *Feed) verifyStore(ctx context.Context) {
 
 // isSnapshotOutdated reports whether the changed rows and the finished scheduler work since the last snapshot exceed the threshold.
 func (f *Feed) isSnapshotOutdated(minimum threshold) bool {
-	done := max(0, int(f.savedPending.Load())-f.pending.Len(), f.overdue.Len()-int(f.savedChecks.Load())) // work that the next start would repeat
+	// work that the next start would repeat
+	done := max(0, int(f.savedPending.Load())-f.pending.Len(), f.overdue.Len()-int(f.savedChecks.Load()))
 	return int(f.unsavedRows.Load())+done > f.tables.Len()/minimum.divisor+minimum.extra
 }
 
@@ -246,7 +247,9 @@ func (f *Feed) startSnapshot(minimum threshold) bool {
 		return false
 	}
 	commit, changed := f.configuration.Commit(), f.unsavedRows.Load()
-	header := &snapshotHeader{Version: f.version, Configuration: commit, Position: position, Records: f.tables.Len(), Tended: pending, Looked: checks}
+	header := &snapshotHeader{
+		Version: f.version, Configuration: commit, Position: position, Records: f.tables.Len(), Tended: pending, Looked: checks,
+	}
 	f.background.Go(func() {
 		defer f.snapshotMu.Unlock()
 		if err := f.snapshot.save(f.tables, header, func() bool { return f.configuration.Commit() == commit }); err != nil {

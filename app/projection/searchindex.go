@@ -160,7 +160,8 @@ func removeIndexAfterErasure(ctx context.Context, s *store.Store, folder string)
 			err,
 			fault.ReadOnly,
 			"program.freshIndex",
-			"The search index may hold what was removed for good and could not be removed. Delete "+folder+" yourself; it is made anew at the next start.",
+			"The search index may hold what was removed for good and could not be removed. Delete "+folder+
+				" yourself; it is made anew at the next start.",
 		)
 	}
 	return storewatch.SetProgress(ctx, s, purgedIndexKey, count)

@@ -46,7 +46,9 @@ func TestAttachmentIsSavedInOneEdit(t *testing.T) {
 	for range 2 {
 		p.Attach(t, id, "again.txt", "text/plain", content)
 	}
-	if stored, err := filepath.Glob(filepath.Join(filepath.Join(p.DataFolder(), "store", "blobs"), "??", "*")); err != nil || len(stored) != 1 {
+	if stored, err := filepath.Glob(
+		filepath.Join(filepath.Join(p.DataFolder(), "store", "blobs"), "??", "*"),
+	); err != nil || len(stored) != 1 {
 		t.Errorf("attached three times, it is stored as %q, %v", stored, err)
 	}
 	answer := p.Request(t, http.MethodGet, path+"/content", nil, "Range", "bytes=8-15")
@@ -78,7 +80,9 @@ func TestIncompleteUploadIsNotAttached(t *testing.T) {
 	if answer := piece(0, "half"); answer.Code != http.StatusConflict {
 		t.Errorf("a piece in the wrong place gives %d %s", answer.Code, answer.Body)
 	}
-	if got := apptest.Call[api.Upload](t, p, http.MethodPut, path+"/upload", map[string]any{"name": "a.txt", "size": 13}).Received; got != 4 {
+	if got := apptest.Call[api.Upload](
+		t, p, http.MethodPut, path+"/upload", map[string]any{"name": "a.txt", "size": 13},
+	).Received; got != 4 {
 		t.Errorf("%d bytes are here", got)
 	}
 	piece(4, " and fake")
@@ -98,7 +102,9 @@ func TestIncompleteUploadIsNotAttached(t *testing.T) {
 	}
 	// The generic edit route must not accept an attachment that was never uploaded.
 	made := map[string]any{
-		"changes": []any{map[string]any{"op": "append", "field": "attachments", "value": map[string]any{"name": "x", "blob": "y", "size": 3}}},
+		"changes": []any{map[string]any{
+			"op": "append", "field": "attachments", "value": map[string]any{"name": "x", "blob": "y", "size": 3},
+		}},
 	}
 	if answer := p.Request(t, http.MethodPost, "/records/"+id+"/changes", made); answer.Code < 400 {
 		t.Errorf("a made-up file gives %d %s", answer.Code, answer.Body)
@@ -125,13 +131,15 @@ func TestAttachmentsAreServedWithoutActiveContent(t *testing.T) {
 		head := p.Request(t, http.MethodGet, path+"/content", nil).Result()
 		body, err := io.ReadAll(head.Body)
 		disposition, parts, parseErr := mime.ParseMediaType(head.Header.Get("Content-Disposition"))
-		if err != nil || parseErr != nil || string(body) != c.content || (disposition == "inline") != c.inline || head.Header.Get("Content-Type") != c.served {
+		if err != nil || parseErr != nil || string(body) != c.content || (disposition == "inline") != c.inline ||
+			head.Header.Get("Content-Type") != c.served {
 			t.Errorf("%s: %q as %q, %v %v", c.name, head.Header.Get("Content-Disposition"), head.Header.Get("Content-Type"), err, parseErr)
 		}
 		if want := strings.ReplaceAll(c.name, `"`, "_"); parts["filename"] != want {
 			t.Errorf("the name is %q, want %q", parts["filename"], want)
 		}
-		if head.Header.Get("X-Content-Type-Options") != "nosniff" || !strings.Contains(head.Header.Get("Content-Security-Policy"), "sandbox") {
+		if head.Header.Get("X-Content-Type-Options") != "nosniff" ||
+			!strings.Contains(head.Header.Get("Content-Security-Policy"), "sandbox") {
 			t.Errorf("%s: the head is %v", c.name, head.Header)
 		}
 	}
@@ -143,7 +151,9 @@ func TestDesktopFetchesAttachmentOnDemand(t *testing.T) {
 	if policy := apptest.Get[api.FilePolicy](t, p, "/prefs/files"); !policy.Fixed || policy.Keep != "all" {
 		t.Errorf("the desktop that decides for its site keeps %+v", policy)
 	}
-	policy := apptest.Call[api.FilePolicy](t, other, http.MethodPut, "/prefs/files", map[string]any{"keep": "demand", "days": 30, "megabytes": 10})
+	policy := apptest.Call[api.FilePolicy](t, other, http.MethodPut, "/prefs/files", map[string]any{
+		"keep": "demand", "days": 30, "megabytes": 10,
+	})
 	if policy.Fixed || policy.Keep != "demand" {
 		t.Fatalf("the policy is %+v", policy)
 	}

@@ -18,7 +18,9 @@ func TestBulkResolveFillsRequiredFieldsOnlyWhereEmpty(t *testing.T) {
 	p.PublishFile(t, "macros/solved.yaml", "label: Solved\nkinds: [incident]\nthen:\n  status: resolved\n"+
 		"  fields: {service: Printing, resolution_code: solved, resolution_text: Restarted}\n")
 	with := apptest.Fields{"service": printing, "resolution_code": "solved", "resolution_text": "Restarted"}
-	for _, request := range []apptest.Fields{{"changes": []apptest.Fields{{"op": "transition", "to": "resolved", "with": with}}}, {"macro": "solved"}} {
+	for _, request := range []apptest.Fields{
+		{"changes": []apptest.Fields{{"op": "transition", "to": "resolved", "with": with}}}, {"macro": "solved"},
+	} {
 		own, none := p.CreateIncident(t, apptest.Fields{"service": mail}), p.CreateIncident(t, apptest.Fields{})
 		request["records"], request["dry"] = []string{own, none}, true
 		apptest.AssertContains(t, fmt.Sprintf("%+v", apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)),
@@ -36,7 +38,9 @@ func TestBulkResolveFillsRequiredFieldsOnlyWhereEmpty(t *testing.T) {
 
 func TestAMacroReassignsTicketsThatAlreadyHaveItsStatus(t *testing.T) {
 	p := apptest.New(t)
-	id := p.CreateIncident(t, apptest.Fields{"assignee": p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}})})
+	id := p.CreateIncident(t, apptest.Fields{
+		"assignee": p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}}),
+	})
 	p.Transition(t, id, "in_progress")
 	apptest.Post[api.BulkEditResult](t, p, "/records/changes", apptest.Fields{"records": []string{id}, "macro": "take-over"})
 	p.WaitCommitted(t)
@@ -50,7 +54,9 @@ func TestBulkEditPreviewsAppliesAndUndoes(t *testing.T) {
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
 	held, closed := ids[2], ids[3]
 	p.CommitMutations(t, held, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")}))
-	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
+	p.CommitMutations(
+		t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}),
+	)
 	p.Settle(t)
 	request := map[string]any{
 		"list":    map[string]any{"kind": []string{"incident"}, "view": "all"},
@@ -71,7 +77,8 @@ func TestBulkEditPreviewsAppliesAndUndoes(t *testing.T) {
 	}
 	before := status()
 	plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request)
-	if plan.Changed != 3 || plan.Refused != 1 || len(plan.Reasons) != 1 || plan.Reasons[0].Records[0].ID != closed.String() || !maps.Equal(status(), before) {
+	if plan.Changed != 3 || plan.Refused != 1 || len(plan.Reasons) != 1 || plan.Reasons[0].Records[0].ID != closed.String() ||
+		!maps.Equal(status(), before) {
 		t.Errorf("the preview says %+v, and the tickets are %v after it", plan, status())
 	}
 	delete(request, "dry")
@@ -83,7 +90,9 @@ func TestBulkEditPreviewsAppliesAndUndoes(t *testing.T) {
 		t.Errorf("the same once more says %+v", again)
 	}
 	p.WaitCommitted(t)
-	p.CommitMutations(t, ids[0], apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Lunch")}))
+	p.CommitMutations(
+		t, ids[0], apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Lunch")}),
+	)
 	back := apptest.Post[api.BulkEditResult](t, p, "/records/changes/undo", map[string]any{"edits": done.Edits})
 	p.WaitCommitted(t)
 	if now := status(); back.Changed != 2 || back.Refused != 1 || now["on_hold"] != 2 || now["new"] != 1 || now["tagged"] != 1 {
@@ -107,9 +116,12 @@ func TestBulkUndoRestoresPreviousPriority(t *testing.T) {
 		return state.Shown("priority").AsText()
 	}
 	override := func(to, why string) api.BulkEditResult {
-		return apptest.Post[api.BulkEditResult](t, p, "/records/changes", map[string]any{"records": []string{id.String()}, "changes": []map[string]any{
-			{"op": "set", "field": "priority", "value": to}, {"op": "set", "field": "priority_reason", "value": why},
-		}})
+		return apptest.Post[api.BulkEditResult](t, p, "/records/changes", map[string]any{
+			"records": []string{id.String()},
+			"changes": []map[string]any{
+				{"op": "set", "field": "priority", "value": to}, {"op": "set", "field": "priority_reason", "value": why},
+			},
+		})
 	}
 	for _, why := range []string{"The first by hand", "Audit", "Another reason"} {
 		before := priority()
@@ -128,7 +140,8 @@ func TestBulkUndoRestoresPreviousPriority(t *testing.T) {
 func TestBulkEditExplainsStatusOfAnotherKind(t *testing.T) {
 	p := apptest.New(t)
 	plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", map[string]any{
-		"records": []string{p.ReportIncident(t).String()}, "dry": true, "changes": []map[string]any{{"op": "transition", "to": "in_fulfilment"}},
+		"records": []string{p.ReportIncident(t).String()}, "dry": true,
+		"changes": []map[string]any{{"op": "transition", "to": "in_fulfilment"}},
 	})
 	if len(plan.Reasons) != 1 || plan.Reasons[0].Sentence != "This kind of record has no such status." {
 		t.Errorf("the reasons are %+v", plan.Reasons)

@@ -168,9 +168,14 @@ func TestEveryConflictIsShownAndCanBeResolved(t *testing.T) {
 			}
 			settle := map[string]any{"op": "set", "field": field.Name, "value": conflict.Others[0].Value, "seen": conflict.Seen}
 			if conflict.Rule == string(record.RuleText) {
-				settle = map[string]any{"op": "text", "field": field.Name, "value": conflict.Others[0].Value, "base": conflict.Shown.Value, "seen": conflict.Seen}
+				settle = map[string]any{
+					"op": "text", "field": field.Name, "value": conflict.Others[0].Value, "base": conflict.Shown.Value,
+					"seen": conflict.Seen,
+				}
 			}
-			responses[field.Name] = p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{settle}}).Body.String()
+			responses[field.Name] = p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{
+				"action": "settle", "changes": []any{settle},
+			}).Body.String()
 		}
 		p.WaitCommitted(t)
 		remaining := conflictsOf(t, p, id)
@@ -204,7 +209,10 @@ func TestArchiveConflictCanBeResolved(t *testing.T) {
 		if conflict.Shown.By == nil || len(conflict.Others) != 1 || conflict.Others[0].By == nil {
 			t.Errorf("it does not say who: %+v", conflict)
 		}
-		q.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{map[string]any{"op": "set", "field": "archived", "value": archived, "seen": conflict.Seen}}})
+		q.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{
+			"action":  "settle",
+			"changes": []any{map[string]any{"op": "set", "field": "archived", "value": archived, "seen": conflict.Seen}},
+		})
 		waittest.For(t, "no conflicts on either device", func() (any, bool) {
 			here := conflictsOf(t, p, id)
 			there := conflictsOf(t, q, id)

@@ -21,7 +21,9 @@ fields:
 func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
-	old := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "From before", "caller", me, "channel", "phone"))
+	old := apptest.Post[api.RecordView](
+		t, p, "/records/incident", apptest.CreateBody("title", "From before", "caller", me, "channel", "phone"),
+	)
 	define := func(text string) {
 		t.Helper()
 		edited, err := p.Services().Config.Edit(t.Context(), "fields/incident.yaml", text, p.DraftCommit(t, "fields/incident.yaml"))
@@ -37,13 +39,19 @@ func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 	listed := func() bool { _, there := list("").Counts["own_floor"]; return there }
 	waittest.True(t, "the custom field to be listed", listed)
 
-	if status := p.Request(t, http.MethodPost, "/records/incident", apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware")).Code; status/100 == 2 {
+	if status := p.Request(
+		t, http.MethodPost, "/records/incident",
+		apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware"),
+	).Code; status/100 == 2 {
 		t.Error("made without the field that its category asks for")
 	}
 	created := apptest.Post[api.RecordView](t, p, "/records/incident",
-		apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware", "floor", "cellar", "rack_note", "Behind the boiler"))
+		apptest.CreateBody(
+			"title", "Hot", "caller", me, "channel", "phone", "category", "hardware", "floor", "cellar", "rack_note", "Behind the boiler",
+		))
 	waittest.True(t, "the number of incidents in the cellar", func() bool { return list("&filter=floor:Cellar").Total == 1 })
-	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != created.ID || found[0].Display["own_floor"] != "Cellar" {
+	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != created.ID ||
+		found[0].Display["own_floor"] != "Cellar" {
 		t.Errorf("found %+v", found)
 	}
 	waittest.Equal(t, "the number of search hits", 1, func() int {

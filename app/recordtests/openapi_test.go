@@ -54,7 +54,8 @@ func (d *openAPIDocument) validate(at string, s *jsonSchema, value any) string {
 	if several, ok := s.Type.([]any); ok {
 		kinds = several
 	}
-	if kind := jsonType(value); s.Type != nil && !slices.Contains(kinds, any(kind)) && !(kind == "integer" && slices.Contains(kinds, any("number"))) {
+	if kind := jsonType(value); s.Type != nil && !slices.Contains(kinds, any(kind)) &&
+		!(kind == "integer" && slices.Contains(kinds, any("number"))) {
 		return fmt.Sprintf("%s is a %s, not %v", at, kind, s.Type)
 	}
 	if len(s.Enum) > 0 && value != nil && !slices.Contains(s.Enum, value) {
@@ -154,16 +155,29 @@ func TestResponsesMatchOpenAPIDescription(t *testing.T) {
 		method, path, described, body string
 		status                        int
 	}{
-		{"GET", "/me", "/me", "", 200}, {"GET", "/meta", "/meta", "", 200}, {"GET", "/status", "/status", "", 200}, {"GET", "/setup", "/setup", "", 200}, {"GET", "/prefs", "/prefs", "", 200},
-		{"GET", "/tickets?view=all", "/tickets", "", 200}, {"GET", "/tickets/" + id, "/tickets/{id}", "", 200}, {"GET", "/tickets/form?kind=incident", "/tickets/form", "", 200},
-		{"GET", "/kinds", "/kinds", "", 200}, {"GET", "/records?kind=incident", "/records", "", 200}, {"GET", "/records/" + id, "/records/{id}", "", 200}, {"GET", "/records/" + id + "/history", "/records/{id}/history", "", 200}, {"GET", "/people", "/people", "", 200}, {"GET", "/sites", "/sites", "", 200},
-		{"GET", "/board?kind=incident&by=status", "/board", "", 200}, {"GET", "/calendar?kind=incident&by=created&from=2026-12-01", "/calendar", "", 200},
-		{"GET", "/search?q=vpn", "/search", "", 200}, {"GET", "/history", "/history", "", 200}, {"GET", "/conflicts", "/conflicts", "", 200}, {"GET", "/config", "/config", "", 200}, {"GET", "/sync", "/sync", "", 200},
-		{"GET", "/sync/waiting", "/sync/waiting", "", 200}, {"GET", "/sync/members", "/sync/members", "", 200}, {"GET", "/sync/devices", "/sync/devices", "", 200}, {"POST", "/sync/settle", "/sync/settle", `{"seconds":5}`, 200},
-		{"POST", "/records/team", "/records/{id}", `{"fields":{"title":"Desk"}}`, 200}, {"POST", "/tickets/" + id + "/take", "/tickets/{id}/take", `{"expectedAssignee":null}`, 200}, {"POST", "/doctor", "/doctor", "", 200},
-		{"POST", "/tickets/" + id + "/reply", "/tickets/{id}/reply", `{"text":"It **prints** again"}`, 200}, {"GET", "/tickets/" + id, "/tickets/{id}", "", 200}, {"GET", "/records/" + id, "/records/{id}", "", 200},
-		{"GET", "/tickets/01a2925f-77a5-7360-9235-86bd58989c22", "/tickets/{id}", "", 404}, {"GET", "/tickets/none", "/tickets/{id}", "", 422}, {"GET", "/tickets?limit=0", "/tickets", "", 422},
-		{"POST", "/records/incident", "/records/{id}", `{"fields":{}}`, 422}, {"POST", "/records/incident", "/records/{id}", `{`, 400}, {"GET", "/imports/none", "/imports/{id}", "", 404}, {"POST", "/setup/site", "/setup/site", `{"name":"Berlin","code":"BER","person":"Anna"}`, 409},
+		{"GET", "/me", "/me", "", 200}, {"GET", "/meta", "/meta", "", 200}, {"GET", "/status", "/status", "", 200},
+		{"GET", "/setup", "/setup", "", 200}, {"GET", "/prefs", "/prefs", "", 200},
+		{"GET", "/tickets?view=all", "/tickets", "", 200}, {"GET", "/tickets/" + id, "/tickets/{id}", "", 200},
+		{"GET", "/tickets/form?kind=incident", "/tickets/form", "", 200},
+		{"GET", "/kinds", "/kinds", "", 200}, {"GET", "/records?kind=incident", "/records", "", 200},
+		{"GET", "/records/" + id, "/records/{id}", "", 200}, {"GET", "/records/" + id + "/history", "/records/{id}/history", "", 200},
+		{"GET", "/people", "/people", "", 200}, {"GET", "/sites", "/sites", "", 200},
+		{"GET", "/board?kind=incident&by=status", "/board", "", 200},
+		{"GET", "/calendar?kind=incident&by=created&from=2026-12-01", "/calendar", "", 200},
+		{"GET", "/search?q=vpn", "/search", "", 200}, {"GET", "/history", "/history", "", 200},
+		{"GET", "/conflicts", "/conflicts", "", 200}, {"GET", "/config", "/config", "", 200}, {"GET", "/sync", "/sync", "", 200},
+		{"GET", "/sync/waiting", "/sync/waiting", "", 200}, {"GET", "/sync/members", "/sync/members", "", 200},
+		{"GET", "/sync/devices", "/sync/devices", "", 200}, {"POST", "/sync/settle", "/sync/settle", `{"seconds":5}`, 200},
+		{"POST", "/records/team", "/records/{id}", `{"fields":{"title":"Desk"}}`, 200},
+		{"POST", "/tickets/" + id + "/take", "/tickets/{id}/take", `{"expectedAssignee":null}`, 200},
+		{"POST", "/doctor", "/doctor", "", 200},
+		{"POST", "/tickets/" + id + "/reply", "/tickets/{id}/reply", `{"text":"It **prints** again"}`, 200},
+		{"GET", "/tickets/" + id, "/tickets/{id}", "", 200}, {"GET", "/records/" + id, "/records/{id}", "", 200},
+		{"GET", "/tickets/01a2925f-77a5-7360-9235-86bd58989c22", "/tickets/{id}", "", 404},
+		{"GET", "/tickets/none", "/tickets/{id}", "", 422}, {"GET", "/tickets?limit=0", "/tickets", "", 422},
+		{"POST", "/records/incident", "/records/{id}", `{"fields":{}}`, 422}, {"POST", "/records/incident", "/records/{id}", `{`, 400},
+		{"GET", "/imports/none", "/imports/{id}", "", 404},
+		{"POST", "/setup/site", "/setup/site", `{"name":"Berlin","code":"BER","person":"Anna"}`, 409},
 	} {
 		answer := call(c.method, c.path, c.body)
 		if answer.Code != c.status {

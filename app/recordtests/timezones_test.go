@@ -29,7 +29,9 @@ func TestDocumentsUseAndNameTheSitesZone(t *testing.T) {
 		}
 		export := "/records/export" + chosen + "&columns=purchased_at&columns=reported_at&format="
 		table := p.Request(t, http.MethodGet, export+"csv", nil)
-		apptest.AssertContainsVerbatim(t, table.Header().Get("Holdfast-Time-Zone")+"\n"+table.Body.String(), want.name, "2026-03-10,"+want.seen)
+		apptest.AssertContainsVerbatim(
+			t, table.Header().Get("Holdfast-Time-Zone")+"\n"+table.Body.String(), want.name, "2026-03-10,"+want.seen,
+		)
 		apptest.AssertContainsVerbatim(t, apptest.SheetXML(t, p.Request(t, http.MethodGet, export+"xlsx", nil).Body.Bytes()), want.name)
 		apptest.AssertContainsVerbatim(t, p.PDFText(t, "/records/"+laptop+"/paper?zone="+zone, "asset"), want.name, "10 Mar 2026")
 		apptest.AssertContainsVerbatim(t, p.Body(t, "/continuity/status/page?zone="+zone), want.name)

@@ -86,7 +86,9 @@ const maxProbedDevices = 500
 
 // listCandidates returns the other devices that are neither revoked nor left behind. Nodes come first; desktops follow because they may
 // have become nodes since. nodes counts the known nodes, and own reports whether this device is one.
-func (r *recovery) listCandidates(ctx context.Context, former map[record.DeviceID]bool) (others []candidate, nodes int, own bool, err error) {
+func (r *recovery) listCandidates(
+	ctx context.Context, former map[record.DeviceID]bool,
+) (others []candidate, nodes int, own bool, err error) {
 	var desktops []candidate
 	err = r.store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
@@ -138,7 +140,9 @@ func (r *recovery) runningNodes(ctx context.Context, others []candidate, known i
 
 // probeNode returns the name of the node that answers at an address, or "". A refusal counts as an answer if a node is known to be at
 // the address.
-func (r *recovery) probeNode(ctx context.Context, dialer *transport.Dialer, address, name string, node bool, former map[record.DeviceID]bool) string {
+func (r *recovery) probeNode(
+	ctx context.Context, dialer *transport.Dialer, address, name string, node bool, former map[record.DeviceID]bool,
+) string {
 	conn, err := dialer.Dial(ctx, address, transport.Session, record.DeviceID{})
 	if err != nil {
 		if node && slices.Contains(refusalCodes, fault.CodeOf(err)) {

@@ -179,7 +179,9 @@ func (r *recovery) openAuthority(key string) error {
 		return err
 	}
 	if key == "" {
-		return fault.New(enrol.NotARecoveryKey, op, "The cluster's recovery key is needed. Name it, or the file that holds it, with --recovery-key.")
+		return fault.New(
+			enrol.NotARecoveryKey, op, "The cluster's recovery key is needed. Name it, or the file that holds it, with --recovery-key.",
+		)
 	}
 	parsed, err := enrol.ParseRecoveryKey(key)
 	if err != nil {

@@ -75,7 +75,9 @@ func (r *rejoiner) run(ctx context.Context) error {
 		return err
 	}
 	if parsed.Role != enrol.Node {
-		return fault.New(fault.Invalid, "program.Rejoin", "This is an invite for a desktop. Make one for a node: holdfast invite --role node.")
+		return fault.New(
+			fault.Invalid, "program.Rejoin", "This is an invite for a desktop. Make one for a node: holdfast invite --role node.",
+		)
 	}
 	raw, err := os.ReadFile(r.folder.Path(RejoinFile))
 	if err == nil {
@@ -133,9 +135,14 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 		case s.Service == nil:
 			return fault.New(fault.Conflict, op, "This device belongs to no site. Let it join with holdfast node --join.")
 		case s.Replica().Trust.Membership().Cluster != invite.Cluster:
-			return fault.New(fault.Conflict, op, "The invite is of another cluster than the one that this node was left behind by. Nothing was changed.")
+			return fault.New(
+				fault.Conflict, op, "The invite is of another cluster than the one that this node was left behind by. Nothing was changed.",
+			)
 		case !s.Replica().IsNode():
-			return fault.New(fault.Conflict, op, "This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.")
+			return fault.New(
+				fault.Conflict, op,
+				"This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.",
+			)
 		case s.IsComplete():
 			return nil
 		case s.Status().Revoked: // no peer accepts its data any more
@@ -191,13 +198,15 @@ func CheckRejoinFinished(folder string) error {
 		return nil // there is no rejoin, or the folder is unusable, which the caller finds out next
 	}
 	var mark rejoinProgress
-	if _, err := os.Stat(filepath.Join(folder, "device", "membership.json")); err == nil && json.Unmarshal(raw, &mark) == nil && mark.Moved {
+	if _, err := os.Stat(filepath.Join(folder, "device", "membership.json")); err == nil && json.Unmarshal(raw, &mark) == nil &&
+		mark.Moved {
 		return nil // the remaining steps do not prevent the node from working
 	}
 	return fault.New(
 		fault.Conflict,
 		"program.Open",
-		"This node was interrupted while it joined its cluster again. Run holdfast rejoin on the folder "+folder+" once more; it goes on where it was, and nothing is lost.",
+		"This node was interrupted while it joined its cluster again. Run holdfast rejoin on the folder "+folder+
+			" once more; it goes on where it was, and nothing is lost.",
 	)
 }
 
@@ -223,7 +232,8 @@ func (r *rejoiner) moveContentAside() error {
 			err,
 			diskfile.Code(err),
 			op,
-			"What this node held could not all be set aside in "+aside+". Check the permissions there, then let it join again: nothing is lost.",
+			"What this node held could not all be set aside in "+aside+
+				". Check the permissions there, then let it join again: nothing is lost.",
 		)
 	}
 	if err := os.MkdirAll(aside, 0o700); err != nil {
@@ -235,7 +245,8 @@ func (r *rejoiner) moveContentAside() error {
 	}
 	names := []string{"device"}
 	for _, entry := range entries {
-		if name := entry.Name(); name != "device" && name != RejoinFile && name != "settings.json" && !strings.HasPrefix(name, FolderAsidePrefix) {
+		if name := entry.Name(); name != "device" && name != RejoinFile && name != "settings.json" &&
+			!strings.HasPrefix(name, FolderAsidePrefix) {
 			names = append(names, name)
 		}
 	}

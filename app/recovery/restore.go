@@ -67,7 +67,8 @@ func (r *recovery) restore(ctx context.Context, options RestoreOptions) (Recover
 			err,
 			diskfile.Code(err),
 			"program.Restore",
-			"The file "+restoreMarker+" in the data folder cannot be removed. The restore is done: remove it yourself, then start Holdfast.",
+			"The file "+restoreMarker+
+				" in the data folder cannot be removed. The restore is done: remove it yourself, then start Holdfast.",
 		)
 	}
 	return r.result, diskfile.SyncFolder(r.folder.Dir)
@@ -179,7 +180,8 @@ func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Header, key 
 		return err
 	}
 	r.membership = &enrol.Membership{
-		Cluster: authority.Cluster(), ClusterName: authority.ClusterName(), Certificate: certificate, Authority: authority.Certificate(), Joined: p.Wall().UTC(),
+		Cluster: authority.Cluster(), ClusterName: authority.ClusterName(), Certificate: certificate, Authority: authority.Certificate(),
+		Joined: p.Wall().UTC(),
 	}
 	if r.trust, err = enrol.NewCredentials(p.Device, r.membership, nil); err != nil {
 		return err

@@ -39,7 +39,9 @@ func NewAccount(mailbox *record.State, secret string) (*Account, error) {
 	a.IMAP, a.SMTP = connection.MailServers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {
 	case connection.Microsoft:
-		a.Token = microsoftTokenSource("https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret)
+		a.Token = microsoftTokenSource(
+			"https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret,
+		)
 	case connection.Google:
 		a.Token = googleTokenSource("https://oauth2.googleapis.com", a.User, secret)
 	default:
@@ -62,8 +64,9 @@ func googleTokenSource(authority, user, keyFile string) func(context.Context) (*
 			return nil, fault.New(fault.Invalid, op, "Google's secret is the whole JSON key of a service account. Enter that.")
 		}
 		return (&jwt.Config{
-			TokenURL: authority + "/token", Email: key["client_email"], PrivateKey: []byte(key["private_key"]), PrivateKeyID: key["private_key_id"],
-			Subject: user, Scopes: []string{"https://mail.google.com/"},
+			TokenURL: authority + "/token", Email: key["client_email"], PrivateKey: []byte(key["private_key"]),
+			PrivateKeyID: key["private_key_id"],
+			Subject:      user, Scopes: []string{"https://mail.google.com/"},
 		}).TokenSource(ctx).Token()
 	}
 }
@@ -72,7 +75,9 @@ func googleTokenSource(authority, user, keyFile string) func(context.Context) (*
 func (a *Account) fetchBearer(ctx context.Context) (xoauth2, error) {
 	token, err := a.Token(a.Trust.Context(ctx))
 	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is && answer.Response.StatusCode < http.StatusTooManyRequests {
-		return "", fault.Wrap(err, fault.Forbidden, op, "The provider gives no token. Its secret may have run out, or the consent is missing.")
+		return "", fault.Wrap(
+			err, fault.Forbidden, op, "The provider gives no token. Its secret may have run out, or the consent is missing.",
+		)
 	}
 	if err != nil {
 		return "", NetworkFault(err)

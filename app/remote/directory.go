@@ -49,7 +49,9 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 	if err != nil {
 		return nil, err
 	}
-	d := &Directory{ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), defaultFilter)}
+	d := &Directory{
+		ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), defaultFilter),
+	}
 	if !strings.HasPrefix(d.filter, "(") {
 		d.filter = "(" + d.filter + ")"
 	}
@@ -80,9 +82,13 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	for _, names := range attributes {
 		wanted = append(wanted, names...)
 	}
-	found, err := d.conn.SearchWithPaging(&ldap.SearchRequest{BaseDN: d.base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageSize)
+	found, err := d.conn.SearchWithPaging(
+		&ldap.SearchRequest{BaseDN: d.base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageSize,
+	)
 	if err != nil {
-		return nil, fault.Wrap(err, fault.Invalid, op, "The search fails. Check its base and filter, and how many entries the account may read.")
+		return nil, fault.Wrap(
+			err, fault.Invalid, op, "The search fails. Check its base and filter, and how many entries the account may read.",
+		)
 	}
 	return found.Entries, nil
 }
@@ -106,7 +112,9 @@ func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 // SignIn checks a login and password and returns the person's entry, or nil if they are wrong. The connection cannot be used
 // afterwards. An address that another enabled account shares is left out, because it does not identify who signed in.
 func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry, error) {
-	found, err := d.search(fmt.Sprintf("(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login)))
+	found, err := d.search(fmt.Sprintf(
+		"(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login),
+	))
 	if err != nil || len(found) != 1 || password == "" { // servers accept an empty password as an anonymous bind
 		return nil, err
 	}
@@ -131,7 +139,9 @@ func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry
 }
 
 func entryID(e *ldap.Entry) string {
-	return cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN))
+	return cmp.Or(
+		hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN),
+	)
 }
 
 func toPersonEntry(e *ldap.Entry, now time.Time) people.Entry {

@@ -63,7 +63,9 @@ func (a *Account) OpenInbox(ctx context.Context) (*Inbox, error) {
 }
 
 func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
-	options := &imapclient.Options{TLSConfig: in.conn.startTLS, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.onMailboxUpdate}}
+	options := &imapclient.Options{
+		TLSConfig: in.conn.startTLS, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.onMailboxUpdate},
+	}
 	if in.conn.startTLS == nil || in.conn.local {
 		in.client = imapclient.New(in.conn, options)
 	} else if in.client, err = imapclient.NewStartTLS(in.conn, options); err != nil {

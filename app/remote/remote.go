@@ -37,7 +37,9 @@ func NewTrust(certificates string) (Trust, error) {
 		roots = x509.NewCertPool()
 	}
 	if !roots.AppendCertsFromPEM([]byte(certificates)) {
-		return Trust{}, fault.New(fault.Invalid, op, "The certificate to trust cannot be read. Paste it whole, with its BEGIN and END lines.")
+		return Trust{}, fault.New(
+			fault.Invalid, op, "The certificate to trust cannot be read. Paste it whole, with its BEGIN and END lines.",
+		)
 	}
 	return Trust{roots}, nil
 }
@@ -49,7 +51,8 @@ func (t Trust) tlsConfig(host string) *tls.Config {
 // Client returns an HTTP client that follows no redirects and keeps no connections open.
 func (t Trust) Client() *http.Client {
 	return &http.Client{
-		Transport: &http.Transport{TLSClientConfig: t.tlsConfig(""), Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}, Timeout: stepTimeout,
+		Transport:     &http.Transport{TLSClientConfig: t.tlsConfig(""), Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true},
+		Timeout:       stepTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }

@@ -38,25 +38,35 @@ func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	}))
 	defer provider.Close()
 	key, _ := rsa.GenerateKey(rand.Reader, 2048)
-	keyFile, _ := json.Marshal(map[string]string{"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}))})
+	keyFile, _ := json.Marshal(map[string]string{
+		"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})),
+	})
 	certificate, _ := remotetest.Certificate()
 	trust, _ := NewTrust(certificate)
 	inbox, outbox := remotetest.StartIMAP(t), remotetest.StartSMTP(t)
 	for question, a := range map[string]Account{
-		`^/north/oauth2/v2.0/token.*client_credentials.*https://outlook.office365.com/.default`: {Token: microsoftTokenSource(provider.URL, "north", "app", "secret")},
-		`^/token.*jwt-bearer.*"scope":"https://mail.google.com/".*"sub":"help@n.example"`:       {Token: googleTokenSource(provider.URL, "help@n.example", string(keyFile))},
+		`^/north/oauth2/v2.0/token.*client_credentials.*https://outlook.office365.com/.default`: {
+			Token: microsoftTokenSource(provider.URL, "north", "app", "secret"),
+		},
+		`^/token.*jwt-bearer.*"scope":"https://mail.google.com/".*"sub":"help@n.example"`: {
+			Token: googleTokenSource(provider.URL, "help@n.example", string(keyFile)),
+		},
 	} {
 		a.IMAP, a.SMTP, a.Folder, a.User, a.Trust = inbox.Address, outbox.Address, "INBOX", "help@n.example", trust
 		for _, step := range [][2]string{
 			{`{"token_type": "Bearer", "expires_in": 3599, "access_token": "run-out"}`, "refuses the sign-in"},
 			{`{"token_type": "Bearer", "expires_in": 3599, "access_token": "` + remotetest.Password + `"}`, "<nil>"},
-			{`{"error": "invalid_client", "error_description": "AADSTS7000222: The provided client secret keys are expired."}`, "may have run out"},
+			{
+				`{"error": "invalid_client", "error_description": "AADSTS7000222: The provided client secret keys are expired."}`,
+				"may have run out",
+			},
 			{`{"error": "unauthorized_client"}`, "consent is missing"},
 		} {
 			answer.Store(step[0])
 			_, reading := a.OpenInbox(t.Context())
 			_, sending := a.OpenSender(t.Context())
-			if strings.Count(fmt.Sprint(reading, sending), step[1]) != 2 || !regexp.MustCompile(question).MatchString(asked.Load().(string)) {
+			if strings.Count(fmt.Sprint(reading, sending), step[1]) != 2 ||
+				!regexp.MustCompile(question).MatchString(asked.Load().(string)) {
 				t.Errorf("%s to %s: %v, %v", step[0], asked.Load(), reading, sending)
 			}
 		}
@@ -87,7 +97,9 @@ func TestServerWithoutIdleIsPolledAndOpenedMailIsFetched(t *testing.T) {
 
 // The example of the Standard Webhooks libraries.
 func TestWebhookSignature(t *testing.T) {
-	got := signature(secretPrefix+"MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`))
+	got := signature(
+		secretPrefix+"MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", []byte(`{"test": 2432232314}`),
+	)
 	if got != "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=" {
 		t.Error(got)
 	}
@@ -95,10 +107,13 @@ func TestWebhookSignature(t *testing.T) {
 
 func TestActiveDirectoryEntryIsMapped(t *testing.T) {
 	got := toPersonEntry(ldap.NewEntry("CN=Ana", map[string][]string{
-		"objectGUID": {"\x01\xff"}, "displayName": {"Ana Lima"}, "cn": {"Ana"}, "sAMAccountName": {"alima"}, "mail": {"Ana@n.example"}, "userAccountControl": {"514"},
-		"proxyAddresses": {"SMTP:ana@n.example", "smtp:lima@n.example", "X500:/o=Exchange"},
+		"objectGUID": {"\x01\xff"}, "displayName": {"Ana Lima"}, "cn": {"Ana"}, "sAMAccountName": {"alima"}, "mail": {"Ana@n.example"},
+		"userAccountControl": {"514"},
+		"proxyAddresses":     {"SMTP:ana@n.example", "smtp:lima@n.example", "X500:/o=Exchange"},
 	}), time.Time{})
-	if text := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Disabled); text != "01ff Ana Lima alima [lima@n.example] true\n" {
+	if text := fmt.Sprintln(
+		got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Disabled,
+	); text != "01ff Ana Lima alima [lima@n.example] true\n" {
 		t.Error(text)
 	}
 }

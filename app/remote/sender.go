@@ -94,7 +94,9 @@ func (s *Sender) Send(letter *mail.Outgoing) error {
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
 		const tooLarge = "With its files the mail takes %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
-		return &Rejection{Response: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Permanent: true}
+		return &Rejection{
+			Response: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Permanent: true,
+		}
 	}
 	return s.conn.withTimeout(transferTimeout, func() error {
 		switch err := s.client.Mail(letter.From.Email, nil); {

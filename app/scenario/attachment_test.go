@@ -110,7 +110,8 @@ func TestAFileCrossesACutLinkOnce(t *testing.T) {
 	a.call(t, http.MethodPost, path+"/attach", wish, nil)
 	took := await(t, "B has the file", transferTimeout, func() bool {
 		var all api.Attachments
-		return b.try(http.MethodGet, "/records/"+id+"/attachments", nil, &all) == nil && len(all.Attachments) == 1 && all.Attachments[0].State == api.FileHere
+		return b.try(http.MethodGet, "/records/"+id+"/attachments", nil, &all) == nil && len(all.Attachments) == 1 &&
+			all.Attachments[0].State == api.FileHere
 	})
 	if got := b.getRaw(t, path+"/content"); !bytes.Equal(got, content) {
 		t.Errorf("%d bytes came, with the hash %x", len(got), sha256.Sum256(got))

@@ -43,7 +43,8 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	raw[len(raw)/2] ^= 1
 	writeFile(t, bent, raw)
 	fresh := filepath.Join(t.TempDir(), "new")
-	if end := runHoldfast(t, "restore", "--data", fresh, bent, "--recovery-key", key); end.code == 0 || !strings.Contains(end.stderr, "damaged") {
+	if end := runHoldfast(t, "restore", "--data", fresh, bent, "--recovery-key", key); end.code == 0 ||
+		!strings.Contains(end.stderr, "damaged") {
 		t.Errorf("a damaged backup ends with %d: %s", end.code, end.stderr)
 	}
 	if _, err := os.Stat(fresh); err == nil {
@@ -61,7 +62,9 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 	// A finds the new node at a lost node's address and supplies what the backup lacks.
 	c.a.start(t)
 	everyone := []*device{node, book.devices["NODE2"], book.devices["NODE3"], c.a}
-	await(t, "what A held is agreed again", syncTimeout, func() bool { return node.hasRecord(after) && node.ticket(t, after).Number != nil })
+	await(t, "what A held is agreed again", syncTimeout, func() bool {
+		return node.hasRecord(after) && node.ticket(t, after).Number != nil
+	})
 	awaitConverged(t, everyone...)
 	for _, d := range everyone {
 		if !d.hasRecord(kept) || !d.hasRecord(after) {

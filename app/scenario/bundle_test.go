@@ -40,11 +40,13 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 		t.Fatalf("A wrote %+v", out)
 	}
 	c.checkBundleIsProtected(t, bundleFile)
-	if end := runHoldfast(t, "bundle", "export", "--data", c.a.folder, bundleFile); end.code != 1 || !strings.Contains(end.stderr, "already") {
+	if end := runHoldfast(t, "bundle", "export", "--data", c.a.folder, bundleFile); end.code != 1 ||
+		!strings.Contains(end.stderr, "already") {
 		t.Errorf("an existing file is not kept: %+v", end)
 	}
 	read := mustRunJSON[api.BundleReadResult](t, "bundle", "import", "--data", c.b.folder, bundleFile)
-	if len(read.Bundles) != 1 || !read.Bundles[0].Changed || read.Bundles[0].Person == nil || read.Bundles[0].Person.Title != "Ada Lovelace" ||
+	if len(read.Bundles) != 1 || !read.Bundles[0].Changed || read.Bundles[0].Person == nil ||
+		read.Bundles[0].Person.Title != "Ada Lovelace" ||
 		read.Bundles[0].Device.Name != "Desktop A" {
 		t.Fatalf("B read %+v", read)
 	}
@@ -68,7 +70,8 @@ func (c *cluster) carryCommitsBack(t *testing.T, id string) {
 		t.Errorf("the node wrote %+v: it should begin where A was", out.Spaces)
 	}
 	look := mustRunJSON[api.BundleReadResult](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
-	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) || countCommitted(look.Bundles[0].Spaces) != countCommitted(out.Spaces) {
+	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) ||
+		countCommitted(look.Bundles[0].Spaces) != countCommitted(out.Spaces) {
 		t.Errorf("inspect says %+v", look)
 	}
 	mustRun(t, "bundle", "import", "--data", c.a.folder, bundleFile)
@@ -162,7 +165,9 @@ func TestABundleInParts(t *testing.T) {
 		c.a.create(t, map[string]any{"title": fmt.Sprintf("Long report %d", i), "description": incompressibleText(i)})
 	}
 	folder := t.TempDir()
-	out := mustRunJSON[api.BundleWriteResult](t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"))
+	out := mustRunJSON[api.BundleWriteResult](
+		t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"),
+	)
 	if len(out.Parts) < 2 {
 		t.Fatalf("there are %d parts of %v", len(out.Parts), out.Parts)
 	}

@@ -60,10 +60,12 @@ func TestWrongCommandLines(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "data")
 	for _, args := range [][]string{
 		{"frobnicate"}, {"status", "--nonsense"}, {"status", "superfluous"}, {"init"}, {"init", "--site", "LYO", "--name", "Lyon"},
-		{"join"}, {"import"}, {"import", "incidents.csv", "--answer", "dates"}, {"export"}, {"node"}, {"node", "--bootstrap"}, {"invite", "--hours", "many"},
+		{"join"}, {"import"}, {"import", "incidents.csv", "--answer", "dates"}, {"export"}, {"node"}, {"node", "--bootstrap"},
+		{"invite", "--hours", "many"},
 		{"node", "--bootstrap", "--cluster", "Lyon", "--site", "LYO", "--language", "fr"},
 		{"bundle", "frobnicate"}, {"bundle", "export"}, {"bundle", "import"}, {"bundle", "inspect"},
-		{"bundle", "export", "x", "--part-size", "many"}, {"bundle", "export", "x", "--part-size", "1MB"}, {"bundle", "export", "x", "--commits", "some"},
+		{"bundle", "export", "x", "--part-size", "many"}, {"bundle", "export", "x", "--part-size", "1MB"},
+		{"bundle", "export", "x", "--commits", "some"},
 	} {
 		end := runHoldfast(t, append(args, "--data", folder)...)
 		if end.code != 2 || end.stdout != "" || !strings.Contains(end.stderr, "See holdfast --help.") {
@@ -95,7 +97,9 @@ func TestVersionAndDescription(t *testing.T) {
 func TestSampleTicketsComeWithTheirRelatedRecords(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
-	if said := mustRun(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample"); !strings.Contains(
+	if said := mustRun(
+		t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample",
+	); !strings.Contains(
 		said,
 		"starter pack",
 	) {
@@ -109,7 +113,9 @@ func TestSampleTicketsComeWithTheirRelatedRecords(t *testing.T) {
 func TestFirstRunWithStarterPack(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
-	args := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample"}
+	args := []string{
+		"init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample",
+	}
 	setup := mustRunJSON[api.Setup](t, args...)
 	if !setup.Ready || setup.Site == nil || setup.Site.Code != "LYO" || setup.Person == nil || setup.Person.Title != "Ada Lovelace" {
 		t.Errorf("init says %+v", setup)

@@ -45,7 +45,9 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 	b.running.stop(t)
 	flipBit(t, filepath.Join(a.folder, "store", "blobs", name[:2], name), 0)
 	mustRun(t, "recovery-key", "--data", a.folder)
-	if said := mustRun(t, "backup", "--data", a.folder, filepath.Join(t.TempDir(), "backup.age")); !strings.Contains(said, "1 damaged attachment") {
+	if said := mustRun(
+		t, "backup", "--data", a.folder, filepath.Join(t.TempDir(), "backup.age"),
+	); !strings.Contains(said, "1 damaged attachment") {
 		t.Errorf("the backup says %q", said)
 	}
 	doctor := runHoldfast(t, "doctor", "--data", a.folder)

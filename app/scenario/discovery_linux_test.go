@@ -106,7 +106,10 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 		return
 	}
 	binary := os.Getenv(binaryVariable)
-	node := &device{name: "node", folder: filepath.Join(t.TempDir(), "data"), args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode}}
+	node := &device{
+		name: "node", folder: filepath.Join(t.TempDir(), "data"),
+		args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode},
+	}
 	a, b := networkDesktop(t, "A"), networkDesktop(t, "B")
 	for place := range 3 {
 		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
@@ -137,7 +140,9 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 	network.runOn(t, 0, binary)
 	node.launch(t)
 	for _, d := range []*device{a, b} {
-		await(t, d.name+" has found the node", syncTimeout, func() bool { return mustRunJSON[api.Status](t, "status", "--data", d.folder).State == "up_to_date" })
+		await(t, d.name+" has found the node", syncTimeout, func() bool {
+			return mustRunJSON[api.Status](t, "status", "--data", d.folder).State == "up_to_date"
+		})
 	}
 }
 
@@ -149,7 +154,10 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 		return
 	}
 	binary := os.Getenv(binaryVariable)
-	node := &device{name: "node", folder: filepath.Join(t.TempDir(), "data"), args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode}}
+	node := &device{
+		name: "node", folder: filepath.Join(t.TempDir(), "data"),
+		args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode},
+	}
 	laptop := networkDesktop(t, "A")
 	for place := range 3 {
 		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
@@ -170,7 +178,9 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 	mustRun(t, "recover", "--data", laptop.folder, "--recovery-key", key)
 	laptop.launch(t)
 	network.runOn(t, 2, binary)
-	if said := expectFailure(t, "nodes_answer", "restore", "--data", filepath.Join(t.TempDir(), "new"), backup, "--recovery-key", key); !strings.Contains(
+	if said := expectFailure(
+		t, "nodes_answer", "restore", "--data", filepath.Join(t.TempDir(), "new"), backup, "--recovery-key", key,
+	); !strings.Contains(
 		said,
 		"Laptop",
 	) {
@@ -202,5 +212,7 @@ func (d *device) importTicket(t *testing.T, title string) {
 // awaitTicket waits until a running device has a ticket with the title.
 func (d *device) awaitTicket(t *testing.T, title string) {
 	t.Helper()
-	await(t, d.name+" has the ticket "+title, syncTimeout, func() bool { return strings.Contains(mustRun(t, "export", "--data", d.folder, "-"), title) })
+	await(t, d.name+" has the ticket "+title, syncTimeout, func() bool {
+		return strings.Contains(mustRun(t, "export", "--data", d.folder, "-"), title)
+	})
 }

@@ -62,7 +62,9 @@ func mountSmallDisk(t *testing.T) *smallDisk {
 		return nil
 	}
 	script := filepath.Join(t.TempDir(), "holdfast-there")
-	line := fmt.Sprintf("#!/bin/sh\nexec nsenter -t %d %s -- '%s' \"$@\"\n", holder.Process.Pid, strings.Join(enter, " "), os.Getenv(binaryVariable))
+	line := fmt.Sprintf(
+		"#!/bin/sh\nexec nsenter -t %d %s -- '%s' \"$@\"\n", holder.Process.Pid, strings.Join(enter, " "), os.Getenv(binaryVariable),
+	)
 	if err := os.WriteFile(script, []byte(line), 0o700); err != nil {
 		t.Fatal(err)
 	}

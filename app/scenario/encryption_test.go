@@ -35,7 +35,9 @@ func withoutKeyring(t *testing.T) {
 func expectLocked(t *testing.T, code, hint, folder string) {
 	t.Helper()
 	before := hashFiles(t, folder)
-	for _, command := range [][]string{{"serve", "--listen", "127.0.0.1:0", "--peers", "127.0.0.1:0"}, {"status"}, {"export", "-"}, {"doctor"}} {
+	for _, command := range [][]string{
+		{"serve", "--listen", "127.0.0.1:0", "--peers", "127.0.0.1:0"}, {"status"}, {"export", "-"}, {"doctor"},
+	} {
 		if sentence := expectFailure(t, code, append(command, "--data", folder)...); !strings.Contains(sentence, hint) {
 			t.Errorf("%s does not say %q: %s", command[0], hint, sentence)
 		}
@@ -189,7 +191,10 @@ func TestKeyringMissingOrChanged(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "data")
 	keys := memoryKeyring{}
 	// The sample organisation is left out because its contracts renew automatically between two exports.
-	end := runInProcess(t, keys, "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada Lovelace", "--encrypt", "--starter", "--json")
+	end := runInProcess(
+		t, keys, "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada Lovelace", "--encrypt", "--starter",
+		"--json",
+	)
 	var made struct {
 		Recovery string `json:"recovery"`
 	}

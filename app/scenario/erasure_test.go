@@ -29,7 +29,10 @@ func filesWithPassword(t *testing.T, devices ...*device) (found []string) {
 // ticket and of those two entries.
 func (c *cluster) leakPassword(t *testing.T) (id, note, file string) {
 	t.Helper()
-	id, note, file = c.a.create(t, map[string]any{"title": "Router does not answer", "description": "The password is " + pastedPassword + "."}).ID, newID(t), newID(t)
+	id, note, file = c.a.create(t, map[string]any{
+		"title": "Router does not answer", "description": "The password is " + pastedPassword + ".",
+	}).ID,
+		newID(t), newID(t)
 	awaitConverged(t, c.allDevices()...)
 	c.b.rewrite(t, id, "description", func(was string) string { return was + "\nTried it: " + pastedPassword })
 	c.b.call(t, http.MethodPost, "/tickets/"+id+"/note", map[string]any{"text": "It is " + pastedPassword, "item": note}, nil)
@@ -39,7 +42,8 @@ func (c *cluster) leakPassword(t *testing.T) (id, note, file string) {
 	awaitConverged(t, c.allDevices()...)
 	await(t, "B has the file", syncTimeout, func() bool {
 		var all api.Attachments
-		return c.b.try(http.MethodGet, "/records/"+id+"/attachments", nil, &all) == nil && len(all.Attachments) == 1 && all.Attachments[0].State == api.FileHere
+		return c.b.try(http.MethodGet, "/records/"+id+"/attachments", nil, &all) == nil && len(all.Attachments) == 1 &&
+			all.Attachments[0].State == api.FileHere
 	})
 	return id, note, file
 }
@@ -55,7 +59,9 @@ func TestAPastedPasswordIsErasedEverywhere(t *testing.T) {
 	removal := func(d *device, field, item string) []string {
 		return []string{"redact", id, "--data", d.folder, "--field", field, "--item", item, "--why", "A password was pasted.", "--for-good"}
 	}
-	if sentence := expectFailure(t, "forbidden", removal(c.b, "description", "")...); !strings.Contains(sentence, "remove content for good") {
+	if sentence := expectFailure(t, "forbidden", removal(c.b, "description", "")...); !strings.Contains(
+		sentence, "remove content for good",
+	) {
 		t.Errorf("a technician is told: %s", sentence)
 	}
 	_, followers := c.leader(t)
@@ -90,14 +96,16 @@ func TestAPastedPasswordIsErasedEverywhere(t *testing.T) {
 func (c *cluster) checkErased(t *testing.T, d *device, id string) {
 	t.Helper()
 	view := d.ticket(t, id)
-	if text := fieldOf(t, &view.RecordView, "description").Value; text != "[removed]" || !slices.Equal(commentsOn(&view, "note"), []string{"[removed]"}) {
+	if text := fieldOf(t, &view.RecordView, "description").Value; text != "[removed]" ||
+		!slices.Equal(commentsOn(&view, "note"), []string{"[removed]"}) {
 		t.Errorf("%s shows %v and %v", d.name, text, commentsOn(&view, "note"))
 	}
 	if files := get[api.Attachments](t, d, "/records/"+id+"/attachments").Attachments; len(files) != 0 {
 		t.Errorf("%s still has %+v", d.name, files)
 	}
 	raw := string(d.getRaw(t, "/records/"+id+"/history"))
-	if strings.Count(raw, `"action":"redact"`) != 3 || strings.Count(raw, "A password was pasted.") < 3 || !strings.Contains(raw, "Ada Lovelace") ||
+	if strings.Count(raw, `"action":"redact"`) != 3 || strings.Count(raw, "A password was pasted.") < 3 ||
+		!strings.Contains(raw, "Ada Lovelace") ||
 		strings.Contains(raw, pastedPassword) {
 		t.Errorf("%s has the history %s", d.name, raw)
 	}

@@ -105,7 +105,9 @@ func TestFoldersThatCannotBeWritten(t *testing.T) {
 	for _, folder := range []string{file, filepath.Join(file, "below")} {
 		expectFailure(t, "read_only", "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada")
 		expectFailure(t, "read_only", "serve", "--data", folder, "--listen", "127.0.0.1:0")
-		expectFailure(t, "read_only", "node", "--data", folder, "--listen", "127.0.0.1:0", "--bootstrap", "--cluster", "Works", "--site", "LYO")
+		expectFailure(
+			t, "read_only", "node", "--data", folder, "--listen", "127.0.0.1:0", "--bootstrap", "--cluster", "Works", "--site", "LYO",
+		)
 		expectFailure(t, "read_only", "status", "--data", folder)
 	}
 	if string(readFile(t, file)) != "not a folder" {
@@ -127,7 +129,10 @@ func TestPortsInUse(t *testing.T) {
 	folder := initSite(t, "LYO", "Ada Lovelace")
 	expectFailure(t, "port_in_use", "serve", "--data", folder, "--listen", address, "--peers", "127.0.0.1:0")
 	expectFailure(t, "port_in_use", "serve", "--data", folder, "--listen", "127.0.0.1:0", "--peers", address)
-	expectFailure(t, "port_in_use", "node", "--data", filepath.Join(t.TempDir(), "data"), "--listen", address, "--bootstrap", "--cluster", "Works", "--site", "LYO")
+	expectFailure(
+		t, "port_in_use", "node", "--data", filepath.Join(t.TempDir(), "data"), "--listen", address, "--bootstrap", "--cluster", "Works",
+		"--site", "LYO",
+	)
 	expectFailure(t, "invalid", "serve", "--data", folder, "--listen", "0.0.0.0:0", "--peers", "127.0.0.1:0")
 	d := newDesktop("desktop", folder)
 	d.start(t)
@@ -138,7 +143,9 @@ func TestPortsInUse(t *testing.T) {
 
 func TestNoWindow(t *testing.T) {
 	t.Parallel()
-	if sentence := expectFailure(t, "no_window", "--data", initSite(t, "LYO", "Ada Lovelace")); !strings.Contains(sentence, "holdfast serve") {
+	if sentence := expectFailure(
+		t, "no_window", "--data", initSite(t, "LYO", "Ada Lovelace"),
+	); !strings.Contains(sentence, "holdfast serve") {
 		t.Errorf("people are not told what to do instead: %s", sentence)
 	}
 }
@@ -146,7 +153,9 @@ func TestNoWindow(t *testing.T) {
 func TestNotSetUp(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
-	for _, command := range [][]string{{"status"}, {"members"}, {"invite"}, {"doctor"}, {"export", "-"}, {"import", "--as", "servicenow-log", incidentLog}} {
+	for _, command := range [][]string{
+		{"status"}, {"members"}, {"invite"}, {"doctor"}, {"export", "-"}, {"import", "--as", "servicenow-log", incidentLog},
+	} {
 		expectFailure(t, "not_set_up", append(command, "--data", folder)...)
 	}
 	if _, err := os.Stat(folder); !os.IsNotExist(err) {

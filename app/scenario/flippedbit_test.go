@@ -245,7 +245,10 @@ func TestADamagedNodeJoinsAgain(t *testing.T) {
 	damaged.running.stop(t)
 	table := tablesOf(t, damaged.folder)[0]
 	flipBit(t, table, sizeOf(t, table)/3)
-	page := &runbook{page: "damaged-node.md", vars: map[string]string{"LEADER": c.nodes[0].folder, "NODE": damaged.folder, "ADDRESS": damaged.ready.Address}}
+	page := &runbook{
+		page: "damaged-node.md",
+		vars: map[string]string{"LEADER": c.nodes[0].folder, "NODE": damaged.folder, "ADDRESS": damaged.ready.Address},
+	}
 	page.follow(t)
 	damaged = page.devices["NODE"]
 	c.nodes[2] = damaged

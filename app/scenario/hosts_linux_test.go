@@ -94,7 +94,9 @@ func holdNamespace(t *testing.T, within []string) (*host, error) {
 	h := &host{pid: holder.Process.Pid, enter: []string{"nsenter", "--target", strconv.Itoa(holder.Process.Pid), "--net", "--"}}
 	if os.Geteuid() != 0 {
 		// Entering the namespace clears the parent-death signal, so it is requested again.
-		h.enter = slices.Concat(h.enter[:3], []string{"--user", "--preserve-credentials", "--net", "--", "setpriv", "--pdeathsig", "KILL", "--"})
+		h.enter = slices.Concat(h.enter[:3], []string{
+			"--user", "--preserve-credentials", "--net", "--", "setpriv", "--pdeathsig", "KILL", "--",
+		})
 	}
 	return h, nil
 }

@@ -146,7 +146,8 @@ func checkIncident(t *testing.T, d *device) {
 		moments = append(moments, fmt.Sprintf("%v at %s by %s", change.To, change.At.UTC().Format("02-01-2006 15:04"), who))
 	}
 	want := []string{
-		"new at 29-02-2016 01:23 by Updated by 21", "resolved at 29-02-2016 08:53 by Updated by 642", "closed at 05-03-2016 12:00 by Updated by 908",
+		"new at 29-02-2016 01:23 by Updated by 21", "resolved at 29-02-2016 08:53 by Updated by 642",
+		"closed at 05-03-2016 12:00 by Updated by 908",
 	}
 	if !slices.Equal(moments, want) {
 		t.Errorf("INC0000045 went through %q, want %q", moments, want)
@@ -312,10 +313,14 @@ func TestTableImportMatchesKnownRequesters(t *testing.T) {
 	writeFile(
 		t,
 		file,
-		[]byte("title,caller,channel,impact,urgency\nNo tone,ada lovelace,Phone,High,High\nNo light,,Phone,Low,Low\nNo heat,Blaise Pascal,Mail,Low,Low\n"),
+		[]byte(
+			"title,caller,channel,impact,urgency\nNo tone,ada lovelace,Phone,High,High\nNo light,,Phone,Low,Low\nNo heat,Blaise Pascal,Mail,Low,Low\n",
+		),
 	)
 	args := []string{"import", "--data", folder, "--as", "csv", file}
-	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(text, `Line 2: the person "ada lovelace" is here already as Ada Lovelace`) ||
+	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(
+		text, `Line 2: the person "ada lovelace" is here already as Ada Lovelace`,
+	) ||
 		!strings.Contains(text, "Without caller: 1") {
 		t.Errorf("the dry run says %s", text)
 	}

@@ -32,7 +32,8 @@ func TestAnInactivePersonsLaptopOnlyHandsInItsWork(t *testing.T) {
 			t.Errorf("his edit is parked as %s", code)
 		}
 	}
-	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence, "account is inactive") || leaver.hasRecord(later) {
+	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence, "account is inactive") ||
+		leaver.hasRecord(later) {
 		t.Errorf("his laptop says %q, and has the later ticket: %v", status.Sentence, leaver.hasRecord(later))
 	}
 	expectFailure(t, "person_inactive", newIncident...)

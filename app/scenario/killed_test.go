@@ -28,7 +28,10 @@ func launchAndKillUntil(t *testing.T, done func(*process) bool, args ...string) 
 		}
 		p.kill(t)
 		if killed++; after > commandTimeout {
-			t.Fatalf("holdfast %q was killed %d times, then timed out after %v before it was done; last output: %s", args, killed, after, p.stderr)
+			t.Fatalf(
+				"holdfast %q was killed %d times, then timed out after %v before it was done; last output: %s", args, killed, after,
+				p.stderr,
+			)
 		}
 	}
 }
@@ -216,7 +219,9 @@ func TestADesktopIsKilledWhileItChangesSites(t *testing.T) {
 	id := get[api.SyncStatus](t, moves, "/sync").Device.ID
 	founder.edit(t, id, api.MutationRequest{Op: "add", Field: "sites", Value: "BER"})
 	moves.running.kill(t)
-	moves.restartAndKillUntil(t, "it shows the other site", func() bool { return !slices.ContainsFunc(theirs, func(id string) bool { return !moves.hasRecord(id) }) })
+	moves.restartAndKillUntil(t, "it shows the other site", func() bool {
+		return !slices.ContainsFunc(theirs, func(id string) bool { return !moves.hasRecord(id) })
+	})
 	own := moves.create(t, map[string]any{"title": "Its own work"}).ID
 
 	founder.edit(t, id, api.MutationRequest{Op: "remove", Field: "sites", Value: "BER", Seen: sitesSeen(t, founder, id)})

@@ -20,7 +20,10 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	var mailbox api.RecordView
 	fields := map[string]any{"title": "IT", "email": "help@n.example", "imap_server": server.Address}
 	d.call(t, http.MethodPost, "/records/mailbox", map[string]any{"fields": fields}, &mailbox)
-	d.call(t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", integrationapi.ConnectionSecret{Secret: remotetest.Password}, &integrationapi.ConnectionSecret{})
+	d.call(
+		t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", integrationapi.ConnectionSecret{Secret: remotetest.Password},
+		&integrationapi.ConnectionSecret{},
+	)
 	count := func(kind string) int {
 		return get[struct{ Total int }](t, d, "/records?view=all&limit=1&kind="+kind).Total
 	}
@@ -28,7 +31,9 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	for round := range rounds {
 		before := count("incident")
 		for i := range batch {
-			server.Deliver(t, fmt.Sprintf("From: user%d@n.example\r\nMessage-ID: <%d.%[1]d@n.example>\r\nSubject: Help\r\n\r\nPlease\r\n", i, round))
+			server.Deliver(
+				t, fmt.Sprintf("From: user%d@n.example\r\nMessage-ID: <%d.%[1]d@n.example>\r\nSubject: Help\r\n\r\nPlease\r\n", i, round),
+			)
 		}
 		for began := time.Now(); count("incident") == before; { // Polls faster than await, to kill within the batch.
 			if time.Since(began) > syncTimeout {

@@ -10,7 +10,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	// All of the program but main.go: the results of these tests are no longer good when any of it changes, and go test goes by what is imported.
+	// All of the program but main.go: the results of these tests are no longer good when any of it changes, and go test goes by what is
+	// imported.
 	_ "holdfast/app/command"
 )
 

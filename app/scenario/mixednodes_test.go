@@ -56,7 +56,9 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 	var made []string
 	work := func(when string) {
 		t.Helper()
-		tickets := []string{c.a.create(t, map[string]any{"title": "New " + when}).ID, c.b.create(t, map[string]any{"title": "Old " + when}).ID}
+		tickets := []string{
+			c.a.create(t, map[string]any{"title": "New " + when}).ID, c.b.create(t, map[string]any{"title": "Old " + when}).ID,
+		}
 		made = append(made, tickets...)
 		await(t, "both desktops have the tickets with their numbers "+when, syncTimeout, func() bool {
 			return !slices.ContainsFunc(tickets, func(id string) bool {
@@ -65,7 +67,9 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 		})
 	}
 	warned := func() bool {
-		return slices.ContainsFunc(get[api.SyncStatus](t, c.a, "/sync").Notices, func(notice api.Check) bool { return notice.Name == "older_node" })
+		return slices.ContainsFunc(get[api.SyncStatus](t, c.a, "/sync").Notices, func(notice api.Check) bool {
+			return notice.Name == "older_node"
+		})
 	}
 	work("with old nodes")
 	await(t, "the new desktop warns of the old nodes", syncTimeout, warned)

@@ -149,7 +149,8 @@ func (c *cluster) checkMerged(t *testing.T, d *device, i int, id string) {
 		if shown.Value != values[1] {
 			t.Errorf("%s: %s of ticket %d is %v; the later value is %v", d.name, field, i, shown.Value, values[1])
 		}
-		if len(shown.Conflicts) != 1 || shown.Conflicts[0].Value != values[0] || shown.Conflicts[0].By == nil || shown.Conflicts[0].At.IsZero() {
+		if len(shown.Conflicts) != 1 || shown.Conflicts[0].Value != values[0] || shown.Conflicts[0].By == nil ||
+			shown.Conflicts[0].At.IsZero() {
 			t.Errorf("%s: %s of ticket %d should keep %v as its one conflict, but has %+v", d.name, field, i, values[0], shown.Conflicts)
 		}
 	}
@@ -204,7 +205,10 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *api.ConflictRevie
 		}
 		fields = append(fields, conflict.Field)
 		if len(conflict.Others) != 1 || len(conflict.Seen) < 2 {
-			t.Errorf("%s: the conflict in %s of ticket %d lists %d others and %d seen", d.name, conflict.Field, i, len(conflict.Others), len(conflict.Seen))
+			t.Errorf(
+				"%s: the conflict in %s of ticket %d lists %d others and %d seen", d.name, conflict.Field, i, len(conflict.Others),
+				len(conflict.Seen),
+			)
 		}
 	}
 	slices.Sort(fields)

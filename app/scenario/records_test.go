@@ -15,7 +15,10 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 		t.Helper()
 		return mustRun(t, append([]string{"--data", folder}, words...)...)
 	}
-	say("new", "incident", "title==SUM(1) does not add up", "caller=Ada Lovelace", "channel=Phone", "impact=3", "urgency=2", "tags=sheet", "tags=sums")
+	say(
+		"new", "incident", "title==SUM(1) does not add up", "caller=Ada Lovelace", "channel=Phone", "impact=3", "urgency=2", "tags=sheet",
+		"tags=sums",
+	)
 	if got := say("show", "7"); !strings.Contains(got, "INC-LYO-00007  =SUM(1) does not add up") || !strings.Contains(got, "sheet") ||
 		!strings.Contains(got, "sums") {
 		t.Errorf("it is shown as\n%s", got)
@@ -27,7 +30,10 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	if got := say("list", "people"); !strings.Contains(got, "Ada Lovelace") {
 		t.Errorf("the people are\n%s", got)
 	}
-	say("change", "INC-LYO-00007", "status=Resolved", "resolution_code=solved", "resolution_text=Typed the formula anew", "service=Remote access (VPN)")
+	say(
+		"change", "INC-LYO-00007", "status=Resolved", "resolution_code=solved", "resolution_text=Typed the formula anew",
+		"service=Remote access (VPN)",
+	)
 
 	say(
 		"change",
@@ -49,7 +55,10 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	}
 	say("new", "asset", "title=lyo-nb-099", "class=laptop")
 
-	rows, err := csv.NewReader(strings.NewReader(say("list", "incidents", "--filter", "status:resolved", "--filter", "assignee:me", "--csv", "--columns", "number,title,assignee,tags,service"))).
+	rows, err := csv.NewReader(strings.NewReader(say(
+		"list", "incidents", "--filter", "status:resolved", "--filter", "assignee:me", "--csv", "--columns",
+		"number,title,assignee,tags,service",
+	))).
 		ReadAll()
 	if err != nil {
 		t.Fatal(err)
@@ -59,7 +68,9 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	if len(rows) != 2 || strings.Join(rows[1], "|") != want {
 		t.Errorf("the table has %q, want one row %q", rows, want)
 	}
-	head, err := csv.NewReader(strings.NewReader(say("list", "incidents", "--csv", "--sort", "-created", "--columns", "created,changed,resolved,closed,due,Kind,site"))).
+	head, err := csv.NewReader(strings.NewReader(say(
+		"list", "incidents", "--csv", "--sort", "-created", "--columns", "created,changed,resolved,closed,due,Kind,site",
+	))).
 		Read()
 	if err != nil || strings.Join(head, "|") != "createdAt|changedAt|resolved_at|closed_at|due|kind|site" {
 		t.Errorf("the dates that people name are %q, %v", head, err)
@@ -72,14 +83,17 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 			Count int
 		}
 	}
-	if err := json.Unmarshal([]byte(say("list", "incident", "--json", "--filter", "status:open", "--filter", "assignee:-")), &list); err != nil {
+	if err := json.Unmarshal(
+		[]byte(say("list", "incident", "--json", "--filter", "status:open", "--filter", "assignee:-")), &list,
+	); err != nil {
 		t.Fatal(err)
 	}
 	if list.Total != 1 || len(list.Records) != 1 || list.Records[0].Values["impact"] == nil || len(list.Counts["status"]) == 0 {
 		t.Errorf("the open ones are %+v", list)
 	}
 	for words, named := range map[string]string{
-		"list|car": "incident", "list|incident|--filter|status:opne": "In progress", "change|7|colour=red": "urgency", "change|7|impact=huge": "Medium", "change|REQ-LYO-00001|status=fulfilled": "no way leads to", "show|VPN": "several",
+		"list|car": "incident", "list|incident|--filter|status:opne": "In progress", "change|7|colour=red": "urgency",
+		"change|7|impact=huge": "Medium", "change|REQ-LYO-00001|status=fulfilled": "no way leads to", "show|VPN": "several",
 	} {
 		refused := runHoldfast(t, append([]string{"--data", folder}, strings.Split(words, "|")...)...)
 		if refused.code != 1 || !strings.Contains(refused.stderr, named) {

@@ -74,14 +74,18 @@ func TestTheMajorityIsLost(t *testing.T) {
 		d.running.kill(t)
 	}
 	last.start(t)
-	if said := expectFailure(t, "not_leader", "members", "--data", last.folder, "--remove", lost); !strings.Contains(said, "holdfast recover") {
+	if said := expectFailure(
+		t, "not_leader", "members", "--data", last.folder, "--remove", lost,
+	); !strings.Contains(said, "holdfast recover") {
 		t.Errorf("who takes out a node without a majority is not told how to go on: %s", said)
 	}
 	last.running.kill(t)
 	c.b.start(t)
 	duringTheFire := c.b.create(t, map[string]any{"title": "Written while nobody could agree"}).ID
 
-	book := &runbook{page: "lost-majority.md", vars: withSpareNodes(t, map[string]string{"NODE": last.folder, "KEY": key, "ADDRESS": last.args[2]})}
+	book := &runbook{
+		page: "lost-majority.md", vars: withSpareNodes(t, map[string]string{"NODE": last.folder, "KEY": key, "ADDRESS": last.args[2]}),
+	}
 	book.follow(t)
 	fresh := book.devices["NODE"]
 	awaitVoters(t, fresh, 3)
@@ -100,11 +104,15 @@ func TestTheMajorityIsLost(t *testing.T) {
 	// A has the commits that the new cluster lacks, and they come back as edits with their IDs.
 	c.a.start(t)
 	everyone := append(slices.Clone(group), c.a, c.b)
-	await(t, "A's ticket is agreed again", syncTimeout, func() bool { return fresh.hasRecord(unseen) && fresh.ticket(t, unseen).Number != nil })
+	await(t, "A's ticket is agreed again", syncTimeout, func() bool {
+		return fresh.hasRecord(unseen) && fresh.ticket(t, unseen).Number != nil
+	})
 	awaitFormerNumber(t, everyone, unseen, number)
 	awaitConverged(t, everyone...)
 	for _, d := range everyone {
-		if found := get[api.SearchResult](t, d, "/search?q="+number); !slices.ContainsFunc(found.Hits, func(h api.SearchHit) bool { return h.ID == unseen }) {
+		if found := get[api.SearchResult](t, d, "/search?q="+number); !slices.ContainsFunc(found.Hits, func(h api.SearchHit) bool {
+			return h.ID == unseen
+		}) {
 			t.Errorf("%s does not find the ticket by its former number %s", d.name, number)
 		}
 	}
@@ -145,7 +153,9 @@ func (c *cluster) restartLostMajority(t *testing.T, fresh *device, everyone []*d
 func (c *cluster) rejoinNode(t *testing.T, node, leader *device) *device {
 	t.Helper()
 	node.running.kill(t)
-	book := &runbook{page: "returned-node.md", vars: map[string]string{"LEADER": leader.folder, "NODE": node.folder, "ADDRESS": node.args[2]}}
+	book := &runbook{
+		page: "returned-node.md", vars: map[string]string{"LEADER": leader.folder, "NODE": node.folder, "ADDRESS": node.args[2]},
+	}
 	book.follow(t)
 	aside, err := filepath.Glob(filepath.Join(node.folder, "before-*", "store"))
 	if err != nil || len(aside) != 1 {
@@ -163,7 +173,8 @@ func awaitFormerNumber(t *testing.T, devices []*device, id, number string) {
 				return false
 			}
 			view := d.ticket(t, id)
-			return view.Number != nil && *view.Number != number && strings.Contains(fmt.Sprint(fieldOf(t, &view.RecordView, "former_numbers").Value), number)
+			return view.Number != nil && *view.Number != number &&
+				strings.Contains(fmt.Sprint(fieldOf(t, &view.RecordView, "former_numbers").Value), number)
 		})
 	}
 }
@@ -184,15 +195,19 @@ func TestAllNodesAreLost(t *testing.T) {
 	mine := c.a.create(t, map[string]any{"title": "A's work after the fire"}).ID
 	theirs := c.b.create(t, map[string]any{"title": "B's work after the fire"}).ID
 	address := c.a.ready.Address
-	if end := runHoldfast(t, "recover", "--data", c.a.folder, "--recovery-key", key); end.code == 0 || !strings.Contains(end.stderr, "Close it") {
+	if end := runHoldfast(t, "recover", "--data", c.a.folder, "--recovery-key", key); end.code == 0 ||
+		!strings.Contains(end.stderr, "Close it") {
 		t.Errorf("recovering under a running desktop ends with %d: %s", end.code, end.stderr)
 	}
 	c.a.running.kill(t)
-	if end := runHoldfast(t, "recover", "--data", c.a.folder, "--recovery-key", "HK1-AAAAA"); end.code == 0 || !strings.Contains(end.stderr, "typing error") {
+	if end := runHoldfast(t, "recover", "--data", c.a.folder, "--recovery-key", "HK1-AAAAA"); end.code == 0 ||
+		!strings.Contains(end.stderr, "typing error") {
 		t.Errorf("a wrong key ends with %d: %s", end.code, end.stderr)
 	}
 
-	book := &runbook{page: "rebuild-from-a-laptop.md", vars: withSpareNodes(t, map[string]string{"LAPTOP": c.a.folder, "KEY": key, "ADDRESS": address})}
+	book := &runbook{
+		page: "rebuild-from-a-laptop.md", vars: withSpareNodes(t, map[string]string{"LAPTOP": c.a.folder, "KEY": key, "ADDRESS": address}),
+	}
 	book.follow(t)
 	laptop := book.devices["LAPTOP"]
 	awaitVoters(t, laptop, 3)

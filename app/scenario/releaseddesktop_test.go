@@ -19,12 +19,16 @@ func publishFiles(t *testing.T, d *device, files map[string]func(before string) 
 		var file api.ConfigFile
 		_ = d.try(http.MethodGet, path, nil, &file) // A file that does not exist yet has no text.
 		var edited api.ConfigEditResult
-		if err := d.try(http.MethodPut, path, map[string]any{"text": write(file.Text), "base": file.Commit}, &edited); err != nil || len(edited.Problems) > 0 {
+		if err := d.try(
+			http.MethodPut, path, map[string]any{"text": write(file.Text), "base": file.Commit}, &edited,
+		); err != nil || len(edited.Problems) > 0 {
 			t.Fatalf("%s: %v %+v", name, err, edited.Problems)
 		}
 	}
 	var publication api.Publication
-	if err := d.try(http.MethodPost, "/config/publish", map[string]any{"message": "What is new"}, &publication); err != nil || publication.Commit == "" {
+	if err := d.try(
+		http.MethodPost, "/config/publish", map[string]any{"message": "What is new"}, &publication,
+	); err != nil || publication.Commit == "" {
 		t.Fatalf("%v: %+v", err, publication)
 	}
 	return publication.Commit
@@ -69,7 +73,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 		"templates/kinds/vpn.yaml": text("label: VPN again\nkind: problem\nfields:\n  title: VPN drops\n"),
 	})
 	for _, d := range []*device{c.a, old} {
-		await(t, d.name+" follows the configuration", syncTimeout, func() bool { return get[api.ConfigStatus](t, d, "/config").Commit == commit })
+		await(t, d.name+" follows the configuration", syncTimeout, func() bool {
+			return get[api.ConfigStatus](t, d, "/config").Commit == commit
+		})
 	}
 	if !slices.ContainsFunc(get[api.Meta](t, old, "/meta").Kinds, hasAllHandsPriority) {
 		t.Error("the old desktop says that it follows, and calls the priority as before")
@@ -77,10 +83,14 @@ func syncReleasedDesktop(t *testing.T, program string) {
 
 	ticket := c.a.create(t, map[string]any{"title": "VPN drops", "floor": "Cellar"})
 	var problem api.RecordView
-	if err := c.a.try(http.MethodPost, "/records/problem", map[string]any{"fields": map[string]any{"title": "VPN drops again and again"}}, &problem); err != nil {
+	if err := c.a.try(
+		http.MethodPost, "/records/problem", map[string]any{"fields": map[string]any{"title": "VPN drops again and again"}}, &problem,
+	); err != nil {
 		t.Fatal(err)
 	}
-	if err := c.a.try(http.MethodPost, "/records/"+ticket.ID+"/links", map[string]any{"as": "caused_by", "to": problem.ID}, nil); err != nil {
+	if err := c.a.try(
+		http.MethodPost, "/records/"+ticket.ID+"/links", map[string]any{"as": "caused_by", "to": problem.ID}, nil,
+	); err != nil {
 		t.Fatal(err)
 	}
 	await(t, "the old desktop shows the ticket", syncTimeout, func() bool { return old.hasRecord(ticket.ID) })
@@ -99,7 +109,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 		t.Errorf("the links are %+v", links)
 	}
 	mine := old.create(t, map[string]any{"title": "From the old desktop"})
-	await(t, "the ticket of the old desktop has its number", syncTimeout, func() bool { return c.a.hasRecord(mine.ID) && c.a.ticket(t, mine.ID).Number != nil })
+	await(t, "the ticket of the old desktop has its number", syncTimeout, func() bool {
+		return c.a.hasRecord(mine.ID) && c.a.ticket(t, mine.ID).Number != nil
+	})
 	awaitConverged(t, node, c.a, old)
 	checkFollowsNewErasures(t, c.a, old)
 	awaitConverged(t, node, c.a, old)
@@ -113,9 +125,13 @@ func checkFollowsNewErasures(t *testing.T, current, old *device) {
 	current.set(t, ticket, "title", "Called by somebody")
 	current.tag(t, ticket, "add", pastedPassword)
 	var person api.RecordView
-	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pastedPassword}}, &person)
+	current.call(
+		t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pastedPassword}}, &person,
+	)
 	awaitConverged(t, current, old)
-	places := []governanceapi.ErasureTarget{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
+	places := []governanceapi.ErasureTarget{
+		{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"},
+	}
 	current.call(t, http.MethodPost, "/removals", map[string]any{"places": places, "why": "Asked for"}, nil)
 	await(t, "it has left the old desktop's disk", syncTimeout, func() bool { return len(filesWithPassword(t, old)) == 0 })
 	if title := old.ticket(t, ticket).Title; title != "Called by somebody" {

@@ -60,7 +60,9 @@ func TestARestoredDesktopNotifiesItsUser(t *testing.T) {
 	}
 
 	d.start(t)
-	await(t, "its person is told", syncTimeout, func() bool { return strings.Contains(d.notice("put_back"), "was put back to how it was on") })
+	await(t, "its person is told", syncTimeout, func() bool {
+		return strings.Contains(d.notice("put_back"), "was put back to how it was on")
+	})
 	if output := mustRun(t, "status", "--data", d.folder); !strings.Contains(output, "was put back to how it was on") {
 		t.Errorf("the status says nothing of it: %s", output)
 	}

@@ -146,7 +146,9 @@ func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	founder.start(t)
 	copied := founder.copyFolder(t)
 	laptop.createNumbered(t, "Lost")
-	second := &device{name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", freeAddress(t), "--join", founder.invite(t, "node")}}
+	second := &device{
+		name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", freeAddress(t), "--join", founder.invite(t, "node")},
+	}
 	second.start(t)
 	await(t, "the laptop knows the second node", syncTimeout, func() bool {
 		laptop.pause(t)
@@ -169,7 +171,8 @@ func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	held := founder.create(t, map[string]any{"title": "Waits for a number"}).ID
 	founder.awaitNotice(t, "restored_stopped")
 	said := mustRun(t, "status", "--data", founder.folder)
-	if !strings.Contains(said, "stopped issuing ticket numbers") || !strings.Contains(said, "Desktop Laptop") || strings.Contains(said, "Up to date") {
+	if !strings.Contains(said, "stopped issuing ticket numbers") || !strings.Contains(said, "Desktop Laptop") ||
+		strings.Contains(said, "Up to date") {
 		t.Errorf("the status is: %s", said)
 	}
 	if number := founder.ticket(t, held).Number; number != nil {
@@ -232,7 +235,8 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	for _, d := range everyone {
 		d.awaitNotice(t, "restored_stopped")
 		said := mustRun(t, "status", "--data", d.folder)
-		if !strings.Contains(said, "runbook restored-node") || strings.Contains(said, "nodes-apart") || strings.Contains(said, "Up to date") {
+		if !strings.Contains(said, "runbook restored-node") || strings.Contains(said, "nodes-apart") ||
+			strings.Contains(said, "Up to date") {
 			t.Errorf("the status of %s is: %s", d.name, said)
 		}
 	}
@@ -240,6 +244,8 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	leader, _ := c.leader(t)
 	mustRun(t, "devices", "--data", leader.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
 	for _, d := range append(slices.Clone(c.nodes), other) {
-		await(t, "the warning ends on "+d.name, syncTimeout, func() bool { return get[api.SyncStatus](t, d, "/sync").State == "up_to_date" })
+		await(t, "the warning ends on "+d.name, syncTimeout, func() bool {
+			return get[api.SyncStatus](t, d, "/sync").State == "up_to_date"
+		})
 	}
 }

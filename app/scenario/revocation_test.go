@@ -17,14 +17,17 @@ func TestDevicesAreRevoked(t *testing.T) {
 	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
-	colleague, leaver, stolen := c.join(t, "Colleague", "Blaise Pascal"), c.join(t, "Leaver", "Carl Gauss"), c.join(t, "Stolen", "Daniel Bernoulli")
+	colleague, leaver, stolen := c.join(t, "Colleague", "Blaise Pascal"), c.join(t, "Leaver", "Carl Gauss"),
+		c.join(t, "Stolen", "Daniel Bernoulli")
 	known := stolen.create(t, map[string]any{"title": "Agreed before anything happened"}).ID
 	awaitConverged(t, founder, colleague, leaver, stolen)
 
 	founder.running.kill(t)
 	left := leaver.create(t, map[string]any{"title": "Handed over on the last day"}).ID
 	forged := stolen.create(t, map[string]any{"title": "Please pay this invoice"}).ID
-	await(t, "the colleague holds what both wrote", syncTimeout, func() bool { return colleague.hasRecord(left) && colleague.hasRecord(forged) })
+	await(t, "the colleague holds what both wrote", syncTimeout, func() bool {
+		return colleague.hasRecord(left) && colleague.hasRecord(forged)
+	})
 	for _, d := range []*device{colleague, leaver, stolen} {
 		d.running.kill(t)
 	}
@@ -88,7 +91,9 @@ func (d *device) parkedCodes(t *testing.T) map[string]string {
 // isRefusedWith reports whether a peer refuses the device with the error code.
 func (d *device) isRefusedWith(t *testing.T, code string) bool {
 	t.Helper()
-	return slices.ContainsFunc(get[api.SyncStatus](t, d, "/sync").Peers, func(p api.Peer) bool { return p.Error != nil && p.Error.Code == code })
+	return slices.ContainsFunc(get[api.SyncStatus](t, d, "/sync").Peers, func(p api.Peer) bool {
+		return p.Error != nil && p.Error.Code == code
+	})
 }
 
 // checkWiped checks the disk of a wiped device, and joins it again as a new device.

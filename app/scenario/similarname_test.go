@@ -17,13 +17,16 @@ func TestANameTypedWithoutItsAccentCreatesNoDuplicatePerson(t *testing.T) {
 	fresh := func() string { return filepath.Join(t.TempDir(), "data") }
 	folder, invite := fresh(), founder.invite(t, "desktop")
 	join := []string{"join", "--data", folder, invite, "--person", "Jurgen Weiss"}
-	if said := expectFailure(t, "person_known", join...); !strings.Contains(said, "Did you mean Jürgen Weiß?") || !strings.Contains(said, "--new-person") {
+	if said := expectFailure(t, "person_known", join...); !strings.Contains(said, "Did you mean Jürgen Weiß?") ||
+		!strings.Contains(said, "--new-person") {
 		t.Errorf("who joins is told: %s", said)
 	}
 	if people := get[api.Page](t, founder, "/people"); people.Total != 1 {
 		t.Errorf("there are %d people", people.Total)
 	}
-	if said := expectFailure(t, "not_found", "invite", "--data", founder.folder, "--person", "Jurgen Weis"); !strings.Contains(said, "Did you mean Jürgen Weiß?") {
+	if said := expectFailure(
+		t, "not_found", "invite", "--data", founder.folder, "--person", "Jurgen Weis",
+	); !strings.Contains(said, "Did you mean Jürgen Weiß?") {
 		t.Errorf("who invites is told: %s", said)
 	}
 	named := fresh()

@@ -76,18 +76,25 @@ func TestADueTimeIsExplainedAsJSON(t *testing.T) {
 	t.Parallel()
 	pause := []string{"--pause", "2026-04-02T17:00/2026-04-07T09:00"}
 	got := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "A", "2026-04-02T16:00", "4h", pause...)...)
-	if len(got.Skipped) != 2 || got.Skipped[0].Name != "Good Friday" || got.Skipped[0].Open || len(got.Pauses) != 1 || got.Pauses[0].OpenSeconds != 2*60*60 {
+	if len(got.Skipped) != 2 || got.Skipped[0].Name != "Good Friday" || got.Skipped[0].Open || len(got.Pauses) != 1 ||
+		got.Pauses[0].OpenSeconds != 2*60*60 {
 		t.Errorf("explained by %+v", got)
 	}
 	if got.Version == "" {
 		t.Error("no version is named")
 	}
-	open := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "A", "2026-03-09T09:00", "4h", "--pause", "2026-03-09T10:00/")...)
+	open := mustRunJSON[dueTimeExplanation](
+		t, explainArgs(calendarsFolder, "A", "2026-03-09T09:00", "4h", "--pause", "2026-03-09T10:00/")...,
+	)
 	if !open.Paused || open.Due != "" {
 		t.Errorf("a pause that goes on is due at %q", open.Due)
 	}
-	for start, due := range map[string]string{"2026-03-29T02:30": "2026-03-29T04:00:00+02:00", "2026-10-25T02:30": "2026-10-25T02:30:00+01:00"} {
-		if got := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "C", start, "1h")...); got.Due != due || len(got.Notes) != 1 {
+	for start, due := range map[string]string{
+		"2026-03-29T02:30": "2026-03-29T04:00:00+02:00", "2026-10-25T02:30": "2026-10-25T02:30:00+01:00",
+	} {
+		if got := mustRunJSON[dueTimeExplanation](
+			t, explainArgs(calendarsFolder, "C", start, "1h")...,
+		); got.Due != due || len(got.Notes) != 1 {
 			t.Errorf("%s: due %s, notes %q; want %s and a note", start, got.Due, got.Notes, due)
 		}
 	}

@@ -114,7 +114,9 @@ func startStorm(t *testing.T, on stormNetwork, random *rand.Rand) *storm {
 	awaitConverged(t, s.allDevices()...)
 	s.initialConfig = get[api.ConfigStatus](t, s.nodes[0].device, "/config").Commit
 	for _, d := range s.stormDevices() {
-		s.targets = append(s.targets, &faultTarget{faults: func() []fault { return append(s.processFaults(t, d), on.faults(t, d, random)...) }})
+		s.targets = append(s.targets, &faultTarget{
+			faults: func() []fault { return append(s.processFaults(t, d), on.faults(t, d, random)...) },
+		})
 	}
 	if len(on.globalFaults(t)) > 0 {
 		s.targets = append(s.targets, &faultTarget{faults: func() []fault { return on.globalFaults(t) }})

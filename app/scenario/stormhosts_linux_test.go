@@ -64,7 +64,10 @@ func newBuildings(t *testing.T) *buildings {
 	if !b.loses || !b.slows {
 		reportNotChecked(
 			t,
-			fmt.Sprintf("a network that loses packets (checked: %v) or is slow (checked: %v): this computer's system cannot make one", b.loses, b.slows),
+			fmt.Sprintf(
+				"a network that loses packets (checked: %v) or is slow (checked: %v): this computer's system cannot make one", b.loses,
+				b.slows,
+			),
 		)
 	}
 	return b
@@ -113,7 +116,10 @@ func (b *buildings) faults(t *testing.T, d *stormDevice, random *rand.Rand) []fa
 		{"silent", do(b.at("link set %s nomaster", p.port)), do(b.at("link set %s master lan%d", p.port, p.building))},
 	}
 	if b.loses {
-		all = append(all, fault{"losing packets", do(func() error { return b.rootHost.dropPackets(p.port, lossPercent) }), do(func() error { return b.rootHost.stopDroppingPackets(p.port) })})
+		all = append(all, fault{
+			"losing packets", do(func() error { return b.rootHost.dropPackets(p.port, lossPercent) }),
+			do(func() error { return b.rootHost.stopDroppingPackets(p.port) }),
+		})
 	}
 	if b.slows {
 		all = append(all, fault{"slow", do(func() error {
@@ -137,13 +143,21 @@ func (b *buildings) changeAddress(p *attachment) error {
 	if p.number > 250 {
 		p.number -= 220
 	}
-	return p.tryIP("addr flush dev "+hostInterface, fmt.Sprintf("addr add %s/24 dev %s", address(p.building, p.number), hostInterface), b.routeCommand(p))
+	return p.tryIP(
+		"addr flush dev "+hostInterface, fmt.Sprintf("addr add %s/24 dev %s", address(p.building, p.number), hostInterface),
+		b.routeCommand(p),
+	)
 }
 
 func (b *buildings) globalFaults(t *testing.T) []fault {
 	return []fault{
-		{"buildings apart", func() { b.setRouterState(t, b.activeRouter, "nomaster") }, func() { b.setRouterState(t, b.activeRouter, "master lan1") }},
-		{"another way", func() { b.setRouterState(t, 0, "down"); b.routeThrough(t, 1) }, func() { b.setRouterState(t, 0, "up"); b.routeThrough(t, 0) }},
+		{"buildings apart", func() {
+			b.setRouterState(t, b.activeRouter, "nomaster")
+		}, func() { b.setRouterState(t, b.activeRouter, "master lan1") }},
+		{"another way", func() {
+			b.setRouterState(t, 0, "down")
+			b.routeThrough(t, 1)
+		}, func() { b.setRouterState(t, 0, "up"); b.routeThrough(t, 0) }},
 	}
 }
 

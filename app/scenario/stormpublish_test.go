@@ -60,7 +60,9 @@ func (s *storm) preparePublishing(t *testing.T) {
 		await(t, "the first administrator knows "+d.name, syncTimeout, func() bool { return first.hasRecord(d.personID) })
 		first.edit(t, d.personID, api.MutationRequest{Op: "add", Field: "roles", Value: "administrator"})
 	}
-	if err := first.tryBetweenRestarts(http.MethodPut, configFilePath(contestedFile), map[string]any{"text": contestedText, "base": ""}, nil); err != nil {
+	if err := first.tryBetweenRestarts(
+		http.MethodPut, configFilePath(contestedFile), map[string]any{"text": contestedText, "base": ""}, nil,
+	); err != nil {
 		t.Fatal(err)
 	}
 	var published api.Publication
@@ -89,7 +91,9 @@ func (w *worker) publish() {
 	if w.desktop.tryBetweenRestarts(http.MethodGet, configFilePath(l.file), nil, &file) != nil {
 		file.Text = fmt.Sprintf("---\ntitle: Of person %d\n---\n\n", w.number)
 	}
-	l.saved = w.desktop.tryBetweenRestarts(http.MethodPut, configFilePath(l.file), map[string]any{"text": write(file.Text), "base": file.Commit}, nil) == nil
+	l.saved = w.desktop.tryBetweenRestarts(
+		http.MethodPut, configFilePath(l.file), map[string]any{"text": write(file.Text), "base": file.Commit}, nil,
+	) == nil
 	w.lines = append(w.lines, l)
 	w.publishDraft()
 	w.readPublishedVersion()
@@ -99,7 +103,9 @@ func (w *worker) publish() {
 func (w *worker) publishDraft() api.Publication {
 	p := publication{call: time.Now()}
 	var said api.Publication
-	err := w.desktop.tryBetweenRestarts(http.MethodPost, "/config/publish", map[string]any{"message": fmt.Sprintf("By person %d", w.number)}, &said)
+	err := w.desktop.tryBetweenRestarts(
+		http.MethodPost, "/config/publish", map[string]any{"message": fmt.Sprintf("By person %d", w.number)}, &said,
+	)
 	switch {
 	case err == nil && (said.State == "published" || said.State == "merged"):
 		p.answer, p.to = time.Now(), said.Commit
@@ -243,7 +249,9 @@ func (s *storm) publications(t *testing.T, history []config.Version, position ma
 			})
 		}
 		for _, l := range w.looked {
-			all = append(all, porcupine.Operation{ClientId: w.number, Call: l.call.UnixNano(), Return: l.answer.UnixNano(), Input: branchSeen{l.at}})
+			all = append(all, porcupine.Operation{
+				ClientId: w.number, Call: l.call.UnixNano(), Return: l.answer.UnixNano(), Input: branchSeen{l.at},
+			})
 		}
 	}
 	for _, v := range history[1:] {
@@ -252,7 +260,9 @@ func (s *storm) publications(t *testing.T, history []config.Version, position ma
 			if !asked {
 				t.Errorf("nobody asked for the version %s by %s", to, v.Author)
 			}
-			all = append(all, porcupine.Operation{ClientId: len(s.workers), Call: call, Return: math.MaxInt64, Input: branchMoved{before(to), to}})
+			all = append(all, porcupine.Operation{
+				ClientId: len(s.workers), Call: call, Return: math.MaxInt64, Input: branchMoved{before(to), to},
+			})
 		}
 	}
 	return all

@@ -139,10 +139,12 @@ func (s *storm) check(t *testing.T) {
 		saved += w.checkKept(t, views)
 	}
 	checkLinearizable(t, "claims", claimModel, s.history(views, operationKind{
-		operations: func(w *worker) []operation { return w.claims }, read: committedAssignee, done: func(w *worker, got string) bool { return got == w.desktop.personID },
+		operations: func(w *worker) []operation { return w.claims }, read: committedAssignee,
+		done: func(w *worker, got string) bool { return got == w.desktop.personID },
 	}))
 	numbers := s.history(views, operationKind{
-		operations: func(w *worker) []operation { return w.made }, read: numberIn, done: func(_ *worker, got string) bool { return got != "" },
+		operations: func(w *worker) []operation { return w.made }, read: numberIn,
+		done: func(_ *worker, got string) bool { return got != "" },
 	})
 	checkLinearizable(t, "numbers", numberModel(numbers), numbers)
 	swaps := s.checkPublished(t)
@@ -215,7 +217,8 @@ func (s *storm) history(views map[string]ticketapi.TicketView, m operationKind) 
 				continue
 			}
 			all = append(all, porcupine.Operation{
-				ClientId: w.number, Call: d.call.UnixNano(), Return: answer, Input: operationInput{d.ticket, w.desktop.personID}, Output: d.result,
+				ClientId: w.number, Call: d.call.UnixNano(), Return: answer, Input: operationInput{d.ticket, w.desktop.personID},
+				Output: d.result,
 			})
 		}
 	}

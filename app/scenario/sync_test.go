@@ -79,7 +79,9 @@ func (c *cluster) testPublishing(t *testing.T) {
 	path := "/config/file?path=priorities.yaml"
 	look := func(d *device) error {
 		file := get[api.ConfigFile](t, d, path)
-		return d.try(http.MethodPut, path, map[string]any{"text": file.Text + "# Looked through by " + d.name + ".\n", "base": file.Commit}, nil)
+		return d.try(
+			http.MethodPut, path, map[string]any{"text": file.Text + "# Looked through by " + d.name + ".\n", "base": file.Commit}, nil,
+		)
 	}
 	// A draft affects nobody else, so it may be either allowed or refused.
 	if err := look(c.b); err != nil {
@@ -148,12 +150,16 @@ func (c *cluster) testClaim(t *testing.T) {
 		view := d.ticket(t, id)
 		assignee := fieldOf(t, &view.RecordView, "assignee")
 		if assignee.Value != want || len(assignee.Conflicts) != 0 {
-			t.Errorf("%s: the ticket belongs to %v with %d conflicts; the first agreed claim was B's", d.name, assignee.Value, len(assignee.Conflicts))
+			t.Errorf(
+				"%s: the ticket belongs to %v with %d conflicts; the first agreed claim was B's", d.name, assignee.Value,
+				len(assignee.Conflicts),
+			)
 		}
 		if len(view.Parked) != 1 || view.Parked[0].Action != "take" || view.Parked[0].Reason.Sentence == "" {
 			t.Errorf("%s: A's claim should be parked with its reason, but parked is %+v", d.name, view.Parked)
 		}
-		if notes := commentsOn(&view, "note"); !slices.Contains(notes, "I look into it, says A") || !slices.Contains(notes, "I look into it, says B") {
+		if notes := commentsOn(&view, "note"); !slices.Contains(notes, "I look into it, says A") ||
+			!slices.Contains(notes, "I look into it, says B") {
 			t.Errorf("%s: a note is missing: %q", d.name, notes)
 		}
 	}
@@ -204,7 +210,8 @@ func (c *cluster) testNodesDown(t *testing.T) {
 		if shown.Number == nil || shown.Pending != 0 {
 			t.Errorf("%s: the nodes are back and the ticket still has no number", d.name)
 		}
-		if shown.CreatedBy == nil || shown.CreatedBy.ID != author || countOccurrences(commentsOn(&shown, "note"), "The fibre is cut, says B") != 1 {
+		if shown.CreatedBy == nil || shown.CreatedBy.ID != author ||
+			countOccurrences(commentsOn(&shown, "note"), "The fibre is cut, says B") != 1 {
 			t.Errorf("%s: A's ticket is by %+v and has the notes %q", d.name, shown.CreatedBy, commentsOn(&shown, "note"))
 		}
 	}

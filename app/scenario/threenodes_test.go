@@ -12,7 +12,10 @@ import (
 // This follows the runbooks for setting up three nodes and for a stolen laptop.
 func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 	t.Parallel()
-	setUp := &runbook{page: "three-nodes.md", vars: withSpareNodes(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)})}
+	setUp := &runbook{
+		page: "three-nodes.md",
+		vars: withSpareNodes(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)}),
+	}
 	setUp.follow(t)
 	first := setUp.devices["NODE1"]
 	awaitVoters(t, first, 3)
@@ -31,7 +34,9 @@ func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 	known := stolen.create(t, map[string]any{"title": "Agreed before the theft"}).ID
 	awaitConverged(t, first, admin, stolen)
 
-	theft := &runbook{page: "stolen-laptop.md", vars: map[string]string{"NODE": first.folder, "LOST": "Desktop Stolen", "PERSON": "Blaise Pascal"}}
+	theft := &runbook{
+		page: "stolen-laptop.md", vars: map[string]string{"NODE": first.folder, "LOST": "Desktop Stolen", "PERSON": "Blaise Pascal"},
+	}
 	theft.follow(t)
 	await(t, "the stolen laptop is empty", syncTimeout, func() bool { return !get[api.Setup](t, stolen, "/setup").Ready })
 	again := newDesktop("Another", filepath.Join(t.TempDir(), "data"))

@@ -22,12 +22,20 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
 	berlin := newDesktop("C", filepath.Join(t.TempDir(), "data"))
-	mustRun(t, "join", "--data", berlin.folder, c.nodes[0].invite(t, "desktop", "--site", "BER"), "--person", "Cem Yildiz", "--device", "Desktop C")
+	mustRun(
+		t, "join", "--data", berlin.folder, c.nodes[0].invite(t, "desktop", "--site", "BER"), "--person", "Cem Yildiz", "--device",
+		"Desktop C",
+	)
 	c.a.call(t, http.MethodPost, "/records/site", map[string]any{"fields": map[string]any{"title": "Berlin", "code": "BER"}}, nil)
 	a := uuid.MustParse(get[api.SyncStatus](t, c.a, "/sync").Device.ID).String()
-	c.a.call(t, http.MethodPost, "/records/"+a+"/changes", map[string]any{"changes": []api.MutationRequest{{Op: "add", Field: "sites", Value: "BER"}}}, nil)
+	c.a.call(
+		t, http.MethodPost, "/records/"+a+"/changes",
+		map[string]any{"changes": []api.MutationRequest{{Op: "add", Field: "sites", Value: "BER"}}}, nil,
+	)
 	await(t, "A may move tickets to Berlin", syncTimeout, func() bool {
-		return slices.ContainsFunc(get[ticketapi.MoveTargets](t, c.a, "/places").Places, func(p ticketapi.MoveTarget) bool { return p.Code == "BER" && p.Name == "Berlin" })
+		return slices.ContainsFunc(get[ticketapi.MoveTargets](t, c.a, "/places").Places, func(p ticketapi.MoveTarget) bool {
+			return p.Code == "BER" && p.Name == "Berlin"
+		})
 	})
 	id := c.a.create(t, map[string]any{"title": "Heating drops out", "description": fiveLines, "tags": []string{"heat"}}).ID
 	c.a.addComment(t, id, "reply", "Somebody comes today")
@@ -35,7 +43,9 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 		var view ticketapi.TicketView
 		return c.b.try(http.MethodGet, "/tickets/"+id, nil, &view) == nil && view.Number != nil && len(view.Conversation) == 1
 	})
-	if said := c.b.expectRefusal(t, "forbidden", http.MethodPost, "/tickets/"+id+"/move", map[string]any{"site": "BER"}); !strings.Contains(said, "BER") {
+	if said := c.b.expectRefusal(
+		t, "forbidden", http.MethodPost, "/tickets/"+id+"/move", map[string]any{"site": "BER"},
+	); !strings.Contains(said, "BER") {
 		t.Errorf("B is refused with %q", said)
 	}
 	before := c.b.ticket(t, id)
@@ -52,7 +62,8 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	berlin.start(t)
 	await(t, "B's note has followed the ticket to Berlin", syncTimeout, func() bool {
 		var view ticketapi.TicketView
-		return berlin.try(http.MethodGet, "/tickets/"+newTicketID, nil, &view) == nil && slices.Contains(commentsOn(&view, "note"), "Typed in the cellar")
+		return berlin.try(http.MethodGet, "/tickets/"+newTicketID, nil, &view) == nil &&
+			slices.Contains(commentsOn(&view, "note"), "Typed in the cellar")
 	})
 	checkArrived(t, berlin, newTicketID, &before)
 	c.checkLeftBehind(t, id, newTicketID)
@@ -107,12 +118,15 @@ func checkArrived(t *testing.T, berlin *device, newTicketID string, before *tick
 		!view.Conversation[0].At.Equal(before.Conversation[0].At) {
 		t.Errorf("in Berlin the replies are %+v", view.Conversation)
 	}
-	if view.Number == nil || *view.Number != "INC-BER-00001" || berlin.countIncidents(t) != 1 || !view.CreatedAt.Equal(before.CreatedAt) || view.MovedFrom == nil ||
+	if view.Number == nil || *view.Number != "INC-BER-00001" || berlin.countIncidents(t) != 1 || !view.CreatedAt.Equal(before.CreatedAt) ||
+		view.MovedFrom == nil ||
 		view.MovedFrom.Code != siteCode {
 		t.Errorf("Berlin shows %d tickets, of which this is %+v", berlin.countIncidents(t), view.RecordView)
 	}
 	for _, number := range []string{*before.Number, before.Provisional} {
-		if hits := get[api.SearchResult](t, berlin, "/search?q="+number).Hits; !slices.ContainsFunc(hits, func(h api.SearchHit) bool { return h.ID == newTicketID }) {
+		if hits := get[api.SearchResult](t, berlin, "/search?q="+number).Hits; !slices.ContainsFunc(hits, func(h api.SearchHit) bool {
+			return h.ID == newTicketID
+		}) {
 			t.Errorf("Berlin does not find it by %s", number)
 		}
 	}
@@ -126,13 +140,16 @@ func (c *cluster) checkLeftBehind(t *testing.T, id, newTicketID string) {
 		return len(view.Parked) == 1 && view.Parked[0].Reason.Code == "moved" && view.Parked[0].Mine
 	})
 	view := c.b.ticket(t, id)
-	if view.MovedTo == nil || view.MovedTo.Number != "INC-BER-00001" || view.MovedTo.Ticket != nil || len(view.Next) > 0 || view.Status.Phase != "moved" {
+	if view.MovedTo == nil || view.MovedTo.Number != "INC-BER-00001" || view.MovedTo.Ticket != nil || len(view.Next) > 0 ||
+		view.Status.Phase != "moved" {
 		t.Errorf("B shows %+v, next %v, %s", view.MovedTo, view.Next, view.Status.Phase)
 	}
 	if open := get[api.Page](t, c.b, "/tickets?view=open&limit=1").Total; open != 0 {
 		t.Errorf("%d tickets are open in Lyon", open)
 	}
-	c.b.expectRefusal(t, "moved", http.MethodPost, "/records/"+id+"/changes", map[string]any{"changes": []api.MutationRequest{{Op: "set", Field: "location", Value: "x"}}})
+	c.b.expectRefusal(t, "moved", http.MethodPost, "/records/"+id+"/changes", map[string]any{
+		"changes": []api.MutationRequest{{Op: "set", Field: "location", Value: "x"}},
+	})
 	if title := c.a.ticket(t, newTicketID).Title; title != "Heating drops out" {
 		t.Errorf("in Berlin it is called %q", title)
 	}

@@ -41,7 +41,9 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	a.program, b.program = old, old
 	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
 	a.start(t)
-	if end := runHoldfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(end.stderr, "An older version of Holdfast still runs") {
+	if end := runHoldfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(
+		end.stderr, "An older version of Holdfast still runs",
+	) {
 		t.Errorf("a new command says to the old program: %s", end.stderr)
 	}
 	b.run(t, "join", "--data", b.folder, a.inviteOverAPI(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
@@ -54,7 +56,9 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 			tickets = append(tickets, d.create(t, map[string]any{"title": "Written " + when}).ID)
 		}
 		await(t, "both have all tickets with their numbers "+when, syncTimeout, func() bool {
-			return !slices.ContainsFunc(tickets, func(id string) bool { return !a.hasRecord(id) || !b.hasRecord(id) || b.ticket(t, id).Number == nil })
+			return !slices.ContainsFunc(tickets, func(id string) bool {
+				return !a.hasRecord(id) || !b.hasRecord(id) || b.ticket(t, id).Number == nil
+			})
 		})
 		awaitConverged(t, a, b)
 	}
@@ -67,7 +71,9 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	}
 	b.restartWith(t, "")
 	bothWork("after both upgrades")
-	await(t, "each shows the other's version", syncTimeout, func() bool { return versionsOn(t, a)["B"] == release && versionsOn(t, b)["A"] == release })
+	await(t, "each shows the other's version", syncTimeout, func() bool {
+		return versionsOn(t, a)["B"] == release && versionsOn(t, b)["A"] == release
+	})
 
 	if end := runHoldfast(t, "rollback", "--data", b.folder); end.code == 0 {
 		t.Fatal("the data was put back under a running program")

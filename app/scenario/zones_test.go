@@ -50,10 +50,13 @@ func TestAnUnknownZoneIsRefused(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "data")
 	begin := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ana", "--zone"}
 	expectText(t, "init", expectFailure(t, "invalid", append(begin, "Lyon")...), `no time zone called "Lyon"`)
-	if setup := mustRunJSON[api.Setup](t, append(begin, "Europe/Paris")...); setup.Zone != "Europe/Paris" || setup.Site.Zone != "Europe/Paris" {
+	if setup := mustRunJSON[api.Setup](t, append(begin, "Europe/Paris")...); setup.Zone != "Europe/Paris" ||
+		setup.Site.Zone != "Europe/Paris" {
 		t.Errorf("the site is in %q", setup.Zone)
 	}
-	expectText(t, "new site", expectFailure(t, "invalid", "new", "site", "title=Gent", "code=GNT", "zone=Gent", "--data", folder), "no time zone")
+	expectText(
+		t, "new site", expectFailure(t, "invalid", "new", "site", "title=Gent", "code=GNT", "zone=Gent", "--data", folder), "no time zone",
+	)
 }
 
 func TestListsAndReportsAgreeOnTheSitesMonth(t *testing.T) {
@@ -82,7 +85,8 @@ func TestAPurchaseDateIsTheSameDayOnEveryComputer(t *testing.T) {
 	losAngeles, auckland := computerIn(t, "America/Los_Angeles", folder), computerIn(t, "Pacific/Auckland", folder)
 	losAngeles("init", "--site", "LAX", "--name", "Los Angeles", "--person", "Ana")
 	auckland("new", "asset", "name=typed", "class=laptop", "purchased_at=2026-03-10")
-	auckland("new", "asset", "name=midnight-in-auckland", "class=laptop", "purchased_at=2026-03-09T11:00:00Z") // as earlier releases stored it
+	// as earlier releases stored it
+	auckland("new", "asset", "name=midnight-in-auckland", "class=laptop", "purchased_at=2026-03-09T11:00:00Z")
 	table := filepath.Join(t.TempDir(), "assets.csv")
 	if err := os.WriteFile(table, []byte("Name,Class,Serial number,Bought on\nimported,Laptop,S1,2026-03-10 17:30\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -90,8 +94,9 @@ func TestAPurchaseDateIsTheSameDayOnEveryComputer(t *testing.T) {
 	auckland("import", table, "--answer", "zone=Europe/Berlin")
 	const midnight = "2026-03-10T00:00:00-07:00\n"
 	for _, computer := range []func(...string) string{losAngeles, auckland} {
-		expectText(t, "the list", computer("list", "assets", "--filter", "purchased_at:2026-03-10", "--columns", "name,purchased_at", "--csv"),
-			"typed,"+midnight, "midnight-in-auckland,"+midnight, "imported,"+midnight)
+		expectText(t, "the list",
+			computer("list", "assets", "--filter", "purchased_at:2026-03-10", "--columns", "name,purchased_at", "--csv"), "typed,"+midnight,
+			"midnight-in-auckland,"+midnight, "imported,"+midnight)
 		expectText(t, "the asset", computer("show", "midnight-in-auckland"), " 2026-03-10\n")
 	}
 }

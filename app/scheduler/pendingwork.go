@@ -188,7 +188,9 @@ func (s *Scheduler) pendingWorkOf(id record.ID) ([]record.Draft, error) {
 	if err != nil || state == nil {
 		return nil, err
 	}
-	return s.env.Desk.Jobs().PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled()})
+	return s.env.Desk.Jobs().PendingWork(desk.JobContext{
+		Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled(),
+	})
 }
 
 // retryLater queues records again without waking the scheduler, so that they are retried in the next round.

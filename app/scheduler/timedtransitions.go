@@ -60,7 +60,9 @@ func (r *transitionCache) proposeDue(ctx context.Context, env *Env) error {
 }
 
 // scanTable proposes the due transitions of one table's records, and notes in seen when those of the others are due.
-func (r *transitionCache) scanTable(ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals) error {
+func (r *transitionCache) scanTable(
+	ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals,
+) error {
 	phases := []string{string(workflow.Resolved), string(workflow.Paused)}
 	if r.rules.HasInactivityRules() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().HasDateRules) {
 		phases = append(phases, string(workflow.Open))

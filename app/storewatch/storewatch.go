@@ -24,7 +24,9 @@ func Until(ctx context.Context, s *store.Store, condition func() (bool, error)) 
 			return ctx.Err()
 		case _, open := <-changes.C():
 			if !open {
-				return fault.New(fault.Unavailable, "program.until", "Holdfast is closing. What was saved is kept; try again after the next start.")
+				return fault.New(
+					fault.Unavailable, "program.until", "Holdfast is closing. What was saved is kept; try again after the next start.",
+				)
 			}
 		}
 	}

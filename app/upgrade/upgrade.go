@@ -88,8 +88,10 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 		defer lock.Close()
 		if semver.Compare("v"+release, "v"+before) > 0 && os.Getenv(skipVariable) == "" {
 			if err := makeCopy(ctx, data, before); err != nil {
-				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", "Before this version opens the data in "+data+" it makes a copy, which failed. "+
-					"Nothing was changed. Free as much of the disk as that folder takes, or start once with "+skipVariable+"=yes to do without.")
+				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", "Before this version opens the data in "+data+
+					" it makes a copy, which failed. "+
+					"Nothing was changed. Free as much of the disk as that folder takes, or start once with "+skipVariable+
+					"=yes to do without.")
 			}
 		}
 	}

@@ -68,10 +68,11 @@ func decode(raw []byte, path string) (*vaultFile, error) {
 	const op = "vault.Open"
 	damaged := func(err error) error {
 		return &fault.Fault{
-			Code:     fault.Corrupt,
-			Op:       op,
-			Err:      err,
-			Sentence: "The file " + path + ", which holds the folder's sealed key, is damaged. Put it back from a copy; it was not changed.",
+			Code: fault.Corrupt,
+			Op:   op,
+			Err:  err,
+			Sentence: "The file " + path +
+				", which holds the folder's sealed key, is damaged. Put it back from a copy; it was not changed.",
 		}
 	}
 	var version struct {

@@ -32,7 +32,9 @@ func formatRecoveryCode(code []byte) string {
 // parseRecoveryCode parses a typed code and verifies its checksum. It accepts any case and grouping, and O, I and L for the digits that
 // they resemble.
 func parseRecoveryCode(text string) ([]byte, error) {
-	plain := strings.NewReplacer("-", "", " ", "", "\t", "", "\n", "", "\r", "", "O", "0", "I", "1", "L", "1").Replace(strings.ToUpper(text))
+	plain := strings.NewReplacer(
+		"-", "", " ", "", "\t", "", "\n", "", "\r", "", "O", "0", "I", "1", "L", "1",
+	).Replace(strings.ToUpper(text))
 	raw, err := base32.NewEncoding(alphabet).WithPadding(base32.NoPadding).DecodeString(plain)
 	if err != nil {
 		return nil, err

@@ -209,14 +209,17 @@ func readFault(err error, op, folder string) error {
 		err,
 		diskfile.Code(err),
 		op,
-		"The file "+vaultPath(folder)+", which holds the folder's sealed key, could not be read. Give this user the right to read it; it was not changed.",
+		"The file "+vaultPath(folder)+
+			", which holds the folder's sealed key, could not be read. Give this user the right to read it; it was not changed.",
 	)
 }
 
 func fillRandom(random io.Reader, parts ...[]byte) error {
 	for _, part := range parts {
 		if _, err := io.ReadFull(random, part); err != nil {
-			return fault.Wrap(err, fault.Unavailable, "vault.Create", "The computer gave no random numbers. Nothing was changed; try again.")
+			return fault.Wrap(
+				err, fault.Unavailable, "vault.Create", "The computer gave no random numbers. Nothing was changed; try again.",
+			)
 		}
 	}
 	return nil

@@ -175,10 +175,14 @@ func TestReseal(t *testing.T) {
 	}
 	expectOpens(t, folder, key, Credentials{Keyring: other})
 	renewed := readVault(t, folder)
-	if err := Reseal(folder, Credentials{Keyring: other, Recovery: recovery}, rand.Reader); err != nil || !bytes.Equal(renewed, readVault(t, folder)) {
+	if err := Reseal(
+		folder, Credentials{Keyring: other, Recovery: recovery}, rand.Reader,
+	); err != nil || !bytes.Equal(renewed, readVault(t, folder)) {
 		t.Errorf("what opens already was renewed (%v)", err)
 	}
-	if err := Reseal(folder, Credentials{Passphrase: passphrase, PassphraseAgain: passphrase, Recovery: recovery}, rand.Reader); err != nil {
+	if err := Reseal(
+		folder, Credentials{Passphrase: passphrase, PassphraseAgain: passphrase, Recovery: recovery}, rand.Reader,
+	); err != nil {
 		t.Fatal(err)
 	}
 	expectOpens(t, folder, key, Credentials{Passphrase: passphrase})

@@ -79,10 +79,14 @@ func TestATeamWithoutActiveMembersIsNotAsked(t *testing.T) {
 func TestAnAccessRequestOutlivesTheOwnerOfItsRight(t *testing.T) {
 	h := desktest.WithApprovers(t, approval.Any)
 	h.Rules.Approvals = map[string]*approval.Policy{"access": {Groups: []approval.GroupRule{{Label: "Owner", Owner: true}}}}
-	right := h.MustCreate(desktest.Admin, "access_right", map[string]record.Value{"title": record.Text("Payroll"), "owner": record.Ref(desktest.Dora)})
+	right := h.MustCreate(desktest.Admin, "access_right", map[string]record.Value{
+		"title": record.Text("Payroll"), "owner": record.Ref(desktest.Dora),
+	})
 	request := func() record.ID {
 		defer h.SwitchDevice("b")()
-		return h.MustCreate(desktest.Technician, "access", map[string]record.Value{"access_holder": record.Ref(desktest.Ben), "of_right": record.Ref(right)})
+		return h.MustCreate(desktest.Technician, "access", map[string]record.Value{
+			"access_holder": record.Ref(desktest.Ben), "of_right": record.Ref(right),
+		})
 	}
 	earlier := request()
 	h.Deactivate(desktest.Dora)
@@ -96,7 +100,9 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 	h := withApproverGroup(t, approval.GroupRule{People: []string{"c", "d"}, Quorum: approval.All})
 	id := h.NewFormRequest()
 	offline := h.States[id]
-	if _, err := h.Approvals().Reassign(t.Context(), desktest.Technician, id, desktest.Dora, desktest.Ana); !fault.Is(err, fault.Forbidden) {
+	if _, err := h.Approvals().Reassign(
+		t.Context(), desktest.Technician, id, desktest.Dora, desktest.Ana,
+	); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician reassigns: %v", err)
 	}
 	for _, to := range []record.ID{desktest.Ben, desktest.Cleo, id} { // the requester, somebody of the same group, and no person
@@ -105,7 +111,9 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 		}
 	}
 	smaller := approval.CurrentRound(offline).Amended(uuid.New(), []approval.Group{{Seats: []record.ID{desktest.Ana}}})
-	h.Force("a", desktest.Ana, id, "reassign", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: smaller.ID, Value: smaller.Encode()})
+	h.Force("a", desktest.Ana, id, "reassign", record.Mutation{
+		Op: record.OpAppend, Field: "approvals", Item: smaller.ID, Value: smaller.Encode(),
+	})
 	h.Expect(record.Parked, "round_closed")
 
 	_, err := h.Approvals().Reassign(t.Context(), desktest.Admin, id, desktest.Dora, desktest.Ana)

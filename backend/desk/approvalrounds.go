@@ -52,7 +52,8 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		}
 	}
 	if _, _, asks := machine.Decision(now); !asks {
-		if from, judged := machine.ApprovalStateBefore(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) && round != nil {
+		if from, judged := machine.ApprovalStateBefore(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) &&
+			round != nil {
 			if result := approval.Tally(round, approval.VotesOn(state)); result.Outcome == approval.Refused {
 				return d.concludeRound(r, e, machine, state, from, &result) // a rejection that was made first has arrived last
 			}
@@ -87,7 +88,9 @@ func firstApprovalState(machine *workflow.Machine) string {
 
 // submitForApproval moves a new record to the state that awaits approval and starts its round, so that filling in a form is enough. A
 // record that lacks a required field stays where it is.
-func (d *Decider) submitForApproval(r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string) []record.Mutation {
+func (d *Decider) submitForApproval(
+	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string,
+) []record.Mutation {
 	from := machine.Initial()
 	if len(machine.Missing(from, to, func(name string) bool { return isFilled(state, name) })) > 0 {
 		return nil
@@ -119,7 +122,9 @@ func (d *Decider) startRound(
 }
 
 // newRound returns the approval round that an edit starts. Its id is derived from that edit, so that every device knows it in advance.
-func (d *Decider) newRound(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
+func (d *Decider) newRound(
+	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition,
+) approval.Round {
 	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
 	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Ref(requester)}
 	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
@@ -154,7 +159,9 @@ func (d *Decider) eligibleGroups(
 			seats = round.EligibleApprovers(d.peopleAllowedTo(r, yes))
 		}
 		if len(seats) > 0 {
-			round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
+			round.Groups = append(round.Groups, approval.Group{
+				Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats,
+			})
 		}
 	}
 	unanswered := approval.Tally(&round, nil)
@@ -200,7 +207,9 @@ func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
 	}
 	for _, person := range wanted {
 		if !listed[person] {
-			derived = append(derived, record.Mutation{Op: record.OpAdd, Record: state.ID, Field: trait.FieldDeciders, Value: record.Ref(person)})
+			derived = append(derived, record.Mutation{
+				Op: record.OpAdd, Record: state.ID, Field: trait.FieldDeciders, Value: record.Ref(person),
+			})
 		}
 	}
 	return derived
@@ -227,7 +236,10 @@ func (d *Decider) concludeRound(
 		return nil
 	}
 	const field = trait.FieldStatus
-	step := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, From: state.Shown(field).AsText(), Value: record.Text(to), Seen: state.SeenIn(field)}
+	step := record.Mutation{
+		Op: record.OpTransition, Record: state.ID, Field: field, From: state.Shown(field).AsText(), Value: record.Text(to),
+		Seen: state.SeenIn(field),
+	}
 	derived := []record.Mutation{step}
 	for _, name := range missing {
 		derived = append(derived, record.Mutation{
@@ -238,14 +250,17 @@ func (d *Decider) concludeRound(
 }
 
 // implicitVote records a vote for an approver who decided by taking the transition directly, as releases from before voting do.
-func (d *Decider) implicitVote(machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string) []record.Mutation {
+func (d *Decider) implicitVote(
+	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string,
+) []record.Mutation {
 	yes, no, asked := machine.Decision(was)
 	if !asked || round == nil || now != yes.To && now != no.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
 		return nil
 	}
 	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
 	return []record.Mutation{{
-		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())), Value: vote.Encode(),
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())),
+		Value: vote.Encode(),
 	}}
 }
 

@@ -89,7 +89,9 @@ func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *
 			continue
 		}
 		ids := append(strings.Fields(known.AsText()), own.String())
-		if slices.ContainsFunc(contributingEdits(state, field.Name), func(id record.EditID) bool { return !slices.Contains(ids, id.String()) }) {
+		if slices.ContainsFunc(contributingEdits(state, field.Name), func(id record.EditID) bool {
+			return !slices.Contains(ids, id.String())
+		}) {
 			labels = append(labels, lower(field.Label))
 		}
 	}
@@ -97,7 +99,9 @@ func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *
 }
 
 // checkSubjectUnchanged refuses a decision whose author has not seen the current values of the fields under approval.
-func (d *Decider) checkSubjectUnchanged(machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
+func (d *Decider) checkSubjectUnchanged(
+	machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
+) *record.Reason {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
@@ -105,12 +109,15 @@ func (d *Decider) checkSubjectUnchanged(machine *workflow.Machine, state *record
 	return refuseChangedSubject(kind, machine, state, own, m)
 }
 
-func refuseChangedSubject(kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
+func refuseChangedSubject(
+	kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
+) *record.Reason {
 	changed := unseenFields(kind, state, own, m)
 	if len(changed) == 0 {
 		return nil
 	}
-	return &record.Reason{Code: string(SubjectChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") + ") before this decision arrived: " +
+	return &record.Reason{Code: string(SubjectChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") +
+		") before this decision arrived: " +
 		machine.Label(m.Value.AsText()) + " was meant for what it said before. Look at what changed, and decide again."}
 }
 
@@ -142,7 +149,8 @@ func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.
 		return nil // a new round would ask nobody and only repeat the tasks
 	}
 	return []record.Mutation{{
-		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from), Seen: state.SeenIn(status),
+		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from),
+		Seen: state.SeenIn(status),
 	}}
 }
 
@@ -157,7 +165,8 @@ func (d Approvals) decidedWithoutRound(state *record.State) bool {
 func fieldDiffers(before, after *record.State, field string) bool {
 	was, is := before.Fields[field], after.Fields[field]
 	same := func(a, b record.Element) bool { return a.Value.Equal(b.Value) }
-	return !before.Shown(field).Equal(after.Shown(field)) || len(was.Items) != len(is.Items) || !slices.EqualFunc(was.Elements, is.Elements, same)
+	return !before.Shown(field).Equal(after.Shown(field)) || len(was.Items) != len(is.Items) ||
+		!slices.EqualFunc(was.Elements, is.Elements, same)
 }
 
 // HasApprovalFields reports whether records of a kind have fields that approvals are bound to.
@@ -181,7 +190,9 @@ func (d Approvals) ChangesSinceDecision(kindName string, changes []record.Change
 	if !known || !hasWorkflow {
 		return nil
 	}
-	changes = slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Result == record.Parked || c.Result == record.Poison })
+	changes = slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool {
+		return c.Result == record.Parked || c.Result == record.Poison
+	})
 	last := -1
 	for i := range changes {
 		if c := &changes[i]; c.Field == workflowField(kind) && machine.IsDecision(c.From.AsText(), c.To.AsText()) {

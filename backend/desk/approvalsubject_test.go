@@ -42,7 +42,9 @@ func TestAnEditAfterApprovalNeedsApprovalAgain(t *testing.T) {
 	h.MustEdit(desktest.Admin, id, desktest.ApproveMutation())
 	h.Expect(record.Applied, "")
 	state := h.States[id]
-	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Two laptops"), Seen: state.SeenIn("title")})
+	h.MustEdit(desktest.Admin, id, record.Mutation{
+		Op: record.OpSet, Field: "title", Value: record.Text("Two laptops"), Seen: state.SeenIn("title"),
+	})
 	if h.Status(id) != "approved" {
 		t.Errorf("after a change of who approved it the request is %s", h.Status(id))
 	}

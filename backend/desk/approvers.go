@@ -28,7 +28,8 @@ func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 	cost := state.Shown(d.RulesOf(state.Kind).Approval.CostField).AsInteger()
 	asked := *policy
 	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
-		return group.CostAbove > 0 && cost <= group.CostAbove || !group.AppliesTo(func(field string) string { return state.Shown(field).AsText() })
+		return group.CostAbove > 0 && cost <= group.CostAbove ||
+			!group.AppliesTo(func(field string) string { return state.Shown(field).AsText() })
 	})
 	return &asked
 }
@@ -51,7 +52,9 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 func (d *Decider) resolveApprovers(r record.Reader, state *record.State, asked *approval.GroupRule) []record.ID {
 	var found []record.ID
 	if asked.Owner {
-		for _, service := range referencedRecords(r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField) {
+		for _, service := range referencedRecords(
+			r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField,
+		) {
 			found = append(found, service.Shown(trait.FieldOwner).AsRef())
 		}
 	}

@@ -51,7 +51,9 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 	default:
 		return nil
 	}
-	return []record.Mutation{{Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(to), Seen: state.SeenIn(status)}}
+	return []record.Mutation{{
+		Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(to), Seen: state.SeenIn(status),
+	}}
 }
 
 // Claim assigns a ticket to the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the leader

@@ -53,10 +53,14 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 		return nil, err
 	}
 	if len(state.Fields[attachment.Field].Items) >= limit.AttachmentsMax {
-		return nil, fault.Newf(fault.Invalid, op, "There are %d files here already, which is the most. Open another ticket for more.", limit.AttachmentsMax)
+		return nil, fault.Newf(
+			fault.Invalid, op, "There are %d files here already, which is the most. Open another ticket for more.", limit.AttachmentsMax,
+		)
 	}
 	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{
 		Op: record.OpAppend, Record: id, Field: attachment.Field, Item: f.ID, Value: f.Value(),
 	}}}
-	return intent, d.CheckLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
+	return intent, d.CheckLocally(op, record.Draft{
+		Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations,
+	})
 }

@@ -9,7 +9,9 @@ import (
 
 // protectAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
 // risk decision or the proof of an access. An import may still complete the records that an import created.
-func (d Permissions) protectAttestations(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+func (d Permissions) protectAttestations(
+	r record.Reader, author record.ID, action string, mutations []record.Mutation,
+) (*record.Reason, error) {
 	records := d.RecordsFrom(r)
 	for i := range mutations {
 		m := &mutations[i]

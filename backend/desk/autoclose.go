@@ -30,7 +30,8 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 func (d Timers) closesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
 	machine, ok := d.WorkflowOf(state)
-	if !ok || !d.Kinds().Has(state.Kind, trait.HasWorkflow) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||
+	if !ok || !d.Kinds().Has(state.Kind, trait.HasWorkflow) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) ||
+		len(status.Values) != 1 ||
 		state.Shown(d.RulesOf(state.Kind).KeepOpenField).AsFlag() {
 		return 0, false
 	}

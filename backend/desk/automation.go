@@ -20,7 +20,9 @@ const actionAutomate = "automate"
 
 // triggerRules returns a pending run for each automation rule that an edit triggers. The rule's actions follow in a separate edit, so
 // that the history tells them apart. derived holds the edit's other consequences.
-func (d *Decider) triggerRules(r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation) []record.Mutation {
+func (d *Decider) triggerRules(
+	r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation,
+) []record.Mutation {
 	rules := d.desk.Rulebook().Automation
 	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries {
 		return nil
@@ -80,7 +82,8 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 	caller := after.Shown(trait.FieldCaller).AsRef()
 	for i := range e.Mutations {
 		comment := &e.Mutations[i]
-		if comment.Record != after.ID || comment.Op != record.OpAppend || comment.Field != trait.FieldReplies || e.By(comment) == (record.ID{}) {
+		if comment.Record != after.ID || comment.Op != record.OpAppend || comment.Field != trait.FieldReplies ||
+			e.By(comment) == (record.ID{}) {
 			continue
 		}
 		if e.By(comment) == caller {
@@ -167,7 +170,9 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 }
 
 // ruleMutations returns the field updates, replies and notes of one rule run. It returns none if they would change nothing.
-func (d Automation) ruleMutations(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) ([]record.Mutation, error) {
+func (d Automation) ruleMutations(
+	r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run,
+) ([]record.Mutation, error) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, "desk.automate", "This record was made by a newer Holdfast.")
@@ -232,7 +237,9 @@ func (d Automation) actionMutations(kind *record.Kind, label string, do *automat
 		}
 	}
 	if do.Status != "" {
-		mutations = append(mutations, record.Mutation{Op: record.OpTransition, Field: workflowField(kind), Value: record.Text(do.Status), With: with})
+		mutations = append(mutations, record.Mutation{
+			Op: record.OpTransition, Field: workflowField(kind), Value: record.Text(do.Status), With: with,
+		})
 	}
 	for _, tag := range do.Tags {
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldTags, Value: record.Text(tag)})

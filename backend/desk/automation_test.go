@@ -60,7 +60,10 @@ func TestARuleRunsOnceOnANewTicket(t *testing.T) {
 		automation.Rule{Key: "vpn", On: []automation.Event{automation.Created}, If: fieldIs("title", "vpn", "wlan"), Do: automation.Action{
 			Fields: map[string]string{"category": "network"}, Tags: []string{"remote"}, Reply: "Hello {caller}, we look into “{title}”.",
 		}},
-		automation.Rule{Key: "mail", On: []automation.Event{automation.Created}, If: fieldIs("title", "mailbox"), Do: automation.Action{Tags: []string{"mail"}}},
+		automation.Rule{
+			Key: "mail", On: []automation.Event{automation.Created}, If: fieldIs("title", "mailbox"),
+			Do: automation.Action{Tags: []string{"mail"}},
+		},
 	)
 	id := h.NewIncident().ID
 	if edits := runAutomation(h, id); edits != 1 {
@@ -77,7 +80,9 @@ func TestARuleRunsOnceOnANewTicket(t *testing.T) {
 	if tags := state.Fields["tags"].Elements; len(tags) != 1 || tags[0].Value.AsText() != "remote" {
 		t.Errorf("the tags are %v, want remote alone", tags)
 	}
-	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("VPN drops often"), Seen: state.SeenIn("title")})
+	h.MustEdit(desktest.Admin, id, record.Mutation{
+		Op: record.OpSet, Field: "title", Value: record.Text("VPN drops often"), Seen: state.SeenIn("title"),
+	})
 	if h.Automation().AutomationEdit(h, h.States[id]) != nil {
 		t.Error("a rule for new tickets acts on a changed one")
 	}
@@ -85,8 +90,9 @@ func TestARuleRunsOnceOnANewTicket(t *testing.T) {
 
 func TestARuleSeesTheDerivedPriorityAndTakesIntermediateTransitions(t *testing.T) {
 	h := withAutomation(t, automation.Rule{
-		Key: "urgent", On: []automation.Event{automation.Created, automation.Changed}, If: fieldIs("priority", "1"), Unless: fieldIs("tags", "known"),
-		Do: automation.Action{Status: "on_hold", Fields: map[string]string{"hold_reason": "The duty manager decides"}},
+		Key: "urgent", On: []automation.Event{automation.Created, automation.Changed}, If: fieldIs("priority", "1"),
+		Unless: fieldIs("tags", "known"),
+		Do:     automation.Action{Status: "on_hold", Fields: map[string]string{"hold_reason": "The duty manager decides"}},
 	})
 	id := h.NewIncident().ID
 	if runAutomation(h, id); h.Status(id) != "on_hold" {
@@ -96,9 +102,12 @@ func TestARuleSeesTheDerivedPriorityAndTakesIntermediateTransitions(t *testing.T
 
 func TestRulesThatTriggerEachOtherAreStopped(t *testing.T) {
 	h := withAutomation(t,
-		automation.Rule{Key: "a", On: []automation.Event{automation.Created, automation.Changed}, If: fieldIs("category", "none", "access"), Do: automation.Action{
-			Fields: map[string]string{"category": "network"},
-		}},
+		automation.Rule{
+			Key: "a", On: []automation.Event{automation.Created, automation.Changed}, If: fieldIs("category", "none", "access"),
+			Do: automation.Action{
+				Fields: map[string]string{"category": "network"},
+			},
+		},
 		automation.Rule{Key: "b", On: []automation.Event{automation.Changed}, If: fieldIs("category", "network"), Do: automation.Action{
 			Fields: map[string]string{"category": "access"},
 		}},
@@ -113,7 +122,9 @@ func TestRulesThatTriggerEachOtherAreStopped(t *testing.T) {
 }
 
 func TestARuleThatCannotActSaysWhy(t *testing.T) {
-	h := withAutomation(t, automation.Rule{Key: "team", On: []automation.Event{automation.Created}, Do: automation.Action{Fields: map[string]string{"team": "Nobody's"}}})
+	h := withAutomation(t, automation.Rule{
+		Key: "team", On: []automation.Event{automation.Created}, Do: automation.Action{Fields: map[string]string{"team": "Nobody's"}},
+	})
 	id := h.NewIncident().ID
 	if edits := runAutomation(h, id); edits != 1 || !strings.Contains(automationFailures(h, id), "Nobody's") {
 		t.Errorf("%d edits, and it says %q", edits, automationFailures(h, id))
@@ -126,14 +137,18 @@ func TestARuleThatCannotActSaysWhy(t *testing.T) {
 }
 
 func TestRulesReactToTheRequestersRepliesButNotTheirOwn(t *testing.T) {
-	answer := automation.Rule{Key: "thanks", On: []automation.Event{automation.Answered, automation.Replied}, Do: automation.Action{Reply: "Thank you."}}
+	answer := automation.Rule{
+		Key: "thanks", On: []automation.Event{automation.Answered, automation.Replied}, Do: automation.Action{Reply: "Thank you."},
+	}
 	h := withAutomation(t, answer)
 	id := h.NewIncident().ID
 	if h.Automation().AutomationEdit(h, h.States[id]) != nil {
 		t.Fatal("a new ticket counts as an answer")
 	}
 	h.Device = "a"
-	if _, err := h.AddComment(t.Context(), desk.Actor{Person: desktest.Ana, Site: "LYO"}, id, "replies", "Still broken", record.ID{9}); err != nil {
+	if _, err := h.AddComment(
+		t.Context(), desk.Actor{Person: desktest.Ana, Site: "LYO"}, id, "replies", "Still broken", record.ID{9},
+	); err != nil {
 		t.Fatal(err)
 	}
 	if edits := runAutomation(h, id); edits != 1 {
@@ -143,7 +158,8 @@ func TestRulesReactToTheRequestersRepliesButNotTheirOwn(t *testing.T) {
 
 func TestInactivityTriggersARule(t *testing.T) {
 	h := withAutomation(t, automation.Rule{
-		Key: "nudge", On: []automation.Event{automation.Quiet}, After: sla.Target{Amount: 48, Unit: sla.Hours}, If: fieldIs("status", "on_hold"),
+		Key: "nudge", On: []automation.Event{automation.Quiet}, After: sla.Target{Amount: 48, Unit: sla.Hours},
+		If: fieldIs("status", "on_hold"),
 		Do: automation.Action{Reply: "Do you still need {title}?"},
 	})
 	id := newHeldIncident(h, time.Time{})
@@ -171,7 +187,9 @@ func TestInactivityTriggersARule(t *testing.T) {
 	if look(400) {
 		t.Error("the question is asked again although nobody has touched the ticket since")
 	}
-	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("VPN"), Seen: h.States[id].SeenIn("title")})
+	h.MustEdit(desktest.Admin, id, record.Mutation{
+		Op: record.OpSet, Field: "title", Value: record.Text("VPN"), Seen: h.States[id].SeenIn("title"),
+	})
 	if !look(49) {
 		t.Error("after somebody has touched it, it is not asked again")
 	}

@@ -112,7 +112,8 @@ func effectiveMutations(d *Desk, state *record.State, action string, mutations [
 		case record.OpTransition:
 			same = state.Shown(m.Field).Equal(m.Value)
 			m.From = state.Shown(m.Field).AsText()
-			if machine, ok := d.WorkflowOf(state); ok && !same && action != ActionUndo && machine.ShortestPath(m.From, m.Value.AsText(), nil) == nil {
+			if machine, ok := d.WorkflowOf(state); ok && !same && action != ActionUndo &&
+				machine.ShortestPath(m.From, m.Value.AsText(), nil) == nil {
 				if !slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == m.Value.AsText() }) {
 					return nil, fault.New(workflow.NotAllowed, "desk.ChangeTogether", "This kind of record has no such status.")
 				}

@@ -48,12 +48,14 @@ func (d validator) validateChoices(r record.Reader, mutations []record.Mutation)
 func (d validator) validateChoice(kind *record.Kind, state *record.State, written record.Pair) *record.Reason {
 	field, known := kind.Field(written.Field)
 	choose := d.Rulebook().Choices
-	if !known || field.Type != record.TypeChoice || field.Rule == record.RuleState || field.Open || len(written.Value) == 0 || choose == nil {
+	if !known || field.Type != record.TypeChoice || field.Rule == record.RuleState || field.Open || len(written.Value) == 0 ||
+		choose == nil {
 		return nil
 	}
 	choices := choose(kind.Name, field.Name)
 	key := written.Value.AsText()
-	if len(choices) == 0 || slices.ContainsFunc(choices, func(c record.Choice) bool { return c.Key == key }) || state != nil && holdsValue(state, written) {
+	if len(choices) == 0 || slices.ContainsFunc(choices, func(c record.Choice) bool { return c.Key == key }) ||
+		state != nil && holdsValue(state, written) {
 		return nil
 	}
 	allowed := make([]string, len(choices))

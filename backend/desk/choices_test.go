@@ -39,9 +39,13 @@ func TestChoicesAreChecked(t *testing.T) {
 // A stored value stays and may be saved again, because an older configuration allowed it.
 func TestAFormerlyAllowedChoiceMayStay(t *testing.T) {
 	h := desktest.New(t)
-	id := h.ForceTicket("b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{"channel": record.Text("telex")}))
+	id := h.ForceTicket(
+		"b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{"channel": record.Text("telex")}),
+	)
 	h.Expect(record.Applied, "")
 	channel := h.States[id].Fields["channel"]
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: "channel", Value: record.Text("telex"), Seen: channel.Seen()})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{
+		Op: record.OpSet, Field: "channel", Value: record.Text("telex"), Seen: channel.Seen(),
+	})
 	h.Expect(record.Applied, "")
 }

@@ -23,7 +23,9 @@ func (d Transitions) withClearedFields(state *record.State, mutations []record.M
 		}
 		for _, field := range cleared(state.Shown(step.Field).AsText(), step.Value.AsText()) {
 			if _, isSet := given[field]; !isSet && len(state.Shown(field)) > 0 {
-				mutations = append(slices.Clip(mutations), record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field)})
+				mutations = append(slices.Clip(mutations), record.Mutation{
+					Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field),
+				})
 			}
 		}
 		break

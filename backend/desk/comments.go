@@ -48,7 +48,9 @@ func SystemNote(on, item record.ID, text string, mentioned ...record.ID) []recor
 	mutations := []record.Mutation{{Op: record.OpAppend, Record: on, Field: trait.FieldNotes, Item: item, Value: entry}}
 	for _, person := range mentioned {
 		if person != (record.ID{}) {
-			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: on, Field: trait.FieldMentioned, Value: record.Ref(person)})
+			mutations = append(mutations, record.Mutation{
+				Op: record.OpAdd, Record: on, Field: trait.FieldMentioned, Value: record.Ref(person),
+			})
 		}
 	}
 	return mutations
@@ -58,7 +60,8 @@ func SystemNote(on, item record.ID, text string, mentioned ...record.ID) []recor
 func (d *Desk) NewEntry(state *record.State, field, text string) (record.Mutation, error) {
 	item, err := d.NewID()
 	m := record.Mutation{
-		Op: record.OpAppend, Record: state.ID, Field: field, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+		Op: record.OpAppend, Record: state.ID, Field: field, Item: item,
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}
 	state.FillSeen(&m)
 	return m, err

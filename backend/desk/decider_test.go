@@ -60,9 +60,13 @@ func TestTransitionsNeedTheWorkflowsRequiredFields(t *testing.T) {
 	if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "team") {
 		t.Errorf("the reason does not name the missing field: %s", sentence)
 	}
-	h.ForceTransition(id, "new", "in_progress", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "assignee", Value: record.Ref(desktest.Ben)})
+	h.ForceTransition(id, "new", "in_progress", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
+		Field: "assignee", Value: record.Ref(desktest.Ben),
+	})
 	if h.LastOutcome().Result == record.Parked {
-		h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "assignee", Value: record.Ref(desktest.Ben)})
+		h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
+			Field: "assignee", Value: record.Ref(desktest.Ben),
+		})
 	}
 	h.Expect(record.Applied, "")
 }
@@ -92,7 +96,9 @@ func TestTypedTextOfARefusedTransitionIsKept(t *testing.T) {
 func TestReopeningCountsAndClearsTheResolution(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
-	service, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")}})
+	service, err := h.Create(t.Context(), desktest.Admin, desk.Creation{
+		Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +106,8 @@ func TestReopeningCountsAndClearsTheResolution(t *testing.T) {
 	h.ForceTransition(id, "new", "assigned", who...)
 	h.ForceTransition(id, "assigned", "in_progress")
 	state := h.ForceTransition(id, "in_progress", "resolved", record.Pair{Field: "service", Value: record.Ref(service.ID)},
-		record.Pair{Field: "resolution_code", Value: record.Text("solved")}, record.Pair{Field: "resolution_text", Value: record.Text("Renewed")})
+		record.Pair{Field: "resolution_code", Value: record.Text("solved")},
+		record.Pair{Field: "resolution_text", Value: record.Text("Renewed")})
 	h.Expect(record.Applied, "")
 	if len(state.Shown("resolved_at")) == 0 {
 		t.Error("nobody noted when it was resolved")
@@ -128,7 +135,10 @@ func TestWhatAModifiedClientTriesIsParked(t *testing.T) {
 		code         string
 	}{
 		{"a technician publishes configuration", "b", desktest.Ben, desk.RepositoryID, claim, "forbidden"},
-		{"a technician makes himself administrator", "b", desktest.Ben, desktest.Ben, record.Mutation{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text("administrator")}, "forbidden"},
+		{
+			"a technician makes himself administrator", "b", desktest.Ben, desktest.Ben,
+			record.Mutation{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text("administrator")}, "forbidden",
+		},
 		{"in somebody else's name", "b", desktest.Ana, id, title, "not_author"},
 		{"in the system's name", "b", record.ID{}, id, title, "not_system"},
 		{"from a device that nobody enrolled", "x", desktest.Ben, id, title, "unknown_device"},
@@ -152,12 +162,16 @@ func TestClustersAreFoundedOnce(t *testing.T) {
 func TestEditsOfRevokedDevicesAreParked(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
-	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{Why: "Ben went to a competitor", As: identity.Left}); err != nil {
+	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
+		Why: "Ben went to a competitor", As: identity.Left,
+	}); err != nil {
 		t.Fatal(err)
 	}
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Still here")})
 	h.Expect(record.Parked, desk.DeviceRevoked)
-	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{Why: "It was stolen", As: identity.Compromised}); err != nil {
+	if err := h.Cluster().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), desk.Revocation{
+		Why: "It was stolen", As: identity.Compromised,
+	}); err != nil {
 		t.Fatal(err)
 	}
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("It is me, Ben")})
@@ -249,7 +263,9 @@ func TestStarterPackApplies(t *testing.T) {
 	for _, language := range []string{"", "de"} {
 		h := desktest.New(t)
 		before := len(h.Outcomes)
-		edits, err := sample.AddStarterPack(t.Context(), h.Desk, desktest.Admin, language, true, time.Date(2026, 5, 11, 10, 0, 0, 0, time.UTC))
+		edits, err := sample.AddStarterPack(
+			t.Context(), h.Desk, desktest.Admin, language, true, time.Date(2026, 5, 11, 10, 0, 0, 0, time.UTC),
+		)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -261,7 +277,8 @@ func TestStarterPackApplies(t *testing.T) {
 		for _, edit := range edits {
 			for _, state := range h.States {
 				named := []string{identity.Person, supplier.Supplier, licence.Licence} // which are called the same everywhere
-				if title := state.Shown("title").AsText(); state.Created.Edit == edit && title != "" && !slices.Contains(named, state.Kind) {
+				if title := state.Shown("title").AsText(); state.Created.Edit == edit && title != "" &&
+					!slices.Contains(named, state.Kind) {
 					titles[language] = append(titles[language], title)
 				}
 			}
@@ -278,12 +295,15 @@ func TestStarterPackApplies(t *testing.T) {
 
 func TestARejectedRequestSaysWhyAndMayBeSubmittedAgain(t *testing.T) {
 	h := desktest.New(t)
-	service, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")}})
+	service, err := h.Create(t.Context(), desktest.Admin, desk.Creation{
+		Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	request, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "request", Fields: map[string]record.Value{
-		"title": record.Text("A second screen"), "caller": record.Ref(desktest.Ana), "channel": record.Text("phone"), "service": record.Ref(service.ID),
+		"title": record.Text("A second screen"), "caller": record.Ref(desktest.Ana), "channel": record.Text("phone"),
+		"service": record.Ref(service.ID),
 	}})
 	if err != nil {
 		t.Fatal(err)
@@ -296,13 +316,17 @@ func TestARejectedRequestSaysWhyAndMayBeSubmittedAgain(t *testing.T) {
 		if sentence := h.LastOutcome().Reason.Sentence; !strings.Contains(sentence, "reason for rejecting") {
 			t.Errorf("round %d: the reason does not name what is missing: %s", round, sentence)
 		}
-		state := h.ForceTransition(id, "awaiting_approval", "rejected", record.Pair{Field: "reject_reason", Value: record.Text("No budget")})
+		state := h.ForceTransition(id, "awaiting_approval", "rejected", record.Pair{
+			Field: "reject_reason", Value: record.Text("No budget"),
+		})
 		if got := state.Shown("reject_reason").AsText(); got != "No budget" {
 			t.Errorf("round %d: rejected because of %q", round, got)
 		}
 		state = h.ForceTransition(id, "rejected", "new")
 		if got := state.Shown("status").AsText(); got != "new" || len(state.Shown("reject_reason")) > 0 {
-			t.Errorf("round %d: submitted again it is %s and still rejected because of %q", round, got, state.Shown("reject_reason").AsText())
+			t.Errorf(
+				"round %d: submitted again it is %s and still rejected because of %q", round, got, state.Shown("reject_reason").AsText(),
+			)
 		}
 	}
 }
@@ -320,7 +344,9 @@ func TestTheSystemClosesNothingThatIsNotDue(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
 	service := record.Pair{Field: "service", Value: record.Ref(desktest.Ana)}
-	solved := []record.Pair{service, {Field: "resolution_code", Value: record.Text("solved")}, {Field: "resolution_text", Value: record.Text("Renewed")}}
+	solved := []record.Pair{
+		service, {Field: "resolution_code", Value: record.Text("solved")}, {Field: "resolution_text", Value: record.Text("Renewed")},
+	}
 	h.ForceTransition(id, "new", "in_progress")
 	h.ForceTransition(id, "in_progress", "resolved", solved...)
 	closing := record.Mutation{Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("closed")}

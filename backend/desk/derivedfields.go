@@ -75,7 +75,9 @@ func (d derivation) computeDerived(kind string, input DerivationInput) map[strin
 }
 
 func derivationInput(r record.Reader, state *record.State, value func(field string) record.Value) DerivationInput {
-	return DerivationInput{Value: value, Elements: ElementsOf(state), Lookup: fieldLookup(r), Created: state.Created.When().Time(), Space: state.Space}
+	return DerivationInput{
+		Value: value, Elements: ElementsOf(state), Lookup: fieldLookup(r), Created: state.Created.When().Time(), Space: state.Space,
+	}
 }
 
 // DerivationInputOf returns a record's current values as the input for computing derived fields.

@@ -143,9 +143,10 @@ func New(c Config) (*Desk, error) {
 		return nil, err
 	}
 	d := &Desk{
-		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules), log: c.Log,
-		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
-		tables: c.Tables, now: c.Now,
+		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules),
+		log:            c.Log,
+		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
+		history: c.History, tables: c.Tables, now: c.Now,
 	}
 	if d.names == nil {
 		d.names = currentNames{d}
@@ -331,7 +332,9 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 
 // PrepareMutations completes and validates the mutations of an edit of a record. It adds intermediate transitions and derived fields,
 // and notes which values the author saw. The error names what is missing or invalid.
-func (d *Desk) PrepareMutations(state *record.State, author record.ID, action string, mutations []record.Mutation) ([]record.Mutation, error) {
+func (d *Desk) PrepareMutations(
+	state *record.State, author record.ID, action string, mutations []record.Mutation,
+) ([]record.Mutation, error) {
 	if action == ActionUndo {
 		mutations = d.Transitions().withReasonsForUndo(state, mutations)
 	} else {

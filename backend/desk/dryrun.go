@@ -12,7 +12,8 @@ import (
 // which the leader would refuse it, or "". For a simple new ticket it checks only the permission, because an import may have a million
 // of them.
 func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (string, error) {
-	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil && d.validator().isSimpleTicketCreation(draft.Mutations) {
+	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil &&
+		d.validator().isSimpleTicketCreation(draft.Mutations) {
 		reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
 		if reason == nil || err != nil {
 			return "", err
@@ -44,6 +45,7 @@ func (d validator) isSimpleTicketCreation(mutations []record.Mutation) bool {
 	kind, known := d.Kinds().Kind(mutations[0].Kind)
 	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
 		field, known := kind.Field(m.Field)
-		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) || !slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0
+		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) ||
+			!slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0
 	})
 }

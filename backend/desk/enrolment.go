@@ -44,7 +44,9 @@ func (f *Founding) Check() error {
 	case f.SiteName == "":
 		return fault.New(fault.Invalid, op, "The site needs a name, such as Lyon office.")
 	case !newSiteCodePattern.MatchString(f.SiteCode):
-		return fault.New(fault.Invalid, op, "The site code needs two to six capital letters or digits and begins with a letter, such as LYO.")
+		return fault.New(
+			fault.Invalid, op, "The site code needs two to six capital letters or digits and begins with a letter, such as LYO.",
+		)
 	case f.Person != (record.ID{}) && f.PersonName == "":
 		return fault.New(fault.Invalid, op, "Holdfast needs your name, so that others see who did what.")
 	}
@@ -64,7 +66,8 @@ func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	creations := []Creation{
 		{ID: RepositoryID, Kind: Repository, Fields: map[string]record.Value{"title": record.Text("Configuration")}},
 		{ID: site, Kind: identity.Site, Fields: map[string]record.Value{
-			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode), identity.FieldZone: record.Text(f.SiteZone),
+			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode),
+			identity.FieldZone: record.Text(f.SiteZone),
 		}},
 		deviceCreation(DeviceInfo{
 			Key: f.Device, Name: f.DeviceName, Role: identity.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
@@ -181,7 +184,8 @@ func (d Cluster) Admit(ctx context.Context, f DeviceInfo, personName string, fir
 
 // grantDefaultRole makes an active person without any role a technician.
 func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) error {
-	if person == nil || person.Kind != identity.Person || !identity.IsActive(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
+	if person == nil || person.Kind != identity.Person || !identity.IsActive(person) ||
+		len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
 	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: actionAdmit, Mutations: []record.Mutation{

@@ -27,7 +27,9 @@ func (d Review) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) e
 			at = len(drafts)
 			drafts = append(drafts, record.Draft{Space: edit.Space, Author: actor.Person, Action: actionGiveUp})
 		}
-		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID}})
+		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{
+			Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID},
+		})
 	}
 	for _, draft := range drafts {
 		if err := d.CheckLocally(op, draft); err != nil {
@@ -48,7 +50,9 @@ func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
 		return record.ID{}, err
 	}
 	if len(lacked) == 0 {
-		return record.ID{}, fault.New(fault.Conflict, "desk.GiveUp", "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.")
+		return record.ID{}, fault.New(
+			fault.Conflict, "desk.GiveUp", "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.",
+		)
 	}
 	return lacked[0], nil
 }

@@ -20,7 +20,9 @@ func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, 
 	if !resumes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	return record.Draft{Space: state.Space, Action: actionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)}}, true
+	return record.Draft{
+		Space: state.Space, Action: actionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)},
+	}, true
 }
 
 // resumesAt returns when a record on hold resumes automatically. It reports false if a person has to resume it.
@@ -43,7 +45,9 @@ func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
 	from := state.Shown(trait.FieldStatus).AsText()
 	for _, step := range machine.Next(from) {
 		if machine.Phase(step.To) == workflow.Open && len(step.Roles) == 0 {
-			m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
+			m := record.Mutation{
+				Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To),
+			}
 			state.FillSeen(&m)
 			return m
 		}

@@ -42,7 +42,8 @@ func TestAHoldExpiresAutomatically(t *testing.T) {
 	}
 	expectNoEffect(h, id, "in_progress")
 	state := h.States[id]
-	if status, until := state.Shown("status").AsText(), state.Shown("held_until"); status != "in_progress" || len(until) > 0 || len(state.Shown("hold_reason")) > 0 {
+	if status, until := state.Shown("status").AsText(),
+		state.Shown("held_until"); status != "in_progress" || len(until) > 0 || len(state.Shown("hold_reason")) > 0 {
 		t.Errorf("it is %s, held until %v for %v; want in progress and neither", status, until, state.Shown("hold_reason"))
 	}
 	if _, due := h.Timers().Resume(h.States[newHeldIncident(h, time.Time{})], h.Clock.Add(1000*time.Hour)); due {

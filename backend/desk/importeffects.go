@@ -55,7 +55,8 @@ func (d Timers) closeImported(state *record.State, now clock.Stamp) []record.Mut
 		settled = append(settled, phaseEntry(state, workflow.Resolved, state.Fields[trait.FieldStatus].Values[0].When()))
 	}
 	return append(settled, phaseEntry(state, workflow.Closed, over), record.Mutation{
-		Op: record.OpSet, Record: state.ID, Field: trait.FieldClosedAt, Value: record.Instant(over), Seen: state.SeenIn(trait.FieldClosedAt), On: over,
+		Op: record.OpSet, Record: state.ID, Field: trait.FieldClosedAt, Value: record.Instant(over),
+		Seen: state.SeenIn(trait.FieldClosedAt), On: over,
 	})
 }
 

@@ -45,7 +45,9 @@ func (d validator) validateImport(r record.Reader, author record.ID, mutations [
 			return &record.Reason{Code: string(fault.Forbidden), Sentence: importNeedsApprovalMessage}, nil
 		}
 	}
-	if reason, err := d.guard(ImportUpdate, GuardContext{Reader: r, Author: author, Action: ActionImport, Mutations: mutations}); reason != nil || err != nil {
+	if reason, err := d.guard(ImportUpdate, GuardContext{
+		Reader: r, Author: author, Action: ActionImport, Mutations: mutations,
+	}); reason != nil || err != nil {
 		return reason, err
 	}
 	return d.Permissions().protectAttestations(r, author, "edit", values)

@@ -125,7 +125,8 @@ func (d Permissions) protectLastAdministrator(r record.Reader, mutations []recor
 		if err != nil {
 			return nil, err
 		}
-		if person == nil || person.Kind != identity.Person || !d.remainsAdministrator(person, nil) || d.remainsAdministrator(person, mutations) {
+		if person == nil || person.Kind != identity.Person || !d.remainsAdministrator(person, nil) ||
+			d.remainsAdministrator(person, mutations) {
 			continue
 		}
 		if other, err := d.hasOtherAdministrator(r, person.ID, mutations); other || err != nil {

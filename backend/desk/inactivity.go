@@ -25,7 +25,8 @@ func (r *Rulebook) HasInactivityRules() bool {
 // triggered once until a person edits the record again. next is when the next rule is due, or zero.
 func (d Automation) inactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.Kinds().Kind(state.Kind)
-	if !defined || !kind.Has(trait.HasWorkflow) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
+	if !defined || !kind.Has(trait.HasWorkflow) || state.Archived || sitemove.MovedTo(state) != "" ||
+		d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
 	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}

@@ -21,7 +21,10 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 	if c.ID == (record.ID{}) {
 		id, err := d.NewID()
 		if err != nil {
-			return fault.Wrap(err, fault.Internal, "desk.Create", "This computer could not make a new id. Restart Holdfast and try again; your text is kept.")
+			return fault.Wrap(
+				err, fault.Internal, "desk.Create",
+				"This computer could not make a new id. Restart Holdfast and try again; your text is kept.",
+			)
 		}
 		c.ID = id
 	}
@@ -58,8 +61,9 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 		}
 	}
 	for field, value := range d.derivation().computeDerived(kind.Name, DerivationInput{
-		Value: func(field string) record.Value { return fields[field] }, Elements: func(field string) []record.Value { return c.Elements[field] },
-		Lookup: fieldLookup(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
+		Value:    func(field string) record.Value { return fields[field] },
+		Elements: func(field string) []record.Value { return c.Elements[field] }, Lookup: fieldLookup(d.Views()),
+		Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
 	}) {
 		if len(value) > 0 || len(fields[field]) > 0 {
 			fields[field] = value

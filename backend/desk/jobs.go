@@ -62,7 +62,8 @@ type ProposalContext struct {
 
 // MayHaveWork reports whether an automation rule or a job may have to do something about a record.
 func (d Jobs) MayHaveWork(state *record.State) bool {
-	return len(automation.PendingRuns(state)) > 0 || slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
+	return len(automation.PendingRuns(state)) > 0 ||
+		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
 }
 
 // HasPersistentWork reports whether a record must be queued at start-up however long ago it changed.

@@ -90,7 +90,10 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	}
 	inverse, _ := link.Of(meaning.Inverse)
 	if !allowsLinkType(d, state, meaning) || !allowsLinkType(d, other, inverse) {
-		return nil, fault.Newf(fault.Invalid, op, "These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", meaning.Label)
+		return nil, fault.Newf(
+			fault.Invalid, op,
+			"These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", meaning.Label,
+		)
 	}
 	links, err := d.Links(state)
 	if err != nil {

@@ -14,7 +14,9 @@ import (
 
 // objection checks a transition against open tasks and KindRules.Objection. It returns the further fields that are missing, and the
 // reason why the transition cannot be taken, or "".
-func (d Transitions) objection(state *record.State, to string, value func(field string) record.Value) (missing []record.Definition, why string) {
+func (d Transitions) objection(
+	state *record.State, to string, value func(field string) record.Value,
+) (missing []record.Definition, why string) {
 	if why := d.openTasksObjection(state, to); why != "" {
 		return nil, why
 	}

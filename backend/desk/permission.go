@@ -41,7 +41,8 @@ func (d Permissions) permissionsForEdit(r record.Reader, action string, mutation
 				kind = state.Kind
 			}
 		}
-		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) || (isPartOfVote(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || clearsMention(m) {
+		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) ||
+			(isPartOfVote(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || clearsMention(m) {
 			continue // these need no permission
 		}
 		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {
@@ -112,7 +113,8 @@ func (d Permissions) permissionForField(kind, action string, m *record.Mutation,
 
 	case kind == identity.Person && m.Field == identity.FieldRoles:
 		return policy.RoleGrant
-	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldRevokedAs || m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
+	case kind == identity.Device && (m.Field == identity.FieldRevoked || m.Field == identity.FieldRevokedAs ||
+		m.Field == identity.FieldWipe || m.Field == identity.FieldCopied ||
 		m.Field == identity.FieldClockSkew):
 		return policy.DeviceRevoke
 	case kind == identity.Device && !creating && (m.Field == identity.FieldSite || m.Field == identity.FieldSites):
@@ -212,7 +214,9 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	}
 	if reason != nil {
 		site, number := reason.Args["site"], reason.Args["number"]
-		return fault.Newf(ReasonMoved, op, "This ticket was moved to %s. Go on with %s there; here you can still add a note.", site, cmp.Or(number, "it"))
+		return fault.Newf(
+			ReasonMoved, op, "This ticket was moved to %s. Go on with %s there; here you can still add a note.", site, cmp.Or(number, "it"),
+		)
 	}
 	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}
 	if reason, err = d.guard(AuthorsDevice, local); err == nil && reason == nil {

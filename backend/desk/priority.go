@@ -173,7 +173,9 @@ func (d *Decider) recomputePriority(r record.Reader, e *record.Edit, state *reco
 
 // derivePriority returns the leader's mutations of a record's impact, urgency and priority. first is the edit's first mutation of the
 // record, and given holds all values that the edit sets on it.
-func (d *Decider) derivePriority(r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value) []record.Mutation {
+func (d *Decider) derivePriority(
+	r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value,
+) []record.Mutation {
 	if !d.desk.Kinds().Has(state.Kind, trait.Prioritised) {
 		return nil
 	}

@@ -25,7 +25,9 @@ func expectPriority(h *desktest.Harness, state *record.State, impact, urgency, p
 func TestANewTicketAlwaysHasAPriority(t *testing.T) {
 	h := desktest.WithSLA(t)
 	created := func(action string, more map[string]record.Value) *record.State {
-		fields := map[string]record.Value{"title": record.Text("VPN drops"), "caller": record.Ref(desktest.Ana), "channel": record.Text("phone")}
+		fields := map[string]record.Value{
+			"title": record.Text("VPN drops"), "caller": record.Ref(desktest.Ana), "channel": record.Text("phone"),
+		}
 		for name, value := range more {
 			fields[name] = value
 		}
@@ -41,7 +43,10 @@ func TestANewTicketAlwaysHasAPriority(t *testing.T) {
 		t.Error("it has no due time")
 	}
 	expectPriority(h, created("", map[string]record.Value{"impact": record.Text("1")}), "1", "2", "2")
-	expectPriority(h, created("", map[string]record.Value{"priority": record.Text("1"), "priority_reason": record.Text("The director waits")}), "3", "2", "1")
+	expectPriority(
+		h, created("", map[string]record.Value{"priority": record.Text("1"), "priority_reason": record.Text("The director waits")}), "3",
+		"2", "1",
+	)
 	expectPriority(h, created(desk.ActionImport, nil), "3", "2", "4")
 	expectPriority(h, created(desk.ActionImport, map[string]record.Value{"status": record.Text("closed")}), "", "", "")
 	h.Rules.Priorities = h.Rules.Priorities.WithDefaults(priority.Defaults{Urgency: "1"})
@@ -64,12 +69,21 @@ func TestTheLeaderPrioritisesATicketFromAnOlderRelease(t *testing.T) {
 // A hand-kept list says only "urgent: yes". The priority needs impact and urgency, so the other one gets its default.
 func TestAnImportWithOnlyImpactOrUrgencyGetsTheOtherDefault(t *testing.T) {
 	h := desktest.New(t)
-	half := h.States[h.ForceTicket("b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{"urgency": record.Text("1"), "impact": nil, "priority": nil}))]
+	half := h.States[h.ForceTicket(
+		"b", desktest.Ben, desk.ActionImport,
+		desktest.TicketFields(map[string]record.Value{"urgency": record.Text("1"), "impact": nil, "priority": nil}),
+	)]
 	if half.Shown("impact").AsText() != "3" || half.Shown("priority").AsText() == "" {
 		t.Errorf("impact %q, priority %q", half.Shown("impact").AsText(), half.Shown("priority").AsText())
 	}
-	whole := h.States[h.ForceTicket("b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{"urgency": nil, "impact": nil, "priority": record.Text("2")}))]
+	whole := h.States[h.ForceTicket(
+		"b", desktest.Ben, desk.ActionImport,
+		desktest.TicketFields(map[string]record.Value{"urgency": nil, "impact": nil, "priority": record.Text("2")}),
+	)]
 	if whole.Shown("priority").AsText() != "2" || len(whole.Shown("impact")) > 0 {
-		t.Errorf("a source that says the priority itself gets %q and the impact %q", whole.Shown("priority").AsText(), whole.Shown("impact").AsText())
+		t.Errorf(
+			"a source that says the priority itself gets %q and the impact %q", whole.Shown("priority").AsText(),
+			whole.Shown("impact").AsText(),
+		)
 	}
 }

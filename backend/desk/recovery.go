@@ -24,7 +24,9 @@ func (d Cluster) StoreAuthority(ctx context.Context, actor Actor, sealed, recipi
 	}
 	draft := record.Draft{Space: record.Organisation, Author: actor.Person, Action: "keep_authority"}
 	if state == nil {
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpCreate, Record: clusterrecovery.ClusterID, Kind: clusterrecovery.Cluster})
+		draft.Mutations = append(draft.Mutations, record.Mutation{
+			Op: record.OpCreate, Record: clusterrecovery.ClusterID, Kind: clusterrecovery.Cluster,
+		})
 	}
 	for _, field := range []struct {
 		name  string
@@ -77,7 +79,9 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 	for _, element := range state.Fields[clusterrecovery.FieldCovered].Elements {
 		coverage, err := clusterrecovery.ReadCoverage(element.Value)
 		if err != nil || covered[coverage.Space].After(coverage) {
-			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds})
+			mutations = append(mutations, record.Mutation{
+				Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds,
+			})
 		}
 	}
 	_, err = d.Edit(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})

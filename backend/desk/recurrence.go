@@ -64,7 +64,9 @@ func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string
 			fields[field.Name] = value
 		}
 	}
-	creation := Creation{ID: id, Kind: recurring.Kind, Site: site, Action: actionRecur, Fields: fields, Elements: map[string][]record.Value{}}
+	creation := Creation{
+		ID: id, Kind: recurring.Kind, Site: site, Action: actionRecur, Fields: fields, Elements: map[string][]record.Value{},
+	}
 	for _, tag := range recurring.Tags {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], record.Text(tag))
 	}

@@ -20,7 +20,9 @@ func (d Transitions) KeepExisting(state *record.State, mutations []record.Mutati
 
 // KeepExistingInPreset is KeepExisting for a macro or a canned response. Its other fields also apply to a record that already has the
 // status.
-func (d Transitions) KeepExistingInPreset(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+func (d Transitions) KeepExistingInPreset(
+	state *record.State, mutations []record.Mutation,
+) (adapted []record.Mutation, kept []record.Pair) {
 	mutations, kept = d.keepExisting(state, mutations, assignmentFields)
 	kind, known := d.Kinds().Kind(state.Kind)
 	for _, m := range mutations {

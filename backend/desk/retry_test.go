@@ -18,7 +18,10 @@ func parkedTransition(h *desktest.Harness, id record.ID) *record.Edit {
 				Value: record.Ref(id),
 			}, {Field: "resolution_code", Value: record.Text("solved")}, {Field: "resolution_text", Value: record.Text("Renewed")},
 		}},
-		{Op: record.OpAppend, Record: id, Field: "notes", Item: id, Value: record.Named(map[string]record.Value{"text": record.Text("Stands already")})},
+		{
+			Op: record.OpAppend, Record: id, Field: "notes", Item: id,
+			Value: record.Named(map[string]record.Value{"text": record.Text("Stands already")}),
+		},
 	}})
 	return e
 }
@@ -31,7 +34,9 @@ func TestAParkedTransitionIsRetriedFromTheCurrentState(t *testing.T) {
 	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); !fault.Is(err, "transition_refused") {
 		t.Errorf("a step that is refused again gives %v", err)
 	}
-	h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "assignee", Value: record.Ref(desktest.Ben)})
+	h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{
+		Field: "assignee", Value: record.Ref(desktest.Ben),
+	})
 	h.ForceTransition(id, "assigned", "in_progress")
 	if _, err := h.Review().Retry(t.Context(), desktest.Admin, late); err != nil {
 		t.Fatal(err)

@@ -25,7 +25,9 @@ func forceSavedView(h *desktest.Harness, device string, author record.ID, whom s
 		{Op: record.OpCreate, Record: id, Kind: savedview.View},
 		set(savedview.FieldTitle, "Printers"), set(savedview.FieldKinds, "incident"), set(savedview.FieldFor, whom),
 	}
-	if _, err := h.Append(h.T.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: "create", Mutations: mutations}); err != nil {
+	if _, err := h.Append(h.T.Context(), record.Draft{
+		Space: record.SiteSpace("LYO"), Author: author, Action: "create", Mutations: mutations,
+	}); err != nil {
 		h.T.Fatal(err)
 	}
 	return id
@@ -43,7 +45,9 @@ func TestOnlySharedViewsNeedAPermission(t *testing.T) {
 	h.Expect(record.Applied, "")
 	h.Force("b", desktest.Ben, own, "edit", rename(own, "Plotters"))
 	h.Expect(record.Applied, "")
-	h.Force("b", desktest.Ben, own, "edit", record.Mutation{Op: record.OpSet, Field: savedview.FieldFor, Value: record.Text(savedview.ForSite)})
+	h.Force("b", desktest.Ben, own, "edit", record.Mutation{
+		Op: record.OpSet, Field: savedview.FieldFor, Value: record.Text(savedview.ForSite),
+	})
 	h.Expect(record.Parked, "forbidden")
 
 	forceSavedView(h, "b", desktest.Ben, savedview.ForTeam)

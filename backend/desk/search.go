@@ -40,7 +40,8 @@ func (d *Desk) SearchDocument(state *record.State) search.Document {
 	}
 	var text strings.Builder
 	for _, field := range kind.Fields {
-		if field.Searchable && field.Name != kind.Title && field.Rule != record.RuleNumber && (!moved || field.Name == record.FieldFormerNumbers) {
+		if field.Searchable && field.Name != kind.Title && field.Rule != record.RuleNumber &&
+			(!moved || field.Name == record.FieldFormerNumbers) {
 			writeText(&text, state.Fields[field.Name], field.Type == record.TypeMarkdown)
 		}
 	}

@@ -26,7 +26,10 @@ func TestAbbreviatedNumbersAreNormalisedForSearch(t *testing.T) {
 // The number from the source tool is indexed as a name of the ticket, not as part of its text.
 func TestATicketIsKnownByItsFormerNumbers(t *testing.T) {
 	h := desktest.New(t)
-	id := h.ForceTicket("b", desktest.Ben, desk.ActionImport, desktest.TicketFields(map[string]record.Value{trait.FieldSourceNumber: record.Text("20260401")}))
+	id := h.ForceTicket(
+		"b", desktest.Ben, desk.ActionImport,
+		desktest.TicketFields(map[string]record.Value{trait.FieldSourceNumber: record.Text("20260401")}),
+	)
 	if names := h.SearchDocument(h.States[id]).Names; !slices.Contains(names, "20260401") {
 		t.Errorf("it is known as %v", names)
 	}

@@ -65,7 +65,8 @@ func movedRefusal(site, number string) *record.Reason {
 	if number != "" {
 		reason.Args["number"], as = number, " as "+number
 	}
-	reason.Sentence = "It was moved to " + site + as + " before this change was agreed. What was said in it went along; make the rest of it there if it is still right."
+	reason.Sentence = "It was moved to " + site + as +
+		" before this change was agreed. What was said in it went along; make the rest of it there if it is still right."
 	return reason
 }
 
@@ -102,7 +103,9 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 			return invalidMoveRefusal(), nil
 		case isReassignment(e.Action, m): // see validateReassignment
 		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
-			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
+			return &record.Reason{
+				Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people.",
+			}, nil
 		case !sitemove.IsMoveField(m.Field):
 		case e.Action == ActionImport && created[m.Record]:
 			set[m.Record] += m.Field
@@ -121,7 +124,9 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 }
 
 func invalidMoveRefusal() *record.Reason {
-	return &record.Reason{Code: "not_a_move", Sentence: "A ticket is moved to another site by the step for that alone, not by changing its fields."}
+	return &record.Reason{
+		Code: "not_a_move", Sentence: "A ticket is moved to another site by the step for that alone, not by changing its fields.",
+	}
 }
 
 // validateMove checks the single mutation with which a person moves a ticket to another site.
@@ -131,7 +136,8 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 		return nil, err // the evaluation reports the missing record
 	}
 	site := sitemove.SiteIn(m.Value)
-	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.MovedToValue(site)) ||
+	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo ||
+		!m.Value.Equal(sitemove.MovedToValue(site)) ||
 		!d.desk.IsMovable(state.Kind) {
 		return invalidMoveRefusal(), nil
 	}
@@ -177,7 +183,9 @@ func isArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Autho
 func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
 	for i := range e.Mutations {
 		if m := &e.Mutations[i]; m.Field == sitemove.FieldMovedFrom {
-			from, _ = sitemove.MovedFrom(&record.State{Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}}})
+			from, _ = sitemove.MovedFrom(&record.State{
+				Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}},
+			})
 			return from, m.Record
 		}
 	}

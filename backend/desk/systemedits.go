@@ -13,7 +13,8 @@ import (
 // TransitionTo returns the mutation that moves a record from its current status to another.
 func TransitionTo(state *record.State, to string) record.Mutation {
 	m := record.Mutation{
-		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Shown(trait.FieldStatus).AsText(), Value: record.Text(to),
+		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Shown(trait.FieldStatus).AsText(),
+		Value: record.Text(to),
 	}
 	state.FillSeen(&m)
 	return m

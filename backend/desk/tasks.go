@@ -76,10 +76,15 @@ func (d Checklists) PlannedTasks(actor Actor, of record.ID, c Creation) ([]recor
 	var made []record.Mutation
 	for place, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
-		one := Creation{Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(place))), Site: c.Site, Fields: map[string]record.Value{
-			task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(place + 1)), trait.FieldTitle: record.Text(planned.Title),
-			trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam], task.FieldPhase: record.Text(planned.Part),
-		}}
+		one := Creation{
+			Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(place))), Site: c.Site,
+			Fields: map[string]record.Value{
+				task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(place + 1)),
+				trait.FieldTitle:       record.Text(planned.Title),
+				trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam],
+				task.FieldPhase: record.Text(planned.Part),
+			},
+		}
 		if planned.Compulsory {
 			one.Fields[task.FieldCompulsory] = record.Flag(true)
 		}
@@ -169,11 +174,15 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 	others := slices.DeleteFunc(slices.Clone(all), func(one *record.State) bool { return one.ID == ended.ID })
 	var drafts []record.Draft
 	for _, one := range others {
-		waited := slices.ContainsFunc(one.Fields[task.FieldAfter].Elements, func(e record.Element) bool { return e.Value.AsRef() == ended.ID })
+		waited := slices.ContainsFunc(one.Fields[task.FieldAfter].Elements, func(e record.Element) bool {
+			return e.Value.AsRef() == ended.ID
+		})
 		if !waited || !d.Checklists().IsTaskReady(one, others) {
 			continue
 		}
-		draft := record.Draft{Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)}}
+		draft := record.Draft{
+			Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)},
+		}
 		if d.CheckLocally("desk.openAfter", draft) == nil {
 			drafts = append(drafts, draft)
 		}

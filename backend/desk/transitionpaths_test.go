@@ -52,7 +52,8 @@ func TestAnIncidentIsResolvedInOneStepFromAnywhere(t *testing.T) {
 		}
 		h.Expect(record.Applied, "")
 		state := h.States[id]
-		if got := state.Shown("status").AsText(); got != "resolved" || len(state.Shown("resolved_at")) == 0 || len(state.Shown("hold_reason")) > 0 {
+		if got := state.Shown("status").AsText(); got != "resolved" || len(state.Shown("resolved_at")) == 0 ||
+			len(state.Shown("hold_reason")) > 0 {
 			t.Errorf("from %s: %s, resolved at %v, held for %v", from, got, state.Shown("resolved_at"), state.Shown("hold_reason"))
 		}
 		if phases := phasesOf(state); phases[len(phases)-1] != "resolved" {
@@ -80,7 +81,9 @@ func TestAResolutionSurvivesAConcurrentFirstTransition(t *testing.T) {
 	h.ForceTransition(id, "new", "in_progress")
 	h.Force("a", desktest.Ana, id, "resolved",
 		record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("in_progress")},
-		record.Mutation{Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text("resolved"), With: resolutionFields(service)})
+		record.Mutation{
+			Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text("resolved"), With: resolutionFields(service),
+		})
 	h.Expect(record.Applied, "")
 }
 
@@ -91,8 +94,12 @@ func TestAPathOfSeveralTransitionsIsUndoneAtOnce(t *testing.T) {
 	id := h.NewIncident().ID
 	h.Force("a", desktest.Ana, id, "resolved",
 		record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("in_progress")},
-		record.Mutation{Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text("resolved"), With: resolutionFields(service)})
-	h.Force("a", desktest.Ana, id, "undo", record.Mutation{Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("new")})
+		record.Mutation{
+			Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text("resolved"), With: resolutionFields(service),
+		})
+	h.Force("a", desktest.Ana, id, "undo", record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("new"),
+	})
 	h.Expect(record.Applied, "")
 	if got := h.States[id].Shown("status").AsText(); got != "new" {
 		t.Errorf("the status is %q, want new", got)

@@ -22,7 +22,9 @@ func (d *Desk) UndoIntent(
 	}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
-		return Intent{}, "", fault.New(fault.NewerFormat, "desk.TakingBack", "This record was made by a newer Holdfast. Update this device to change it.")
+		return Intent{}, "", fault.New(
+			fault.NewerFormat, "desk.TakingBack", "This record was made by a newer Holdfast. Update this device to change it.",
+		)
 	}
 	before := map[string]record.Value{}
 	var order []string

@@ -37,9 +37,12 @@ func TestAnUndoneResolutionIsNoReopening(t *testing.T) {
 	id := h.NewIncident().ID
 	h.ForceTransition(id, "new", "in_progress")
 	h.ForceTransition(id, "in_progress", "resolved", record.Pair{Field: "service", Value: record.Ref(desktest.Ben)},
-		record.Pair{Field: "resolution_code", Value: record.Text("solved")}, record.Pair{Field: "resolution_text", Value: record.Text("New cable")})
+		record.Pair{Field: "resolution_code", Value: record.Text("solved")},
+		record.Pair{Field: "resolution_text", Value: record.Text("New cable")})
 	h.Expect(record.Applied, "")
-	h.Force("a", desktest.Ana, id, "undo", record.Mutation{Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("in_progress")})
+	h.Force("a", desktest.Ana, id, "undo", record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("in_progress"),
+	})
 	h.Expect(record.Applied, "")
 	state := h.States[id]
 	if count, resolved := state.Fields["reopen_count"].Sum, state.Shown("resolved_at"); count != 0 || len(resolved) > 0 {
@@ -103,12 +106,15 @@ func TestAnImportedHoldIsRestoredWithoutAReason(t *testing.T) {
 
 func TestAnUndoRequiresNoMoreThanTheRecordHad(t *testing.T) {
 	for _, c := range []struct{ imported, back, want string }{
-		{"new", "new", "new"}, {"assigned", "assigned", "assigned"}, {"resolved", "resolved", "resolved"}, {"new", "resolved", "in_progress"},
+		{"new", "new", "new"}, {"assigned", "assigned", "assigned"}, {"resolved", "resolved", "resolved"},
+		{"new", "resolved", "in_progress"},
 	} {
 		h := desktest.New(t)
 		id := h.ImportTicket(c.imported, h.Clock)
 		h.ForceTransition(id, c.imported, "in_progress")
-		h.Force("a", desktest.Ana, id, "undo", record.Mutation{Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text(c.back)})
+		h.Force("a", desktest.Ana, id, "undo", record.Mutation{
+			Op: record.OpTransition, Field: "status", From: "in_progress", Value: record.Text(c.back),
+		})
 		if got := h.Status(id); got != c.want {
 			t.Errorf("imported as %s and taken back to %s it is %s, want %s", c.imported, c.back, got, c.want)
 		}

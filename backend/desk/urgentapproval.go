@@ -80,7 +80,9 @@ func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *re
 	}
 	machine, _ := d.WorkflowOf(state)
 	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
-	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)}}
+	draft := record.Draft{
+		Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)},
+	}
 	if d.CheckLocally("desk.Vote", draft) != nil {
 		return state, nil // the vote is saved, and somebody else takes the transition
 	}

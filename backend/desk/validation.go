@@ -110,14 +110,17 @@ func notInitialRefusal(machine *workflow.Machine) *record.Reason {
 func (d validator) missingOnCreation(kind *record.Kind, given map[string]record.Value) []string {
 	var needed, missing []string
 	if machine, ok := d.Workflow(kind.Name); ok {
-		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[trait.SubstituteField(field)]) > 0 })
+		needed = machine.Missing("", machine.Initial(), func(field string) bool {
+			return len(given[field]) > 0 || len(given[trait.SubstituteField(field)]) > 0
+		})
 	}
 	asked := map[string]bool{}
 	for _, name := range needed {
 		asked[name] = true
 	}
 	for _, field := range kind.Fields {
-		if asked[field.Name] || field.Required && len(given[field.Name]) == 0 && field.Shown(func(name string) record.Value { return given[name] }) {
+		if asked[field.Name] || field.Required && len(given[field.Name]) == 0 &&
+			field.Shown(func(name string) record.Value { return given[name] }) {
 			missing = append(missing, lower(field.Label))
 		}
 	}

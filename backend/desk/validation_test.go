@@ -16,7 +16,9 @@ import (
 func TestANewTicketNeedsTheConfiguredFields(t *testing.T) {
 	h := desktest.New(t)
 	before := len(h.Outcomes)
-	_, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "incident", Fields: map[string]record.Value{"description": record.Text("No tone on any phone")}})
+	_, err := h.Create(t.Context(), desktest.Admin, desk.Creation{
+		Kind: "incident", Fields: map[string]record.Value{"description": record.Text("No tone on any phone")},
+	})
 	if !fault.Is(err, workflow.FieldMissing) {
 		t.Fatalf("got %v, want %s", err, workflow.FieldMissing)
 	}
@@ -80,7 +82,9 @@ func TestAPriorityWithoutReasonIsRefused(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
 	set := func(more ...record.Mutation) desk.Intent {
-		return desk.Intent{Record: id, Mutations: append(more, record.Mutation{Op: record.OpSet, Field: "priority", Value: record.Text("5")})}
+		return desk.Intent{
+			Record: id, Mutations: append(more, record.Mutation{Op: record.OpSet, Field: "priority", Value: record.Text("5")}),
+		}
 	}
 	for _, more := range [][]record.Mutation{
 		nil,
@@ -91,7 +95,9 @@ func TestAPriorityWithoutReasonIsRefused(t *testing.T) {
 		}
 	}
 	fields := desktest.TicketFields(map[string]record.Value{"priority": record.Text("1"), "status": nil})
-	if _, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "incident", Fields: fields}); !fault.Is(err, desk.ReasonMissing) {
+	if _, err := h.Create(
+		t.Context(), desktest.Admin, desk.Creation{Kind: "incident", Fields: fields},
+	); !fault.Is(err, desk.ReasonMissing) {
 		t.Errorf("a new ticket with a priority of its own: %v, want %s", err, desk.ReasonMissing)
 	}
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "priority", Value: record.Text("5")})
@@ -111,7 +117,9 @@ func TestAPrioritySetTogetherWithImpactIsDerivedAgain(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
 	smuggled := record.Mutation{Op: record.OpSet, Field: "priority", Value: record.Text("5"), Seen: h.States[id].SeenIn("priority")}
-	h.Force("b", desktest.Ben, id, "edit", smuggled, record.Mutation{Op: record.OpSet, Field: "impact", Value: record.Text("1"), Seen: h.States[id].SeenIn("impact")})
+	h.Force("b", desktest.Ben, id, "edit", smuggled, record.Mutation{
+		Op: record.OpSet, Field: "impact", Value: record.Text("1"), Seen: h.States[id].SeenIn("impact"),
+	})
 	h.Expect(record.Applied, "")
 	if got := priorityOf(h, id); got != "1" {
 		t.Errorf("the priority is %q, want that of impact and urgency", got)
@@ -156,11 +164,15 @@ func TestAnOverrideNeedsItsPermissionAndLastsUntilCleared(t *testing.T) {
 		t.Errorf("the priority is %q once the choice is given up, want that of impact and urgency", got)
 	}
 	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: desktest.Ben, Mutations: []record.Mutation{
-		{Op: record.OpAdd, Field: "roles", Value: record.Text("requester")}, {Op: record.OpRemove, Field: "roles", Value: record.Text("technician")},
+		{Op: record.OpAdd, Field: "roles", Value: record.Text("requester")},
+		{Op: record.OpRemove, Field: "roles", Value: record.Text("technician")},
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	h.ForceTicket("b", desktest.Ben, "create", desktest.TicketFields(map[string]record.Value{"priority": record.Text("1"), "priority_reason": record.Text("Mine first")}))
+	h.ForceTicket(
+		"b", desktest.Ben, "create",
+		desktest.TicketFields(map[string]record.Value{"priority": record.Text("1"), "priority_reason": record.Text("Mine first")}),
+	)
 	h.Expect(record.Parked, "forbidden")
 	h.ForceTicket("b", desktest.Ben, "create", desktest.TicketFields(nil))
 	h.Expect(record.Applied, "")
@@ -170,7 +182,8 @@ func TestFieldsSetWithATransitionNeedTheirOwnPermission(t *testing.T) {
 	h := desktest.New(t)
 	id := h.NewIncident().ID
 	along := record.Mutation{
-		Op: record.OpSet, Field: "title", Value: record.Text("x"), With: []record.Pair{{Field: trait.FieldPriorityReason, Value: record.Text("x")}},
+		Op: record.OpSet, Field: "title", Value: record.Text("x"),
+		With: []record.Pair{{Field: trait.FieldPriorityReason, Value: record.Text("x")}},
 	}
 	h.Force("b", desktest.Ben, id, "edit", along)
 	h.Expect(record.Conflict, "")
@@ -192,7 +205,9 @@ func TestAnIncompleteTransitionIsRefusedAtOnce(t *testing.T) {
 	step := func(from, to string, with ...record.Pair) record.Mutation {
 		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(to), With: with}
 	}
-	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("new", "in_progress")}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{
+		Record: id, Mutations: []record.Mutation{step("new", "in_progress")},
+	}); err != nil {
 		t.Fatal(err)
 	}
 	decided := len(h.Outcomes)
@@ -200,13 +215,17 @@ func TestAnIncompleteTransitionIsRefusedAtOnce(t *testing.T) {
 	if !fault.Is(err, workflow.FieldMissing) || !strings.Contains(fault.SentenceOf(err), "resolution") || len(h.Outcomes) != decided {
 		t.Errorf("it says %v, and %d edits were decided", err, len(h.Outcomes)-decided)
 	}
-	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{step("in_progress", "approved")}}); !fault.Is(err, workflow.NotAllowed) ||
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{
+		Record: id, Mutations: []record.Mutation{step("in_progress", "approved")},
+	}); !fault.Is(err, workflow.NotAllowed) ||
 		len(h.Outcomes) != decided {
 		t.Errorf("a step that there is not: %v, and %d edits were decided", err, len(h.Outcomes)-decided)
 	}
 	// What the same edit sets before the transition counts.
 	hold := record.Mutation{Op: record.OpSet, Field: "hold_reason", Value: record.Text("awaiting_caller")}
-	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{hold, step("in_progress", "on_hold")}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{
+		Record: id, Mutations: []record.Mutation{hold, step("in_progress", "on_hold")},
+	}); err != nil {
 		t.Error(err)
 	}
 	h.Expect(record.Applied, "")

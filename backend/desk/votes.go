@@ -67,7 +67,9 @@ func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot
 	var mutations []record.Mutation
 	for _, seat := range seats {
 		vote := approval.Vote{Round: round.ID, Seat: seat, Yes: b.Yes, Reason: strings.TrimSpace(b.Reason), Meeting: b.Meeting}
-		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Encode(), Seen: dependencies})
+		mutations = append(mutations, record.Mutation{
+			Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Encode(), Seen: dependencies,
+		})
 	}
 	for _, element := range state.Fields[trait.FieldDeciders].Elements {
 		if element.Value.AsRef() == actor.Person {
@@ -107,7 +109,9 @@ func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.S
 	machine, _ := d.WorkflowOf(state)
 	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
-		return d.Edit(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
+		return d.Edit(ctx, actor, Intent{
+			Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)},
+		})
 	}
 	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
 	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return isFilled(state, name) }) {
@@ -128,7 +132,9 @@ func (d Approvals) RepresentedApprovers(state *record.State, meeting, person rec
 	if round == nil || round.IsOwnRequest(person) {
 		return nil
 	}
-	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool { return seat == person || !round.HasSeat(seat) })
+	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool {
+		return seat == person || !round.HasSeat(seat)
+	})
 }
 
 // representedInMeeting returns the people whom a person represents in a meeting. Only kinds with ApprovalRules.Represented have any, so
@@ -145,7 +151,8 @@ func (d Approvals) representedInMeeting(r record.Reader, about *record.State, me
 // IsEscalated reports whether the deadline of a record's approval has passed, and a person may decide in place of the approvers.
 func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.Time) bool {
 	round := approval.CurrentRound(state)
-	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.IsOwnRequest(person) || !d.awaitsApproval(state) || d.isOnHold(state) {
+	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.IsOwnRequest(person) || !d.awaitsApproval(state) ||
+		d.isOnHold(state) {
 		return false
 	}
 	machine, _ := d.WorkflowOf(state)
@@ -288,7 +295,8 @@ func (d Approvals) validateVote(r record.Reader, state *record.State, author rec
 	case round.IsOwnRequest(author):
 		return no("Nobody approves or refuses what they asked for themselves.")
 	case !round.HasSeat(vote.Seat),
-		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) && !slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
+		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) &&
+			!slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
 		return no("Others are asked to decide on this.")
 	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
 		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
@@ -312,7 +320,9 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	}
 	vote, round := approval.DecodeVote(e.Mutations[at].Value, e.Author, e.Time), approval.CurrentRound(state)
 	if round == nil || !round.CountsVotesOf(vote.Round) {
-		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew."}, nil
+		return &record.Reason{
+			Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew.",
+		}, nil
 	}
 	if !round.HasSeat(vote.Seat) {
 		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
@@ -327,10 +337,13 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	}
 	given := approval.VotesOn(state)
 	_, notBegun := machine.ApprovalStateBefore(state.Shown(trait.FieldStatus).AsText())
-	if approval.Tally(round, given).Outcome == agrees || notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
+	if approval.Tally(round, given).Outcome == agrees ||
+		notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
 		return nil, nil
 	}
-	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count."}, nil
+	return &record.Reason{
+		Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count.",
+	}, nil
 }
 
 // selfReportRefusal returns the message for an entry in another person's name if the mutation appends to a self-reported list, or "".

@@ -44,7 +44,9 @@ func TestARejectionRequiresAndRecordsAReason(t *testing.T) {
 		t.Error("the clocks do not hear of it")
 	}
 	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", From: "rejected", Value: record.Text("new")})
-	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("awaiting_approval")})
+	h.MustEdit(desktest.Admin, id, record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("awaiting_approval"),
+	})
 	h.ExpectApproval(id, "awaiting_approval", 3) // the old rejection no longer applies
 }
 
@@ -84,7 +86,8 @@ func TestConcurrentVotesAreAllCounted(t *testing.T) {
 	h := desktest.WithApprovers(t, "2")
 	id := h.NewFormRequest()
 	asked := h.States[id]
-	for device, person := range map[string]record.ID{"a": desktest.Ana, "c": desktest.Cleo, "d": desktest.Dora} { // nobody hears of the others
+	// nobody hears of the others
+	for device, person := range map[string]record.ID{"a": desktest.Ana, "c": desktest.Cleo, "d": desktest.Dora} {
 		h.Tentative = map[record.ID]*record.State{id: asked}
 		desktest.Must(t, h.CastVote(device, person, id, true, ""))
 		h.Expect(record.Applied, "")
@@ -99,7 +102,9 @@ func TestConcurrentVotesAreAllCounted(t *testing.T) {
 func TestADeputyDecidesInSomebodysPlace(t *testing.T) {
 	h := desktest.WithApprovers(t, approval.All)
 	id := h.NewFormRequest()
-	h.MustEdit(desktest.Admin, desktest.Cleo, record.Mutation{Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(desktest.Ana)})
+	h.MustEdit(desktest.Admin, desktest.Cleo, record.Mutation{
+		Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(desktest.Ana),
+	})
 	desktest.Must(t, h.CastVote("a", desktest.Ana, id, true, ""))
 	desktest.Must(t, h.CastVote("d", desktest.Dora, id, true, ""))
 	defer h.SwitchDevice("a")()
@@ -123,7 +128,9 @@ func TestATransitionCountsAsAVoteIfOneVoteDecides(t *testing.T) {
 	id = h.NewFormRequest()
 	h.Force("a", desktest.Ana, id, "edit", desktest.ApproveMutation())
 	h.Expect(record.Parked, string(desk.ApprovalOpen))
-	if err := h.Approvals().CheckApproval(h.States[id], desktest.Ana, []record.Mutation{desktest.ApproveMutation()}, h.Clock); fault.CodeOf(err) != desk.ApprovalOpen {
+	if err := h.Approvals().CheckApproval(
+		h.States[id], desktest.Ana, []record.Mutation{desktest.ApproveMutation()}, h.Clock,
+	); fault.CodeOf(err) != desk.ApprovalOpen {
 		t.Errorf("Ana hears of it later only: %v", err)
 	}
 	steps, err := h.Transitions().OfferedTransitionsAt(h.States[id], "status", desktest.Ana, h.Clock)
@@ -158,7 +165,9 @@ func TestARejectionThatSyncsLastCountsByItsOwnTime(t *testing.T) {
 	for _, first := range []bool{true, false} {
 		h := desktest.WithApprovers(t, approval.All)
 		id := h.NewFormRequest()
-		h.MustEdit(desktest.Admin, desktest.Cleo, record.Mutation{Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(desktest.Ana)})
+		h.MustEdit(desktest.Admin, desktest.Cleo, record.Mutation{
+			Op: record.OpSet, Field: identity.FieldDeputy, Value: record.Ref(desktest.Ana),
+		})
 		asked, then := h.States[id], h.Clock
 		desktest.Must(t, h.CastVote("a", desktest.Ana, id, true, ""))
 		desktest.Must(t, h.CastVote("d", desktest.Dora, id, true, ""))

@@ -10,8 +10,10 @@ import (
 
 // asciiReplacements are what programs write for characters that a code page lacks, other than by dropping accents.
 var asciiReplacements = map[rune]string{
-	'ł': "l", 'Ł': "L", 'ø': "o", 'Ø': "O", 'đ': "d", 'Đ': "D", 'ð': "d", 'þ': "th", 'ı': "i", 'æ': "ae", 'Æ': "AE", 'œ': "oe", 'Œ': "OE", 'ß': "ss",
-	'‘': "'", '’': "'", '‚': "'", '“': `"`, '”': `"`, '„': `"`, '«': `"`, '»': `"`, '‐': "-", '‑': "-", '–': "-", '—': "-", '…': "...", '\u00a0': " ", '\u202f': " ",
+	'ł': "l", 'Ł': "L", 'ø': "o", 'Ø': "O", 'đ': "d", 'Đ': "D", 'ð': "d", 'þ': "th", 'ı': "i", 'æ': "ae", 'Æ': "AE", 'œ': "oe", 'Œ': "OE",
+	'ß': "ss",
+	'‘': "'", '’': "'", '‚': "'", '“': `"`, '”': `"`, '„': `"`, '«': `"`, '»': `"`, '‐': "-", '‑': "-", '–': "-", '—': "-", '…': "...",
+	'\u00a0': " ", '\u202f': " ",
 }
 
 // stripAccent returns a character without its accents, or its ASCII replacement.

@@ -19,7 +19,9 @@ type Difference struct {
 const differencesMax = 500
 
 func (i *Item) addDifference(field string, existing, imported record.Value, kept bool) {
-	i.Differences = append(i.Differences, Difference{Record: i.Record, Kind: i.Kind, Title: i.Title, Field: field, Here: existing, There: imported, Kept: kept})
+	i.Differences = append(i.Differences, Difference{
+		Record: i.Record, Kind: i.Kind, Title: i.Title, Field: field, Here: existing, There: imported, Kept: kept,
+	})
 }
 
 // keepLocalValue reports in the item that a locally edited field is not overwritten with the file's value.

@@ -53,7 +53,8 @@ var nameFields = map[string][]string{
 func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 	d := &Directory{
 		each:         func(yield func(*record.State) error) error { return from.EachView(ctx, yield) },
-		indexedKinds: map[string]bool{}, byName: map[nameKey][]DirectoryEntry{}, byUnaccentedName: map[string][]DirectoryEntry{}, lastNumbers: map[numberSeries]int64{},
+		indexedKinds: map[string]bool{}, byName: map[nameKey][]DirectoryEntry{}, byUnaccentedName: map[string][]DirectoryEntry{},
+		lastNumbers: map[numberSeries]int64{},
 	}
 	d.archived = &Directory{byName: map[nameKey][]DirectoryEntry{}, byUnaccentedName: map[string][]DirectoryEntry{}}
 	err := d.each(func(state *record.State) error {

@@ -104,7 +104,10 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 			return err
 		}
 		if err := out.Encode(newExportLine(state)); err != nil {
-			return fault.Wrap(err, fault.DiskFull, "exchange.Write", "The export could not be written. Check that there is room where it goes, and try again.")
+			return fault.Wrap(
+				err, fault.DiskFull, "exchange.Write",
+				"The export could not be written. Check that there is room where it goes, and try again.",
+			)
 		}
 	}
 	return nil
@@ -124,7 +127,8 @@ const timeLayout = "2006-01-02T15:04:05.000Z07:00"
 func newExportLine(state *record.State) exportLine {
 	l := exportLine{
 		Format: lineFormat, Kind: state.Kind, ID: state.ID, Space: state.Space, Archived: state.Archived, Created: originOf(state.Created),
-		Values: []valueLine{}, Members: map[string][]any{}, Items: map[string][]itemLine{}, Sums: map[string]int64{}, Others: map[string][]conflictLine{},
+		Values: []valueLine{}, Members: map[string][]any{}, Items: map[string][]itemLine{}, Sums: map[string]int64{},
+		Others: map[string][]conflictLine{},
 	}
 	names := make([]string, 0, len(state.Fields))
 	for name := range state.Fields {

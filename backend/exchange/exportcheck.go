@@ -22,5 +22,8 @@ func RequireExport(from io.ReadSeeker) error {
 			return err
 		}
 	}
-	return invalidFileError("This file is JSON, but no export of Holdfast. Have the other program save its list as CSV or XLSX, and import that.", scanner.Err())
+	return invalidFileError(
+		"This file is JSON, but no export of Holdfast. Have the other program save its list as CSV or XLSX, and import that.",
+		scanner.Err(),
+	)
 }

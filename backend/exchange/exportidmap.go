@@ -55,7 +55,9 @@ func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, read *ex
 	item.Record, item.Space, item.Title, item.IsNew = equivalent.ID, here.Space, equivalent.Title, false
 	for _, m := range mutations {
 		if fillsUnsetField(here, &m) {
-			item.Mutations = append(item.Mutations, record.Mutation{Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: l.idMap.translateValue(m.Value)})
+			item.Mutations = append(item.Mutations, record.Mutation{
+				Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: l.idMap.translateValue(m.Value),
+			})
 		}
 	}
 	if len(item.Mutations) == 0 {
@@ -67,7 +69,8 @@ func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, read *ex
 // fillsUnsetField reports whether a mutation sets a field that the record never had. The active flag is excluded, because a person
 // without it counts as active.
 func fillsUnsetField(here *record.State, m *record.Mutation) bool {
-	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 && m.Field != identity.FieldActive
+	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 &&
+		m.Field != identity.FieldActive
 }
 
 func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {

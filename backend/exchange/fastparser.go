@@ -265,7 +265,8 @@ func (p *fastParser) parseDigits() string {
 	digits := string(p.rest[:n])
 	p.rest = p.rest[n:]
 	number, err := strconv.ParseInt(digits, 10, 64)
-	if err != nil || strconv.FormatInt(number, 10) != digits || len(p.rest) > 0 && (p.rest[0] == '.' || p.rest[0] == 'e' || p.rest[0] == 'E') {
+	if err != nil || strconv.FormatInt(number, 10) != digits ||
+		len(p.rest) > 0 && (p.rest[0] == '.' || p.rest[0] == 'e' || p.rest[0] == 'E') {
 		p.failed = true
 	}
 	return digits

@@ -35,9 +35,12 @@ func TestFastParserAcceptsExportedLines(t *testing.T) {
 func FuzzPlainLine(f *testing.F) {
 	f.Add([]byte(exampleLine))
 	for _, change := range [][2]string{
-		{`"format"`, `"Format"`}, {`"kind"`, `"format"`}, {`true`, `1.5`}, {`-12`, `-0`}, {`-12`, `012`}, {`-12`, `1e3`}, {`-12`, `99999999999999999999`}, {`null`, `nul`}, {`null`, `[1]`},
-		{`"tags"`, `"notes"`}, {`"members"`, `"unknown"`}, {`"members"`, `"items"`}, {`\n`, "\n"}, {`\n`, `\x`}, {`\n`, "\xff"}, {`Zürich`, `\ud800`}, {`035c4ea0-`, `035c4ea0`}, {`"archived": false}`, `"archived": null}`},
-		{`false}`, `false} {}`}, {`false}`, `false`}, {`"by"`, `"By"`}, {`"licence"`, `{"a":{"a":{"a":{"a":{"a":{"a":1}}}}}}`}, {`"tags": ["licence", "audit"]`, `"a": null`}, {`"licence", "audit"`, `"licence",`},
+		{`"format"`, `"Format"`}, {`"kind"`, `"format"`}, {`true`, `1.5`}, {`-12`, `-0`}, {`-12`, `012`}, {`-12`, `1e3`},
+		{`-12`, `99999999999999999999`}, {`null`, `nul`}, {`null`, `[1]`},
+		{`"tags"`, `"notes"`}, {`"members"`, `"unknown"`}, {`"members"`, `"items"`}, {`\n`, "\n"}, {`\n`, `\x`}, {`\n`, "\xff"},
+		{`Zürich`, `\ud800`}, {`035c4ea0-`, `035c4ea0`}, {`"archived": false}`, `"archived": null}`},
+		{`false}`, `false} {}`}, {`false}`, `false`}, {`"by"`, `"By"`}, {`"licence"`, `{"a":{"a":{"a":{"a":{"a":{"a":1}}}}}}`},
+		{`"tags": ["licence", "audit"]`, `"a": null`}, {`"licence", "audit"`, `"licence",`},
 	} {
 		f.Add([]byte(strings.Replace(exampleLine, change[0], change[1], 1)))
 	}

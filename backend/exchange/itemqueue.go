@@ -50,10 +50,14 @@ func (n *itemQueue) ensureRecordWithKey(kind, personKey, name, address string, l
 		{Op: record.OpSet, Record: id, Field: identity.FieldTitle, Value: record.Text(name)},
 	}}
 	if kind == identity.Person || kind == identity.Team {
-		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(n.space.Site())})
+		item.Mutations = append(item.Mutations, record.Mutation{
+			Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(n.space.Site()),
+		})
 	}
 	if address != "" {
-		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldEmail, Value: record.Text(address)})
+		item.Mutations = append(item.Mutations, record.Mutation{
+			Op: record.OpSet, Record: id, Field: identity.FieldEmail, Value: record.Text(address),
+		})
 	}
 	if existing != nil {
 		item.Skip, item.IsNew = "The "+kind+" is here already.", false

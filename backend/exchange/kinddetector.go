@@ -88,7 +88,8 @@ func (t kindDetector) kindByColumn(rows []tabular.Row) string {
 		}
 		named := t.kindByLabel(rows[0].Cells[i])
 		kind, known := t.kinds.Kind(named)
-		if known && t.allColumnsFit(kind) && !slices.ContainsFunc(rows, func(row tabular.Row) bool { return t.kindByLabel(row.Cells[i]) != named }) {
+		if known && t.allColumnsFit(kind) &&
+			!slices.ContainsFunc(rows, func(row tabular.Row) bool { return t.kindByLabel(row.Cells[i]) != named }) {
 			return named
 		}
 	}
@@ -131,7 +132,8 @@ func (t kindDetector) allColumnsFit(kind *record.Kind) bool {
 func isFieldOf(kind *record.Kind, heading string) bool {
 	plain := vocabulary.Normalise(heading)
 	return slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
-		return plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label) || plain == vocabulary.Normalise(vocabulary.GermanField(field.Name))
+		return plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label) ||
+			plain == vocabulary.Normalise(vocabulary.GermanField(field.Name))
 	})
 }
 

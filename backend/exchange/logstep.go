@@ -158,7 +158,8 @@ func (b *incidentBuilder) fieldValue(field config.MappedField, cell string, line
 // addSourceFacts stores what the source system reported about the incident as a whole, for later comparison.
 func (b *incidentBuilder) addSourceFacts(row *logRow) {
 	named := map[string]record.Value{
-		"system": record.Text("servicenow-log"), "number": record.Text(row.cells[b.log.mapping.Number]), "steps": record.Integer(int64(row.count)),
+		"system": record.Text("servicenow-log"), "number": record.Text(row.cells[b.log.mapping.Number]),
+		"steps": record.Integer(int64(row.count)),
 	}
 	for _, column := range b.log.mapping.Facts {
 		if cell := row.cells[column]; cell != "" {
@@ -166,7 +167,9 @@ func (b *incidentBuilder) addSourceFacts(row *logRow) {
 		}
 	}
 	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(named), On: stamp(row.at)})
-	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSourceNumber, Value: record.Text(row.cells[b.log.mapping.Number]), On: stamp(row.at)})
+	b.add(record.Mutation{
+		Op: record.OpSet, Field: trait.FieldSourceNumber, Value: record.Text(row.cells[b.log.mapping.Number]), On: stamp(row.at),
+	})
 }
 
 // parseFact converts a cell to an integer, an RFC 3339 time or a flag where possible, and otherwise to text.

@@ -81,11 +81,15 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 	full := t.people.complete(ref)
 	var updates []record.Mutation
 	if full.address != "" && known.Address == "" && len(t.people.addresses[normaliseName(ref.name)]) < 2 {
-		updates = append(updates, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(full.address)})
+		updates = append(updates, record.Mutation{
+			Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(full.address),
+		})
 	}
 	isLogin := known.Login != "" && normaliseName(known.Title) == normaliseName(known.Login)
 	if isLogin && strings.Contains(full.name, " ") {
-		updates = append(updates, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(full.name)})
+		updates = append(updates, record.Mutation{
+			Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(full.name),
+		})
 	}
 	if len(updates) == 0 || t.completed[known.ID] {
 		return nil
@@ -95,14 +99,19 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 	if err != nil || existing == nil || existing.Kind != identity.Person {
 		return err
 	}
-	updates = slices.DeleteFunc(updates, func(m record.Mutation) bool { return m.Field != identity.FieldTitle && !fillsUnsetField(existing, &m) })
+	updates = slices.DeleteFunc(updates, func(m record.Mutation) bool {
+		return m.Field != identity.FieldTitle && !fillsUnsetField(existing, &m)
+	})
 	for i := range updates {
 		updates[i].Seen = existing.SeenIn(updates[i].Field)
 	}
 	if len(updates) > 0 {
 		t.queue = append(
 			t.queue,
-			Item{Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Referenced: true, Mutations: updates},
+			Item{
+				Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Referenced: true,
+				Mutations: updates,
+			},
 		)
 	}
 	return nil
@@ -148,8 +157,9 @@ type peopleIndex struct {
 }
 
 func newPeopleIndex() peopleIndex {
-	return peopleIndex{addresses: map[string][]string{}, names: map[string]string{}, spellings: map[string]string{}, accounts: map[string]string{},
-		logins: map[personRef]string{}}
+	return peopleIndex{addresses: map[string][]string{}, names: map[string]string{}, spellings: map[string]string{},
+		accounts: map[string]string{},
+		logins:   map[personRef]string{}}
 }
 
 func (a *peopleIndex) add(who personRef) {

@@ -119,7 +119,8 @@ const matchesMax = 200
 // NewSummary returns an empty summary.
 func NewSummary() Summary {
 	return Summary{
-		Create: map[string]int{}, Reasons: map[string]int{}, MissingFields: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{},
+		Create: map[string]int{}, Reasons: map[string]int{}, MissingFields: map[string]int{}, Kept: map[string]int{},
+		LeftOut:   map[string]map[string]int{},
 		NewTitles: map[record.ID]string{},
 	}
 }

@@ -122,7 +122,9 @@ func startOfDay(at time.Time) time.Time {
 // matches anything.
 func shareWord(a, b string) bool {
 	words := strings.Fields(vocabulary.Normalise(a))
-	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(b)), func(word string) bool { return slices.Contains(words, word) })
+	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(b)), func(word string) bool {
+		return slices.Contains(words, word)
+	})
 }
 
 // findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
@@ -196,7 +198,8 @@ func (t recordMatcher) isDistinctPerson(cells []string) bool {
 	own := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		cell := t.cellOf(cells, field)
-		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] || len(t.options.Directory.Match(identity.Person, cell)) > 0 {
+		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] ||
+			len(t.options.Directory.Match(identity.Person, cell)) > 0 {
 			return false
 		}
 		own = own || cell != ""
@@ -212,7 +215,9 @@ func (t recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, colu
 	}
 	if t.kind.Name == identity.Person {
 		name, column := t.explicitTitle(cells), t.headingOf(identity.FieldTitle)
-		return t.options.Directory.Person(givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin)), column, name
+		return t.options.Directory.Person(
+			givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin),
+		), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
 		if cell := t.cellOf(cells, fields[i]); cell != "" {

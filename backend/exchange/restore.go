@@ -12,7 +12,8 @@ func parseTime(text string) (time.Time, error) { return time.Parse(timeLayout, t
 
 // opForRule is the operation that sets a single-valued field, by merge rule.
 var opForRule = map[record.Rule]record.Op{
-	record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText, record.RuleState: record.OpTransition,
+	record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText,
+	record.RuleState: record.OpTransition,
 }
 
 // mutations returns the mutations that recreate the record, each with its original author and time. The number is assigned anew; an

@@ -91,7 +91,9 @@ func requiredColumns(mapping *config.Mapping) []string {
 // canonicalHeadings returns the headings in the mapping's spelling: "Incident State" becomes incident_state.
 func canonicalHeadings(mapping *config.Mapping, headings []string) []string {
 	known := map[string]string{}
-	for _, column := range slices.Concat(requiredColumns(mapping), []string{mapping.OpenedAt, mapping.OpenedBy}, mapping.Title, mapping.Facts) {
+	for _, column := range slices.Concat(
+		requiredColumns(mapping), []string{mapping.OpenedAt, mapping.OpenedBy}, mapping.Title, mapping.Facts,
+	) {
 		known[vocabulary.Normalise(column)] = column
 	}
 	named := slices.Clone(headings)

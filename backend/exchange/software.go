@@ -51,7 +51,10 @@ func (s *softwareSource) Next() (Item, error) {
 	item.Skip = ""
 	item.Mutations = append(item.Mutations, changes[:first]...)
 	for part := range slices.Chunk(changes[first:], programsPerEdit) {
-		s.rest = append(s.rest, Item{Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Referenced: true, Continuation: true})
+		s.rest = append(s.rest, Item{
+			Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Referenced: true,
+			Continuation: true,
+		})
 	}
 	return item, nil
 }
@@ -96,7 +99,9 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 			if existing != nil {
 				item.addDifference(asset.FieldSoftware, nil, record.Text(program), false)
 			}
-			changes = append(changes, record.Mutation{Op: record.OpAdd, Record: item.Record, Field: asset.FieldSoftware, Value: record.Text(program)})
+			changes = append(changes, record.Mutation{
+				Op: record.OpAdd, Record: item.Record, Field: asset.FieldSoftware, Value: record.Text(program),
+			})
 		}
 	}
 	return changes, nil

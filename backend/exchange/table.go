@@ -192,7 +192,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(t.Headings)
 	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
 	if !t.canIdentifyRecords() {
-		return invalidFileError(fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil)
+		return invalidFileError(
+			fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil,
+		)
 	}
 	return nil
 }
@@ -315,7 +317,9 @@ func (t *Table) queueRow(row tabular.Row) error {
 		item.describeUpdates(t.kind, existing)
 	}
 	if item.IsNew && implied {
-		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: item.Record, Field: t.kind.Title, Value: record.Text(title)})
+		item.Mutations = append(item.Mutations, record.Mutation{
+			Op: record.OpSet, Record: item.Record, Field: t.kind.Title, Value: record.Text(title),
+		})
 	}
 	if item.IsNew {
 		t.noteLeftOut(&item, row.Cells)

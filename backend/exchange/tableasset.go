@@ -19,7 +19,8 @@ import (
 func identifyingFields(kind *record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, field := range kind.Fields {
-		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.IsTicket(kind.Name) && !strings.HasPrefix(field.Name, record.CustomFieldPrefix) {
+		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.IsTicket(kind.Name) &&
+			!strings.HasPrefix(field.Name, record.CustomFieldPrefix) {
 			fields = append(fields, field)
 		}
 	}
@@ -86,14 +87,19 @@ func (t recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 		}
 		if id != (record.ID{}) {
 			existing, err = t.views.View(id)
-			if err == nil && existing != nil && t.hasOtherIdentifier(existing, row.Cells) && normaliseName(existing.Shown(t.kind.Title).AsText()) != normaliseName(t.cellOf(row.Cells, t.kind.Title)) {
+			if err == nil && existing != nil && t.hasOtherIdentifier(existing, row.Cells) &&
+				normaliseName(existing.Shown(t.kind.Title).AsText()) != normaliseName(t.cellOf(row.Cells, t.kind.Title)) {
 				return nil, fmt.Sprintf("The column %s says %q, which is that of %s here. Correct the line, or that record.",
 					t.headingOf(field.Name), value, existing.Shown(t.kind.Title).AsText()), nil
 			}
 			return existing, "", err
 		}
-		if line := t.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 && t.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
-			return nil, fmt.Sprintf("The column %s says %q, as line %d does. Only one can have it: correct one of the two.", t.headingOf(field.Name), value, line), nil
+		if line := t.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
+			t.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
+			return nil, fmt.Sprintf(
+				"The column %s says %q, as line %d does. Only one can have it: correct one of the two.", t.headingOf(field.Name), value,
+				line,
+			), nil
 		}
 	}
 	return t.findByName(row)
@@ -164,7 +170,9 @@ func (t *Table) combinePersonColumns(cells []string, target, cell string) string
 func (t nameResolver) setLogin(id record.ID, login string) {
 	for i := range t.queue {
 		if item := &t.queue[i]; item.Record == id && item.IsNew && login != "" {
-			item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login)})
+			item.Mutations = append(item.Mutations, record.Mutation{
+				Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login),
+			})
 		}
 	}
 }

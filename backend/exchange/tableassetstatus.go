@@ -36,7 +36,8 @@ func (b *rowBuilder) alignStatusAndUser() {
 	case step >= 0:
 		emptied := asset.FieldsToClear(from, item.Mutations[step].Value.AsText())
 		if len(emptied) > 0 && len(r.existing.Shown(asset.FieldUser)) > 0 && !r.mayReplace(asset.FieldUser) {
-			r.keepLocalValue(item, asset.FieldStatus, item.Mutations[step].Value) // the user was entered manually and stays, so the status does too
+			// the user was entered manually and stays, so the status does too
+			r.keepLocalValue(item, asset.FieldStatus, item.Mutations[step].Value)
 			item.Mutations = slices.Delete(item.Mutations, step, step+1)
 			return
 		}

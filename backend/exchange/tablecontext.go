@@ -28,7 +28,9 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 		}
 	}
 	if canImportField(kind, trait.FieldDescription) && !slices.Contains(slices.Collect(maps.Values(fields)), trait.FieldDescription) {
-		if at := slices.IndexFunc(header, func(heading string) bool { return fields[heading] == "" && vocabulary.IsBody(heading) }); at >= 0 {
+		if at := slices.IndexFunc(header, func(heading string) bool {
+			return fields[heading] == "" && vocabulary.IsBody(heading)
+		}); at >= 0 {
 			found[header[at]] = trait.FieldDescription
 		}
 	}
@@ -39,7 +41,9 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 func personNameFields(header []string, fields map[string]string) map[string]string {
 	found := map[string]string{}
 	isTitle := func(heading string) bool { return vocabulary.Normalise(heading) == "title" }
-	hasWhole := slices.ContainsFunc(header, func(heading string) bool { return fields[heading] == identity.FieldTitle && !isTitle(heading) })
+	hasWhole := slices.ContainsFunc(header, func(heading string) bool {
+		return fields[heading] == identity.FieldTitle && !isTitle(heading)
+	})
 	hasParts := slices.ContainsFunc(header, vocabulary.IsNamePart)
 	for _, heading := range header {
 		switch {

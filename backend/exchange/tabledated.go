@@ -105,7 +105,9 @@ func (t recordMatcher) contradicts(cells []string, existing *record.State) bool 
 		}
 		switch field.Type {
 		case record.TypeRef:
-			return !slices.ContainsFunc(t.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool { return entry.ID == stored.AsRef() })
+			return !slices.ContainsFunc(t.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool {
+				return entry.ID == stored.AsRef()
+			})
 		case record.TypeMoney:
 			amount, _, _ := t.parseScalar(field, slices.Index(t.targets, field.Name), cell) // an unreadable amount is nil, and so differs
 			return t.kind.Name == finance.KindExpense && !amount.Equal(stored)

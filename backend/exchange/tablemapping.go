@@ -43,8 +43,9 @@ type Answers struct {
 // SetAnswer stores the answer to the named question, and reports whether there is such a question.
 func (a *Answers) SetAnswer(about, answer string) bool {
 	places := map[string]*string{
-		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas, "inactive": &a.Inactive,
-		"edited": &a.Edited,
+		"encoding": &a.Encoding, "separator": &a.Separator, "sheet": &a.Sheet, "dates": &a.Dates, "zone": &a.Zone, "commas": &a.Commas,
+		"inactive": &a.Inactive,
+		"edited":   &a.Edited,
 	}
 	place, known := places[about]
 	if known {
@@ -129,7 +130,8 @@ func fieldByNameOrLabel(kind *record.Kind, column string) string {
 	plain := vocabulary.Normalise(column)
 	for _, field := range kind.Fields {
 		key := strings.TrimPrefix(field.Name, record.CustomFieldPrefix)
-		if plain != "" && (plain == vocabulary.Normalise(key) || plain == vocabulary.Normalise(field.Name) || plain == vocabulary.Normalise(field.Label)) &&
+		if plain != "" && (plain == vocabulary.Normalise(key) || plain == vocabulary.Normalise(field.Name) ||
+			plain == vocabulary.Normalise(field.Label)) &&
 			canImportField(kind, field.Name) {
 			return field.Name
 		}

@@ -50,7 +50,8 @@ func (t *Table) dropSharedTag(cells []string) error {
 		return err
 	}
 	owner, err := t.views.View(id)
-	if err == nil && owner != nil && t.recordMatcher().hasOtherIdentifier(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
+	if err == nil && owner != nil && t.recordMatcher().hasOtherIdentifier(owner, cells) &&
+		!IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
 		t.warn(WarnSharedTag, column, cells[column])
 		cells[column] = ""
 	}

@@ -70,7 +70,9 @@ func (b *rowBuilder) addFields() (problem string, err error) {
 		}
 		b.filled[target] = field.Rule != record.RuleSet
 	}
-	if _, below, is := strings.Cut(b.table.cellOf(b.cells, ticket.FieldCategory), categorySeparator); is && !b.filled[ticket.FieldSubcategory] &&
+	if _, below, is := strings.Cut(
+		b.table.cellOf(b.cells, ticket.FieldCategory), categorySeparator,
+	); is && !b.filled[ticket.FieldSubcategory] &&
 		b.table.hasField(ticket.FieldSubcategory) {
 		b.add(record.Mutation{Op: record.OpSet, Field: ticket.FieldSubcategory, Value: record.Text(below)})
 	}
@@ -275,7 +277,9 @@ func (b *rowBuilder) addTransition(name, key, phase string) {
 		}
 	}
 	resolved, closed := b.completionTimes(phase)
-	b.add(record.Mutation{Op: record.OpTransition, Field: name, Value: record.Text(key), On: stampOrZero(firstNonZeroTime(closed, resolved, b.created))})
+	b.add(record.Mutation{
+		Op: record.OpTransition, Field: name, Value: record.Text(key), On: stampOrZero(firstNonZeroTime(closed, resolved, b.created)),
+	})
 	switch {
 	case phase == before:
 	case phase == "paused", phase == "open" && before != "":
@@ -363,7 +367,8 @@ func (b *rowBuilder) addSource() {
 	case !t.kind.Has(trait.Imported):
 		b.item.Number = number
 		return
-	case b.update != nil && (number == "" || b.update.existing.Shown(record.FieldNumber).AsText() == number), number == "" && b.changed.IsZero():
+	case b.update != nil && (number == "" || b.update.existing.Shown(record.FieldNumber).AsText() == number),
+		number == "" && b.changed.IsZero():
 		return
 	}
 	facts := map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}

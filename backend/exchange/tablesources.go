@@ -97,5 +97,7 @@ func (r *recordUpdate) markReportedAfterRetirement() []record.Mutation {
 		return nil
 	}
 	at := record.Instant(max(r.on, status[0].When()+1))
-	return []record.Mutation{{Op: record.OpSet, Record: r.existing.ID, Field: asset.FieldReportedAt, Value: at, Seen: r.existing.SeenIn(asset.FieldReportedAt)}}
+	return []record.Mutation{{
+		Op: record.OpSet, Record: r.existing.ID, Field: asset.FieldReportedAt, Value: at, Seen: r.existing.SeenIn(asset.FieldReportedAt),
+	}}
 }

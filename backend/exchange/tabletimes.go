@@ -31,7 +31,8 @@ func (t *Table) parseAnyDate(cell string) (time.Time, bool) {
 // parseRowTimes parses the times of a row, each in the date order of its column.
 func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem string) {
 	places := map[string]*time.Time{
-		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved, trait.FieldClosedAt: &m.closed,
+		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved,
+		trait.FieldClosedAt: &m.closed,
 	}
 	for i, target := range t.targets {
 		place := places[target]

@@ -142,9 +142,11 @@ func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) 
 		return len(field.Replaced) == 0, len(field.Replaced) > 0 // someone removed members
 	case record.OpAppend:
 		isSameItem := func(i record.Item) bool {
-			return i.ID == m.Item || m.Field != trait.FieldPhases && sameComment(i.Value.AsNamed()[trait.ItemText], m.Value.AsNamed()[trait.ItemText])
+			return i.ID == m.Item || m.Field != trait.FieldPhases &&
+				sameComment(i.Value.AsNamed()[trait.ItemText], m.Value.AsNamed()[trait.ItemText])
 		}
-		if m.Field != trait.FieldPhases && (m.On == r.existing.Created.When() || r.hasSeveralSources() && m.On < r.existing.Created.When()) {
+		if m.Field != trait.FieldPhases &&
+			(m.On == r.existing.Created.When() || r.hasSeveralSources() && m.On < r.existing.Created.When()) {
 			m.On = r.on // the source does not date the comment
 		}
 		return !slices.ContainsFunc(field.Items, isSameItem), false
@@ -159,7 +161,8 @@ func (r *recordUpdate) isSameMinute(m *record.Mutation, shown record.Value) bool
 	if field.Day { // the same date may have been written in another zone
 		here, there = sla.DateFromStored(here, time.UTC).Midnight(time.UTC), sla.DateFromStored(there, time.UTC).Midnight(time.UTC)
 	}
-	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 && here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
+	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 &&
+		here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
 }
 
 // sameText reports whether two values differ at most in line endings and surrounding white space, which table cells do not keep.
@@ -216,7 +219,8 @@ func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
 	}
 	for _, name := range r.targets {
 		field, ok := r.kind.Field(name)
-		if !ok || field.Rule != record.RuleRegister || field.Required || isLifecycleTime(name) || name == trait.FieldPriority || len(r.existing.Shown(name)) == 0 {
+		if !ok || field.Rule != record.RuleRegister || field.Required || isLifecycleTime(name) || name == trait.FieldPriority ||
+			len(r.existing.Shown(name)) == 0 {
 			continue
 		}
 		cell := r.cellOf(cells, name)

@@ -81,5 +81,7 @@ func (t *Table) parseScalar(field record.Definition, column int, word string) (v
 			return record.Flag(yes), "", nil
 		}
 	}
-	return nil, fmt.Sprintf("The column %s says %q, which cannot be %s.", t.Headings[column], truncateSample(word), strings.ToLower(field.Label)), nil
+	return nil, fmt.Sprintf(
+		"The column %s says %q, which cannot be %s.", t.Headings[column], truncateSample(word), strings.ToLower(field.Label),
+	), nil
 }

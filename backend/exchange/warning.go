@@ -72,7 +72,9 @@ func (t *Table) isUnreadable(field string) bool {
 // countWarnings adds up the warnings of an item by cause and column.
 func (s *Summary) countWarnings(item *Item) {
 	for _, warning := range item.Warnings {
-		if at := slices.IndexFunc(s.Warnings, func(w Warning) bool { return w.Cause == warning.Cause && w.Column == warning.Column }); at >= 0 {
+		if at := slices.IndexFunc(s.Warnings, func(w Warning) bool {
+			return w.Cause == warning.Cause && w.Column == warning.Column
+		}); at >= 0 {
 			s.Warnings[at].Count += warning.Count
 			continue
 		}

@@ -77,10 +77,14 @@ type Result struct {
 func Create(ctx context.Context, m Request) (Result, error) {
 	const op = "backup.Make"
 	if info, err := os.Stat(m.File); err == nil && info.IsDir() {
-		return Result{}, fault.New(fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".")
+		return Result{}, fault.New(
+			fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".",
+		)
 	}
 	if _, err := os.Stat(filepath.Dir(m.File)); errors.Is(err, fs.ErrNotExist) {
-		return Result{}, fault.New(fault.NotFound, op, "There is no folder "+filepath.Dir(m.File)+". Is its disk there? Nothing was written.")
+		return Result{}, fault.New(
+			fault.NotFound, op, "There is no folder "+filepath.Dir(m.File)+". Is its disk there? Nothing was written.",
+		)
 	}
 	if _, err := os.Stat(m.File); !errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(fault.Conflict, op, "The file "+m.File+" exists already. Name a new one; backups are never overwritten.")

@@ -124,7 +124,9 @@ func TestIncompleteBackupIsRefused(t *testing.T) {
 	public, identity := keyAndIdentity(t)
 	folder := t.TempDir()
 	file := filepath.Join(folder, "one.age")
-	if _, err := backup.Create(t.Context(), backup.Request{Store: from, Recipient: public, File: file, Scratch: filepath.Join(folder, "trial"), Head: backup.Header{Cluster: "acme"}}); err != nil {
+	if _, err := backup.Create(t.Context(), backup.Request{
+		Store: from, Recipient: public, File: file, Scratch: filepath.Join(folder, "trial"), Head: backup.Header{Cluster: "acme"},
+	}); err != nil {
 		t.Fatal(err)
 	}
 	raw, err := os.ReadFile(file)
@@ -136,7 +138,8 @@ func TestIncompleteBackupIsRefused(t *testing.T) {
 		t.Errorf("another key: %v", err)
 	}
 	for name, bent := range map[string][]byte{
-		"cut short": raw[:len(raw)-100], "a bit turned": corrupted(raw), "half": raw[:len(raw)/2], "empty": nil, "something else": []byte("a letter to a friend"),
+		"cut short": raw[:len(raw)-100], "a bit turned": corrupted(raw), "half": raw[:len(raw)/2], "empty": nil,
+		"something else": []byte("a letter to a friend"),
 	} {
 		wrong := filepath.Join(folder, "wrong.age")
 		if err := os.WriteFile(wrong, bent, 0o600); err != nil {

@@ -28,7 +28,9 @@ func Restore(ctx context.Context, file string, key age.Identity, into *store.Sto
 	const op = "backup.Restore"
 	source, err := os.Open(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		return Header{}, fault.Wrap(err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.")
+		return Header{}, fault.Wrap(
+			err, fault.NotFound, op, "There is no backup "+file+". Correct the name, or is its disk not there? Nothing was changed.",
+		)
 	}
 	if err != nil {
 		return Header{}, fileError(err, op, file)
@@ -84,7 +86,9 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 		return head, damagedError(errors.New("it does not begin as a backup does"))
 	}
 	if head.Format > format {
-		return head, fault.New(fault.NewerFormat, "backup.Restore", "The backup was made by a newer Holdfast. Install the newer version; nothing was changed.")
+		return head, fault.New(
+			fault.NewerFormat, "backup.Restore", "The backup was made by a newer Holdfast. Install the newer version; nothing was changed.",
+		)
 	}
 	if err := r.next(); err != nil {
 		return head, err

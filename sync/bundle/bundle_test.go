@@ -157,7 +157,8 @@ func TestRevokedWriterProvidesOnlyEdits(t *testing.T) {
 	files, _ = a.export(bundle.ExportRequest{Commits: bundle.All})
 	w.revoked[a.id()] = true
 	got := b.read(files...)
-	if got.Author.Trust != bundle.Revoked || got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 || got.Results[0].SkippedCommits != 1 ||
+	if got.Author.Trust != bundle.Revoked || got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 ||
+		got.Results[0].SkippedCommits != 1 ||
 		got.Results[0].Reasons[0].Code != "author_revoked" {
 		t.Fatalf("%+v %+v", got.Author, got.Results)
 	}
@@ -360,7 +361,8 @@ func TestInspectChangesNothing(t *testing.T) {
 	}
 	defer file.Close()
 	part, inside, err := bundle.Inspect(t.Context(), b.config(), file)
-	if err != nil || part.Number != 1 || part.Parts != 1 || part.Device != a.id() || inside.Author.Name != "Ana" || len(inside.Spaces) != 2 ||
+	if err != nil || part.Number != 1 || part.Parts != 1 || part.Device != a.id() || inside.Author.Name != "Ana" ||
+		len(inside.Spaces) != 2 ||
 		inside.Spaces[0].Edits != 1 {
 		t.Fatalf("%+v %+v %v", part, inside, err)
 	}
@@ -397,7 +399,8 @@ func TestInboxIsBounded(t *testing.T) {
 func TestPartNames(t *testing.T) {
 	for want, got := range map[string]string{
 		"work": bundle.PartName("work", 1, 1), "work.001": bundle.PartName("work", 1, 2), "work.1000": bundle.PartName("work", 1000, 1000),
-		"2": bundle.FormatPartNumbers([]int{2}), "2 and 5": bundle.FormatPartNumbers([]int{2, 5}), "2, 4 and 7": bundle.FormatPartNumbers([]int{2, 4, 7}), "": bundle.FormatPartNumbers(nil),
+		"2": bundle.FormatPartNumbers([]int{2}), "2 and 5": bundle.FormatPartNumbers([]int{2, 5}),
+		"2, 4 and 7": bundle.FormatPartNumbers([]int{2, 4, 7}), "": bundle.FormatPartNumbers(nil),
 	} {
 		if want != got {
 			t.Errorf("%q, want %q", got, want)

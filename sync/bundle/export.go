@@ -47,7 +47,9 @@ type ExportResult struct {
 func Export(ctx context.Context, cfg Config, folder string, request ExportRequest) (ExportResult, error) {
 	x := &exporter{cfg: &cfg, request: request, readers: map[record.Space]recipients{}}
 	if _, err := io.ReadFull(cfg.Random, x.result.Bundle[:]); err != nil {
-		return ExportResult{}, fault.Wrap(err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.")
+		return ExportResult{}, fault.Wrap(
+			err, fault.Internal, "bundle.Export", "This machine gave no random numbers, so no bundle could be made.",
+		)
 	}
 	var err error
 	if x.framing, err = newFraming(); err != nil {
@@ -333,13 +335,19 @@ func (x *exporter) write(m session.Message) error {
 	}
 	if limit := x.request.PartBytes; limit > 0 && x.section.partSizeAfter(len(frame)) > limit {
 		if x.sectionEmpty && x.volume.hasSingleSection() {
-			return fault.Newf(fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.", limit)
+			return fault.Newf(
+				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
+				limit,
+			)
 		}
 		if err := x.continueInNewPart(); err != nil {
 			return err
 		}
 		if x.section.partSizeAfter(len(frame)) > limit {
-			return fault.Newf(fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.", limit)
+			return fault.Newf(
+				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
+				limit,
+			)
 		}
 	}
 	x.sectionEmpty = false

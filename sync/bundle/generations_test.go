@@ -95,7 +95,8 @@ func TestABundleFromBeforeARecovery(t *testing.T) {
 		}
 	}
 	got := next.read(atFive...)
-	if got.Results[0].NewEdits != 3 || next.store.PendingCount() != 3 || got.Results[0].NewCommits != 0 || got.Results[0].SkippedCommits != 5 ||
+	if got.Results[0].NewEdits != 3 || next.store.PendingCount() != 3 || got.Results[0].NewCommits != 0 ||
+		got.Results[0].SkippedCommits != 5 ||
 		!hasReason(got, session.CodeGenerationBehind) {
 		t.Fatalf("%+v", got.Results)
 	}
@@ -156,7 +157,8 @@ func TestABundleForADeviceThatARecoveryLeftBehind(t *testing.T) {
 	out, _ := next.export(bundle.ExportRequest{Commits: bundle.All})
 	was := ahead.store.Frontier(org)
 	got := ahead.read(out...)
-	if got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 || !hasReason(got, session.CodeGenerationBehind) || ahead.store.Frontier(org) != was {
+	if got.Results[0].NewEdits != 1 || got.Results[0].NewCommits != 0 || !hasReason(got, session.CodeGenerationBehind) ||
+		ahead.store.Frontier(org) != was {
 		t.Fatalf("%+v", got.Results)
 	}
 	word, _ := ahead.export(bundle.ExportRequest{})
@@ -188,7 +190,8 @@ func TestABundleTellsANodeThatItWasReplaced(t *testing.T) {
 	}
 	was := old.store.Frontier(org)
 	result, err := bundle.Read(context.Background(), old.config(), old.inbox, id, nil)
-	if !fault.Is(err, fault.Unavailable) || len(result.ReadNow) > 0 || old.store.Frontier(org) != was || old.book.Generation() != next.generation {
+	if !fault.Is(err, fault.Unavailable) || len(result.ReadNow) > 0 || old.store.Frontier(org) != was ||
+		old.book.Generation() != next.generation {
 		t.Fatalf("%+v, %v", result, err)
 	}
 	old.raft = false
@@ -223,7 +226,8 @@ func TestBundleWithForgedRecovery(t *testing.T) {
 	if faults[0] != nil {
 		t.Fatal(faults)
 	}
-	if _, err := bundle.Read(context.Background(), reader.config(), reader.inbox, id, nil); !fault.Is(err, bundle.InvalidContent) || reader.book.Generation() != 0 ||
+	if _, err := bundle.Read(context.Background(), reader.config(), reader.inbox, id, nil); !fault.Is(err, bundle.InvalidContent) ||
+		reader.book.Generation() != 0 ||
 		reader.store.PendingCount() != 0 {
 		t.Fatal(err)
 	}

@@ -84,8 +84,9 @@ func TestResignedBundleIsRejected(t *testing.T) {
 func genuine(t testing.TB, a *device) (*session.Hello, *session.Edits) {
 	t.Helper()
 	hello := &session.Hello{
-		Protocol: session.Range{From: session.ProtocolFrom, To: session.ProtocolTo}, Format: session.Range{From: 1, To: record.FormatVersion},
-		Device: a.id(), Cluster: a.credentials.Identity().Cluster.String(), Role: session.RoleDesktop,
+		Protocol: session.Range{From: session.ProtocolFrom, To: session.ProtocolTo},
+		Format:   session.Range{From: 1, To: record.FormatVersion}, Device: a.id(), Cluster: a.credentials.Identity().Cluster.String(),
+		Role:      session.RoleDesktop,
 		Positions: []session.Position{{Frontier: record.Frontier{Space: org}}},
 	}
 	tail := a.store.Tails(org)[0]
@@ -108,30 +109,42 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 		forged bundle.Forged
 		code   fault.Code
 	}{
-		"no greeting":        {bundle.Forged{Frames: bundle.Messages(t, edits)}, bundle.InvalidContent},
-		"nothing":            {bundle.Forged{}, bundle.InvalidContent},
-		"two greetings":      {bundle.Forged{Frames: bundle.Messages(t, hello, hello)}, bundle.InvalidContent},
-		"rubbish":            {bundle.Forged{Frames: [][]byte{{200, 1, 2}}}, bundle.InvalidContent},
-		"a huge frame":       {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0xff, 0xff, 0xff, 0xff, 0}}, bundle.InvalidContent},
+		"no greeting":   {bundle.Forged{Frames: bundle.Messages(t, edits)}, bundle.InvalidContent},
+		"nothing":       {bundle.Forged{}, bundle.InvalidContent},
+		"two greetings": {bundle.Forged{Frames: bundle.Messages(t, hello, hello)}, bundle.InvalidContent},
+		"rubbish":       {bundle.Forged{Frames: [][]byte{{200, 1, 2}}}, bundle.InvalidContent},
+		"a huge frame": {
+			bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0xff, 0xff, 0xff, 0xff, 0}}, bundle.InvalidContent,
+		},
 		"a frame that lacks": {bundle.Forged{Frames: bundle.Messages(t, hello), Raw: []byte{0, 0, 10, 0, 0, 1}}, bundle.InvalidContent},
 		"a question": {
 			bundle.Forged{Frames: bundle.Messages(t, hello, &session.WantEdits{Space: org, Incarnation: edits.Incarnation, From: 1})},
 			bundle.InvalidContent,
 		},
 		"another space": {
-			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: "site/BER", Incarnation: edits.Incarnation, From: 1, Run: edits.Run})},
+			bundle.Forged{
+				Frames: bundle.Messages(t, hello, &session.Edits{
+					Space: "site/BER", Incarnation: edits.Incarnation, From: 1, Run: edits.Run,
+				}),
+			},
 			bundle.InvalidContent,
 		},
 		"a forged signature": {
-			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 1, Run: forgedRun})},
+			bundle.Forged{
+				Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 1, Run: forgedRun}),
+			},
 			bundle.InvalidContent,
 		},
 		"a lying count": {
-			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 7, Run: edits.Run})},
+			bundle.Forged{
+				Frames: bundle.Messages(t, hello, &session.Edits{Space: org, Incarnation: edits.Incarnation, From: 7, Run: edits.Run}),
+			},
 			bundle.InvalidContent,
 		},
 		"commits without an end": {
-			bundle.Forged{Frames: bundle.Messages(t, hello, &session.Commits{Space: org, From: 1, Rows: []session.CommitRow{{Outcome: []byte{1}}}})},
+			bundle.Forged{
+				Frames: bundle.Messages(t, hello, &session.Commits{Space: org, From: 1, Rows: []session.CommitRow{{Outcome: []byte{1}}}}),
+			},
 			bundle.InvalidContent,
 		},
 		"a whole state that is none": {bundle.Forged{Frames: bundle.Messages(
@@ -143,10 +156,15 @@ func TestAMemberThatLiesIsRefused(t *testing.T) {
 				Chunk: store.Chunk{Rows: []store.Row{{Key: []byte("x"), Value: []byte("y")}}, Last: []byte("x"), Done: true},
 			},
 		)}, bundle.InvalidContent},
-		"another part":   {bundle.Forged{Frames: bundle.Messages(t, hello), Number: 2}, bundle.Altered},
-		"another's name": {bundle.Forged{Frames: bundle.Messages(t, hello), Certificate: b.credentials.Membership().Certificate}, bundle.Altered},
+		"another part": {bundle.Forged{Frames: bundle.Messages(t, hello), Number: 2}, bundle.Altered},
+		"another's name": {
+			bundle.Forged{Frames: bundle.Messages(t, hello), Certificate: b.credentials.Membership().Certificate}, bundle.Altered,
+		},
 		"a made-up name": {
-			bundle.Forged{Frames: bundle.Messages(t, hello), Certificate: newWorld(t).add("x", enrol.Desktop, "LYO").credentials.Membership().Certificate},
+			bundle.Forged{
+				Frames:      bundle.Messages(t, hello),
+				Certificate: newWorld(t).add("x", enrol.Desktop, "LYO").credentials.Membership().Certificate,
+			},
 			enrol.OtherCluster,
 		},
 		"another cluster": {bundle.Forged{Frames: bundle.Messages(t, &otherCluster)}, session.CodeOtherCluster},
@@ -222,7 +240,9 @@ func FuzzInside(f *testing.F) {
 			return
 		}
 		b.world.t = t
-		part, err := b.addBytesToInbox(bundle.Forge(t, a.config(), bundle.Forged{Space: org, Frames: [][]byte{greeting, frame}, Raw: frame}))
+		part, err := b.addBytesToInbox(bundle.Forge(t, a.config(), bundle.Forged{
+			Space: org, Frames: [][]byte{greeting, frame}, Raw: frame,
+		}))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -54,7 +54,9 @@ type countingReplica struct {
 }
 
 // Receive stores a run and counts the results.
-func (t *countingReplica) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed) (store.Received, error) {
+func (t *countingReplica) Receive(
+	ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed,
+) (store.Received, error) {
 	received, err := t.Replica.Receive(ctx, keys, space, run)
 	if err == nil {
 		t.accepted += received.Accepted
@@ -175,8 +177,8 @@ func (t *importer) startSession(hello *session.Hello, author Author) {
 	}
 	cfg := session.Config{
 		Self: t.cfg.self(), Role: session.RoleDesktop, Cluster: t.cfg.cluster(), Spaces: []record.Space{t.space},
-		CommitsFromRaft: t.cfg.CommitsFromRaft, Generation: t.cfg.Generation, Generations: t.cfg.Generations, Devices: t.cfg.Devices, Snapshots: t.cfg.Snapshots, Claims: t.cfg.Claims,
-		Trusted: t.trusted, ReceiveOnly: true, Log: t.cfg.Log,
+		CommitsFromRaft: t.cfg.CommitsFromRaft, Generation: t.cfg.Generation, Generations: t.cfg.Generations, Devices: t.cfg.Devices,
+		Snapshots: t.cfg.Snapshots, Claims: t.cfg.Claims, Trusted: t.trusted, ReceiveOnly: true, Log: t.cfg.Log,
 	}
 	if t.cfg.Blobs != nil {
 		t.files = &sectionBlobs{Blobs: t.cfg.Blobs}
@@ -344,7 +346,10 @@ func (t *importer) inspectReplies(replies []session.Message) {
 		case *session.WantEdits, *session.WantCommits:
 			t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		case *session.WantDevices:
-			t.out.addReason(fault.New("author_unknown", "bundle.Read", "Some changes are by devices that this device does not know yet. They are taken once it does."))
+			t.out.addReason(fault.New(
+				"author_unknown", "bundle.Read",
+				"Some changes are by devices that this device does not know yet. They are taken once it does.",
+			))
 		case *session.SnapshotWant:
 			t.snapshot, t.after = true, m.After
 		case *session.BlobWant:

@@ -202,9 +202,13 @@ func (b *Inbox) loadBundle(id ID) (PendingBundle, error) {
 	}
 	var of manifest
 	if err := record.Decode(raw, &of); err != nil || of.Parts == 0 || of.Parts > PartsMax || len(of.Device) != len(record.DeviceID{}) {
-		return PendingBundle{}, fault.Newf(fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder)
+		return PendingBundle{}, fault.Newf(
+			fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder,
+		)
 	}
-	w := PendingBundle{Part: Part{Bundle: id, Parts: int(of.Parts), Cluster: of.Cluster, Device: record.DeviceID(of.Device), Made: timeOf(of.Made)}}
+	w := PendingBundle{
+		Part: Part{Bundle: id, Parts: int(of.Parts), Cluster: of.Cluster, Device: record.DeviceID(of.Device), Made: timeOf(of.Made)},
+	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return w, err

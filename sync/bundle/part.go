@@ -17,8 +17,8 @@ import (
 	"holdfast/sync/session"
 )
 
-// A part is a first line, then blocks: a kind (1 byte), a length (4 bytes, big-endian), that many bytes. The head comes first, then the sections, each a file
-// in the age format cut into blocks, then the tail. Nothing follows it.
+// A part is a first line, then blocks: a kind (1 byte), a length (4 bytes, big-endian), that many bytes. The head comes first, then the
+// sections, each a file in the age format cut into blocks, then the tail. Nothing follows it.
 const (
 	firstLine    = "holdfast bundle 1\n"
 	anyFirstLine = "holdfast bundle "
@@ -132,7 +132,10 @@ func alteredError(why string) error {
 }
 
 func truncatedError() error {
-	return fault.New(Truncated, "bundle.part", "This part is not whole: its end is missing. It was refused as a whole; copy it again from where it was made.")
+	return fault.New(
+		Truncated, "bundle.part",
+		"This part is not whole: its end is missing. It was refused as a whole; copy it again from where it was made.",
+	)
 }
 
 // openPart reads the first line and the head.

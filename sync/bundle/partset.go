@@ -138,5 +138,7 @@ func (v *partSet) wrapError(err error) error {
 	if err == nil || fault.CodeOf(err) != fault.Internal {
 		return err
 	}
-	return fault.Wrap(err, diskfile.Code(err), "bundle.Export", "The bundle could not be written. Free some space and try again; nothing was lost.")
+	return fault.Wrap(
+		err, diskfile.Code(err), "bundle.Export", "The bundle could not be written. Free some space and try again; nothing was lost.",
+	)
 }

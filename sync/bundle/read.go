@@ -113,7 +113,9 @@ func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made tim
 	}
 }
 
-func (v *sectionVisitor) visitSection(ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time) error {
+func (v *sectionVisitor) visitSection(
+	ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time,
+) error {
 	o, err := framing.open(s, identity)
 	if errors.Is(err, errNotReadable) {
 		v.closed++
@@ -167,7 +169,9 @@ func (r *ImportResult) IsComplete() bool { return len(r.Read) == r.Parts }
 
 // Changed reports whether the import brought anything new.
 func (r *ImportResult) Changed() bool {
-	return r.Files > 0 || slices.ContainsFunc(r.Results, func(t SpaceResult) bool { return t.NewEdits+t.NewCommits+t.Quarantined > 0 || t.Snapshot })
+	return r.Files > 0 || slices.ContainsFunc(r.Results, func(t SpaceResult) bool {
+		return t.NewEdits+t.NewCommits+t.Quarantined > 0 || t.Snapshot
+	})
 }
 
 // Read imports a bundle's parts from the inbox in order, up to the first missing one; later parts stay in the inbox. A part that fails

@@ -81,7 +81,9 @@ func (d *device) open() {
 	if d.inbox, err = bundle.OpenInbox(filepath.Join(t.TempDir(), "inbox")); err != nil {
 		t.Fatal(err)
 	}
-	if d.book, err = generation.OpenHistory(d.store, d.credentials.Identity().Cluster.String(), d.credentials.VerifyStatement, nil); err != nil {
+	if d.book, err = generation.OpenHistory(
+		d.store, d.credentials.Identity().Cluster.String(), d.credentials.VerifyStatement, nil,
+	); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
@@ -94,7 +96,9 @@ func (d *device) open() {
 func (d *device) id() record.DeviceID { return d.credentials.Device().ID() }
 
 func (d *device) addKey(other *device) {
-	d.known[other.id()] = session.Device{Key: other.credentials.Device().PublicKey(), Certificate: other.credentials.Membership().Certificate}
+	d.known[other.id()] = session.Device{
+		Key: other.credentials.Device().PublicKey(), Certificate: other.credentials.Membership().Certificate,
+	}
 }
 
 // KeyOf, Introduce and Admit implement session.Devices.
@@ -120,7 +124,8 @@ func (d *device) mayRead(id record.DeviceID, space record.Space) bool {
 
 func (d *device) config() bundle.Config {
 	return bundle.Config{
-		Credentials: d.credentials, Store: d.store, Devices: d, MayRead: d.mayRead, CommitsFromRaft: d.raft, Generation: d.generation, Generations: d.book,
+		Credentials: d.credentials, Store: d.store, Devices: d, MayRead: d.mayRead, CommitsFromRaft: d.raft, Generation: d.generation,
+		Generations: d.book,
 		Readers: func(space record.Space) []ed25519.PublicKey {
 			var keys []ed25519.PublicKey
 			for id, known := range d.known {
@@ -221,9 +226,13 @@ func (d *device) decide(space record.Space) {
 	t.Helper()
 	for {
 		front := d.store.Frontier(space)
-		entry := record.Entry{Format: record.FormatVersion, Space: space, EvaluatedAt: front.Commit, Generation: front.Generation, Time: front.Time + 1}
+		entry := record.Entry{
+			Format: record.FormatVersion, Space: space, EvaluatedAt: front.Commit, Generation: front.Generation, Time: front.Time + 1,
+		}
 		for i, e := range d.store.Pending(space)[:min(500, len(d.store.Pending(space)))] {
-			o, err := record.Encode(&record.Outcome{Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied})
+			o, err := record.Encode(&record.Outcome{
+				Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied,
+			})
 			if err != nil {
 				t.Fatal(err)
 			}

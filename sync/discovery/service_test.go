@@ -24,7 +24,8 @@ func must(t testing.TB, err error) {
 	}
 }
 
-// loopback is the interface that every computer has; Interfaces leaves it out. What is sent there may come from any address of the computer.
+// loopback is the interface that every computer has; Interfaces leaves it out. What is sent there may come from any address of the
+// computer.
 func loopback() ([]Interface, error) {
 	all, err := net.Interfaces()
 	var found []Interface
@@ -54,7 +55,8 @@ func announce(t *testing.T, authority string, port uint16, sites ...string) *tes
 	s := &testDevice{found: make(chan string, 64)}
 	var err error
 	s.Service, err = New(Config{
-		Authority: []byte(authority), Sites: sites, Port: port, Interfaces: loopback, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
+		Authority: []byte(authority), Sites: sites, Port: port, Interfaces: loopback, Random: rand.Reader,
+		Log: slog.New(slog.DiscardHandler),
 		Found: func(address string) {
 			select {
 			case s.found <- address:
@@ -155,8 +157,10 @@ func TestParse(t *testing.T) {
 		t.Errorf("an answer is read as %v, %v", asks, answers)
 	}
 	for name, raw := range map[string][]byte{
-		"nothing": nil, "noise": []byte(strings.Repeat("noise", 40)), "a cut answer": packed(t, want)[:60], "too long": make([]byte, packetBytesMax+1),
-		"no port": packed(t, announcement{instance: "x", salt: want.salt, tags: want.tags}), "no tag": packed(t, announcement{instance: "x", salt: want.salt, port: 1}),
+		"nothing": nil, "noise": []byte(strings.Repeat("noise", 40)), "a cut answer": packed(t, want)[:60],
+		"too long":     make([]byte, packetBytesMax+1),
+		"no port":      packed(t, announcement{instance: "x", salt: want.salt, tags: want.tags}),
+		"no tag":       packed(t, announcement{instance: "x", salt: want.salt, port: 1}),
 		"a short salt": packed(t, announcement{instance: "x", salt: want.salt[1:], tags: want.tags, port: 1}),
 	} {
 		if asks, answers := parse(raw); asks || len(answers) > 0 {
@@ -189,7 +193,8 @@ func TestWhereMulticastIsRefused(t *testing.T) {
 	n, err := New(Config{
 		Authority: []byte(
 			"acme",
-		), Sites: []string{"LYO"}, Port: 4711, Random: rand.Reader, Found: func(string) {}, Log: slog.New(slog.NewTextHandler(&logged, nil)),
+		), Sites: []string{"LYO"}, Port: 4711, Random: rand.Reader, Found: func(string) {},
+		Log: slog.New(slog.NewTextHandler(&logged, nil)),
 		Interfaces: func() ([]Interface, error) {
 			asked <- struct{}{}
 			return []Interface{gone}, nil

@@ -128,7 +128,9 @@ func (a *Authority) Issue(identity Identity, key ed25519.PublicKey, hosts []stri
 func (a *Authority) sign(template, parent *x509.Certificate, key ed25519.PublicKey) ([]byte, error) {
 	serial := make([]byte, 16)
 	if _, err := io.ReadFull(a.random, serial); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "enrol.Authority.sign", "This machine gave no random numbers, so no certificate could be made.")
+		return nil, fault.Wrap(
+			err, fault.Internal, "enrol.Authority.sign", "This machine gave no random numbers, so no certificate could be made.",
+		)
 	}
 	serial[0] = serial[0]&0x7F | 0x40 // positive, and of full length
 	template.SerialNumber = new(big.Int).SetBytes(serial)

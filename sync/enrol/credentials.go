@@ -41,7 +41,9 @@ func (t *Trust) Verify(der []byte) (Identity, error) {
 		return Identity{}, err
 	}
 	if identity.Cluster != t.cluster {
-		return Identity{}, fault.New(OtherCluster, op, "The other side belongs to another cluster. Devices of two clusters do not exchange anything.")
+		return Identity{}, fault.New(
+			OtherCluster, op, "The other side belongs to another cluster. Devices of two clusters do not exchange anything.",
+		)
 	}
 	if err := certificate.CheckSignatureFrom(t.authority); err != nil {
 		return Identity{}, fault.Wrap(err, NotEnrolled, op, "The other side's certificate was not issued by this cluster.")

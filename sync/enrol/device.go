@@ -30,7 +30,9 @@ type Device struct {
 func NewDevice(random io.Reader) (*Device, error) {
 	seed := make([]byte, ed25519.SeedSize)
 	if _, err := io.ReadFull(random, seed); err != nil {
-		return nil, fault.Wrap(err, fault.Internal, "enrol.NewDevice", "This machine gave no random numbers, so no device key could be made.")
+		return nil, fault.Wrap(
+			err, fault.Internal, "enrol.NewDevice", "This machine gave no random numbers, so no device key could be made.",
+		)
 	}
 	return deviceFromSeed(seed)
 }

@@ -158,7 +158,9 @@ func TestSealedForOneDeviceAndPurpose(t *testing.T) {
 }
 
 func founding() enrol.ClusterSpec {
-	return enrol.ClusterSpec{ClusterName: "Loire hospitals", Founder: enrol.Identity{Role: enrol.Node, Name: "node 1", Sites: []string{"LYO"}}}
+	return enrol.ClusterSpec{
+		ClusterName: "Loire hospitals", Founder: enrol.Identity{Role: enrol.Node, Name: "node 1", Sites: []string{"LYO"}},
+	}
 }
 
 func TestFoundingIsStoredAndReadBack(t *testing.T) {

@@ -93,7 +93,10 @@ func (f *deviceFile) write(d *Device, put func(string, []byte, fs.FileMode) erro
 	if f.aead != nil {
 		nonce := make([]byte, f.aead.NonceSize())
 		if _, err := io.ReadFull(f.random, nonce); err != nil {
-			return fault.Wrap(err, fault.Internal, "enrol.LoadOrCreateDevice", "This machine gave no random numbers, so the device key could not be encrypted.")
+			return fault.Wrap(
+				err, fault.Internal, "enrol.LoadOrCreateDevice",
+				"This machine gave no random numbers, so the device key could not be encrypted.",
+			)
 		}
 		block.Type, block.Bytes = sealedKeyFileType, f.aead.Seal(nonce, nonce, block.Bytes, d.id[:])
 	}

@@ -130,7 +130,8 @@ func TestDesktopJoins(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := credentials.Identity()
-	if got.Role != enrol.Desktop || got.Name != "Anna's laptop" || got.Site() != "LYO" || got.Person == uuid.Nil || got.Device != anna.Device.ID() {
+	if got.Role != enrol.Desktop || got.Name != "Anna's laptop" || got.Site() != "LYO" || got.Person == uuid.Nil ||
+		got.Device != anna.Device.ID() {
 		t.Errorf("%+v", got)
 	}
 	if !slices.Equal(got.Spaces(), []record.Space{"org", "site/LYO"}) {
@@ -142,7 +143,8 @@ func TestDesktopJoins(t *testing.T) {
 	if m := joined.Membership; m.ClusterName != "Loire hospitals" || len(m.Peers) != 1 || m.Peers[0].Addresses[0] != o.address {
 		t.Errorf("%+v", m)
 	}
-	if len(o.admitted) != 1 || o.admitted[0].Device != anna.Device.ID() || o.admitted[0].PersonName != "Anna" || o.admitted[0].Person != got.Person ||
+	if len(o.admitted) != 1 || o.admitted[0].Device != anna.Device.ID() || o.admitted[0].PersonName != "Anna" ||
+		o.admitted[0].Person != got.Person ||
 		record.DeviceOf(o.admitted[0].PublicKey) != anna.Device.ID() || o.admitted[0].Addresses[0] != "10.0.0.9:7400" {
 		t.Errorf("the program was told %+v", o.admitted)
 	}
@@ -164,7 +166,8 @@ func TestNodeJoinsAndAdmits(t *testing.T) {
 		t.Fatal(err)
 	}
 	issuer := enrol.NewIssuer(enrol.IssuerConfig{
-		Authority: joined.Authority, Ledger: openLedger(t, filepath.Join(t.TempDir(), "invites")), Wall: o.wall, Random: rand.Reader, Log: slog.New(slog.DiscardHandler),
+		Authority: joined.Authority, Ledger: openLedger(t, filepath.Join(t.TempDir(), "invites")), Wall: o.wall, Random: rand.Reader,
+		Log: slog.New(slog.DiscardHandler),
 	})
 	invite, err := issuer.Invite(
 		t.Context(),
@@ -242,7 +245,9 @@ func TestInviteeCannotClaimAnotherPerson(t *testing.T) {
 	})
 	join := func(claimed, named record.ID) record.ID {
 		t.Helper()
-		invite, err := o.issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: enrol.Desktop, Person: named, Addresses: []string{o.address}})
+		invite, err := o.issuer.Invite(t.Context(), enrol.InviteRequest{
+			Site: "LYO", Role: enrol.Desktop, Person: named, Addresses: []string{o.address},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -354,7 +359,10 @@ func TestAnEnrolledImpostor(t *testing.T) {
 		t.Fatal(err)
 	}
 	impostor := enrol.NewIssuer(
-		enrol.IssuerConfig{Authority: own, Ledger: permissiveLedger{o.issuer.Ledger}, Wall: o.wall, Random: rand.Reader, Log: slog.New(slog.DiscardHandler)},
+		enrol.IssuerConfig{
+			Authority: own, Ledger: permissiveLedger{o.issuer.Ledger}, Wall: o.wall, Random: rand.Reader,
+			Log: slog.New(slog.DiscardHandler),
+		},
 	)
 	invite := o.invite(t, enrol.Desktop)
 	invite.Addresses = []string{serve(t, impostor, genuine)}

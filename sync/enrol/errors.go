@@ -36,5 +36,6 @@ func CompareClocks(mine, theirs time.Time) error {
 		return nil
 	}
 	return fault.Newf(fault.ClockSkewed, "enrol.CompareClocks",
-		"This device's clock says %s, the other side's says %s. Set the wrong one right, then try again; nothing was lost.", formatTime(mine), formatTime(theirs))
+		"This device's clock says %s, the other side's says %s. Set the wrong one right, then try again; nothing was lost.",
+		formatTime(mine), formatTime(theirs))
 }

@@ -87,7 +87,9 @@ func (i Identity) uri() *url.URL {
 	if i.Person != uuid.Nil {
 		query.Set("person", i.Person.String())
 	}
-	return &url.URL{Scheme: uriScheme, Host: uriHost, Path: "/" + i.Cluster.String() + "/device/" + i.Device.String(), RawQuery: query.Encode()}
+	return &url.URL{
+		Scheme: uriScheme, Host: uriHost, Path: "/" + i.Cluster.String() + "/device/" + i.Device.String(), RawQuery: query.Encode(),
+	}
 }
 
 // parseIdentity reads the identity in a certificate without verifying it; that is done by Trust.

@@ -99,7 +99,9 @@ func (i Invite) Text() (string, error) {
 	}
 	raw, err := record.Encode(wire)
 	if err != nil {
-		return "", fault.Wrap(err, fault.Invalid, "enrol.Invite.Text", "The invite could not be written: a name or address in it is not valid.")
+		return "", fault.Wrap(
+			err, fault.Invalid, "enrol.Invite.Text", "The invite could not be written: a name or address in it is not valid.",
+		)
 	}
 	letters := inviteEncoding().EncodeToString(append(raw, inviteChecksum(raw)...))
 	var text strings.Builder

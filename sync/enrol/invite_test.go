@@ -33,7 +33,8 @@ func textOf(t testing.TB, i enrol.Invite) string {
 
 func equal(a, b enrol.Invite) bool {
 	return a.Cluster == b.Cluster && a.ClusterName == b.ClusterName && a.Site == b.Site && a.Role == b.Role && a.Person == b.Person &&
-		strings.Join(a.Addresses, " ") == strings.Join(b.Addresses, " ") && a.Authority == b.Authority && a.Secret == b.Secret && a.Expires.Equal(b.Expires)
+		strings.Join(a.Addresses, " ") == strings.Join(b.Addresses, " ") && a.Authority == b.Authority && a.Secret == b.Secret &&
+		a.Expires.Equal(b.Expires)
 }
 
 func TestInviteSurvivesTheWayItIsPassedOn(t *testing.T) {

@@ -333,7 +333,9 @@ func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key
 		return nil, err
 	}
 	identity.Cluster, identity.Device, identity.Expires = i.Authority.Cluster(), record.DeviceOf(key), i.Wall().Add(CertificateValidity)
-	admission := Admission{Identity: identity, PublicKey: key, PersonName: r.PersonName, Addresses: r.Addresses, Renewal: invite == InviteID{}, Invite: invite}
+	admission := Admission{
+		Identity: identity, PublicKey: key, PersonName: r.PersonName, Addresses: r.Addresses, Renewal: invite == InviteID{}, Invite: invite,
+	}
 	if err := i.OnAdmit(ctx, admission); err != nil {
 		if fault.Is(err, InviteUsed) {
 			return nil, err

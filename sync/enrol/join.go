@@ -46,7 +46,8 @@ type JoinResult struct {
 func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error) {
 	body, err := record.Encode(request{
 		Millis: a.Wall().UnixMilli(), Invite: invite.ID(), Key: a.Device.PublicKey(), Box: a.Device.BoxKey(),
-		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses, CheckSimilarNames: a.CheckSimilarNames,
+		Name: a.Name, Person: a.Person, PersonName: a.PersonName, Hosts: a.Hosts, Addresses: a.Addresses,
+		CheckSimilarNames: a.CheckSimilarNames,
 	})
 	if err != nil {
 		return nil, err
@@ -55,7 +56,10 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error)
 		if authority.Fingerprint() == invite.Authority && authority.cluster == invite.Cluster {
 			return nil
 		}
-		return fault.New(WrongAuthority, "enrol.Join", "Whoever answered is not the cluster of this invite. Check the address, and ask for a new invite.")
+		return fault.New(
+			WrongAuthority, "enrol.Join",
+			"Whoever answered is not the cluster of this invite. Check the address, and ask for a new invite.",
+		)
 	}
 	sign := func(bound []byte) signedRequest {
 		return signedRequest{
@@ -151,7 +155,9 @@ func (a *response) refusal() error {
 }
 
 // requestAt dials one address and runs the enrolment protocol there.
-func (a Applicant) requestAt(ctx context.Context, address string, check func(*Trust, Identity) error, sign func(bound []byte) signedRequest) (*response, error) {
+func (a Applicant) requestAt(
+	ctx context.Context, address string, check func(*Trust, Identity) error, sign func(bound []byte) signedRequest,
+) (*response, error) {
 	dial := a.Dial
 	if dial == nil {
 		dial = func(ctx context.Context, address string) (net.Conn, error) {

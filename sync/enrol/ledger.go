@@ -113,7 +113,9 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 		)
 	}
 	if stored.Format > ledgerFormat {
-		return nil, fault.New(fault.NewerFormat, op, "The list of invites "+path+" was written by a newer Holdfast. Start the newer version.")
+		return nil, fault.New(
+			fault.NewerFormat, op, "The list of invites "+path+" was written by a newer Holdfast. Start the newer version.",
+		)
 	}
 	for _, i := range stored.Invites {
 		l.invites[i.ID] = i
@@ -154,7 +156,10 @@ func (l *FileLedger) Withdraw(_ context.Context, id InviteID) error {
 			return unknownInviteError("enrol.FileLedger.Withdraw")
 		}
 		if !held.UsedBy.IsZero() {
-			return fault.New(InviteUsed, "enrol.FileLedger.Withdraw", "This invite was used in the meantime. Shut out the device that it admitted instead.")
+			return fault.New(
+				InviteUsed, "enrol.FileLedger.Withdraw",
+				"This invite was used in the meantime. Shut out the device that it admitted instead.",
+			)
 		}
 		held.Withdrawn = true
 		return nil

@@ -86,7 +86,9 @@ func LoadMembership(path string) (*Membership, error) {
 }
 
 func readMembership(path string) (*Membership, error) {
-	raw, err := readStored(path, "enrol.LoadMembership", "This device has not joined a cluster yet. Start a new site, or join one with an invite.")
+	raw, err := readStored(
+		path, "enrol.LoadMembership", "This device has not joined a cluster yet. Start a new site, or join one with an invite.",
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -123,13 +125,16 @@ func SaveAuthority(path string, device *Device, a *Authority) error {
 // restored from its spare copy.
 func LoadAuthority(path string, device *Device, random io.Reader) (*Authority, error) {
 	return diskfile.Load(path, secretMode, func(path string) (*Authority, error) {
-		sealed, err := readStored(path, "enrol.LoadAuthority", "This device cannot admit others: it does not hold the cluster's authority. Use a node.")
+		sealed, err := readStored(
+			path, "enrol.LoadAuthority", "This device cannot admit others: it does not hold the cluster's authority. Use a node.",
+		)
 		if err != nil {
 			return nil, err
 		}
 		authority, err := OpenAuthority(device, sealed, random)
 		if fault.Is(err, fault.Corrupt) {
-			err = fault.Wrap(err, fault.Corrupt, "enrol.LoadAuthority", "The file "+path+", with which this device admits others, is damaged or another device's. "+
+			err = fault.Wrap(err, fault.Corrupt, "enrol.LoadAuthority", "The file "+path+
+				", with which this device admits others, is damaged or another device's. "+
 				"Put it back from a copy of this folder; on one of several nodes run holdfast rejoin instead. It was not changed.")
 		}
 		return authority, err
@@ -142,5 +147,7 @@ func readStored(path, op, absent string) ([]byte, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fault.Wrap(err, fault.NotFound, op, absent)
 	}
-	return raw, fault.Wrap(err, diskfile.Code(err), op, "The file "+path+" could not be read. Give this user the right to read it; it was not changed.")
+	return raw, fault.Wrap(
+		err, diskfile.Code(err), op, "The file "+path+" could not be read. Give this user the right to read it; it was not changed.",
+	)
 }

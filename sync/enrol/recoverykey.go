@@ -37,7 +37,9 @@ type RecoveryKey struct{ secret [recoveryBytes]byte }
 func NewRecoveryKey(random io.Reader) (RecoveryKey, error) {
 	var k RecoveryKey
 	_, err := io.ReadFull(random, k.secret[:])
-	return k, fault.Wrap(err, fault.Internal, "enrol.NewRecoveryKey", "This machine gave no random numbers, so no recovery key could be made.")
+	return k, fault.Wrap(
+		err, fault.Internal, "enrol.NewRecoveryKey", "This machine gave no random numbers, so no recovery key could be made.",
+	)
 }
 
 // Text returns the key as users write it down: HK1 and eight groups of five letters and digits.
@@ -57,7 +59,8 @@ func (k RecoveryKey) checksum() []byte {
 	return sum[:recoveryCheckBytes]
 }
 
-// ParseRecoveryKey reads what a person typed: in any case, with any grouping, and with O, I and L for the digits that they look like. Error: NotARecoveryKey.
+// ParseRecoveryKey reads what a person typed: in any case, with any grouping, and with O, I and L for the digits that they look like.
+// Error: NotARecoveryKey.
 func ParseRecoveryKey(text string) (RecoveryKey, error) {
 	refused := fault.New(NotARecoveryKey, "enrol.ParseRecoveryKey",
 		"This is not a recovery key, or it has a typing error. A recovery key is HK1 and eight groups of five letters and digits; compare it with your note.")

@@ -45,7 +45,8 @@ func TestARecoveryKeyOpensItsAuthority(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if said := []byte("generation 2 begins"); !trust.VerifyStatement(said, opened.Sign(said)) || trust.VerifyStatement(said[1:], opened.Sign(said)) {
+	if said := []byte("generation 2 begins"); !trust.VerifyStatement(said, opened.Sign(said)) ||
+		trust.VerifyStatement(said[1:], opened.Sign(said)) {
 		t.Error("the authority's signature is not told from another one")
 	}
 }

@@ -82,7 +82,8 @@ func errorOf(_ *generation.Statement, err error) error { return err }
 
 func TestGenerationsFollowEachOther(t *testing.T) {
 	first, other := generation.After(1, 7), generation.After(1, 8)
-	if first <= 1 || other <= first || generation.After(first, 0) <= other || generation.Name(1) != "1" || generation.Name(first) != "2-00000007" {
+	if first <= 1 || other <= first || generation.After(first, 0) <= other || generation.Name(1) != "1" ||
+		generation.Name(first) != "2-00000007" {
 		t.Fatal(first, other, generation.Name(first))
 	}
 }
@@ -137,7 +138,9 @@ func TestUnlistedSpaceIsAbandonedEntirely(t *testing.T) {
 
 func FuzzOpen(f *testing.F) {
 	key := authority()
-	raw, err := generation.Statement{Cluster: cluster, Generation: generation.After(1, 7), Founder: record.DeviceID{1}, Bases: []generation.Base{base(1, 4)}}.
+	raw, err := generation.Statement{
+		Cluster: cluster, Generation: generation.After(1, 7), Founder: record.DeviceID{1}, Bases: []generation.Base{base(1, 4)},
+	}.
 		Sign(func(message []byte) []byte { return ed25519.Sign(key, message) })
 	if err != nil {
 		f.Fatal(err)
@@ -176,11 +179,15 @@ func TestFoundersTailIsNotAssumedCommitted(t *testing.T) {
 		"at its number, otherwise":  {odd(100), true, 0, 97},
 		"beyond, from who knows it": {odd(105), true, 0, 97},
 	} {
-		if left, next, common := l.IsAbandoned(c.at), l.NextGeneration(c.at), l.LastCommonCommit(c.at); left != c.left || next != c.next || common != c.common {
+		if left, next, common := l.IsAbandoned(c.at), l.NextGeneration(c.at),
+			l.LastCommonCommit(c.at); left != c.left || next != c.next || common != c.common {
 			t.Errorf("%s: left %v, next %d, common %d", name, left, next, common)
 		}
 	}
-	for name, tail := range map[string][]record.Hash{"longer than the history": make([]record.Hash, 101), "with another end": {{9}}, "without bounds": make([]record.Hash, generation.TailsMax+1)} {
+	for name, tail := range map[string][]record.Hash{
+		"longer than the history": make([]record.Hash, 101), "with another end": {{9}},
+		"without bounds": make([]record.Hash, generation.TailsMax+1),
+	} {
 		b := base(1, 100)
 		if b.Tail = tail; len(tail) > generation.TailsMax {
 			b.Commit = 1000

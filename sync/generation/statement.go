@@ -131,7 +131,9 @@ func Open(raw []byte, verify func(message, signature []byte) bool, cluster strin
 		return nil, refused(err)
 	}
 	if s.Format > format {
-		return nil, fault.New(fault.NewerFormat, op, "The cluster was recovered by a newer Holdfast. Install the newer version; nothing was changed.")
+		return nil, fault.New(
+			fault.NewerFormat, op, "The cluster was recovered by a newer Holdfast. Install the newer version; nothing was changed.",
+		)
 	}
 	if problem := s.validate(); problem != "" || s.Cluster != cluster {
 		return nil, refused(fault.New(fault.Invalid, op, problem))
@@ -173,5 +175,7 @@ func (s *Statement) base(space record.Space) Base {
 
 // abandons reports whether the statement lists a frontier as abandoned.
 func (s *Statement) abandons(f record.Frontier) bool {
-	return slices.ContainsFunc(s.Abandoned, func(a record.Frontier) bool { return a.Space == f.Space && a.Commit == f.Commit && a.Chain == f.Chain })
+	return slices.ContainsFunc(s.Abandoned, func(a record.Frontier) bool {
+		return a.Space == f.Space && a.Commit == f.Commit && a.Chain == f.Chain
+	})
 }

@@ -28,8 +28,8 @@ type evidence struct {
 	Frontier record.Frontier `cbor:"2,keyasint"` // the witness's
 	// Diverged is true if replaying cannot reach that frontier.
 	Diverged bool `cbor:"3,keyasint,omitempty"`
-	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then it is
-	// zero: the node may merely be behind its leader.
+	// Confirmed is the Unix time at which this node, as the leader and with its whole log applied, still lacked the commits. Until then
+	// it is zero: the node may merely be behind its leader.
 	Confirmed int64 `cbor:"4,keyasint,omitempty"`
 	// Superseded is true if a new generation has abandoned the frontier and the witness has yet to hand over its commits.
 	Superseded bool `cbor:"5,keyasint,omitempty"`

@@ -55,7 +55,9 @@ func newFixture(t *testing.T) *fixture {
 	for !n.Leader().Self {
 		time.Sleep(time.Millisecond)
 	}
-	b.host = Host{Raft: n, Peers: b, CanBeginGeneration: func() bool { return true }, BeginGeneration: func(_ context.Context, abandoned []record.Frontier) error {
+	b.host = Host{Raft: n, Peers: b, CanBeginGeneration: func() bool { return true }, BeginGeneration: func(
+		_ context.Context, abandoned []record.Frontier,
+	) error {
 		b.begun = abandoned
 		return nil
 	}}
@@ -74,7 +76,9 @@ func TestAnInventedOutcomeIsNotAdopted(t *testing.T) {
 	w := b.tracker.Witness(b.desktop.ID())
 	w.Report(session.Finding{Frontier: theirs})
 	must(t, b.tracker.step(t.Context(), b.host))
-	w.AddCommits(&session.Commits{Space: nodetest.Lyon, From: 1, Rows: []session.CommitRow{{Outcome: invented, Time: edit.Time, Sealed: &edit.Sealed}}})
+	w.AddCommits(&session.Commits{
+		Space: nodetest.Lyon, From: 1, Rows: []session.CommitRow{{Outcome: invented, Time: edit.Time, Sealed: &edit.Sealed}},
+	})
 	must(t, b.tracker.step(t.Context(), b.host))
 	if outcome, found := b.store.Outcome(edit.ID); !found || outcome.Result != record.Applied {
 		t.Errorf("the outcome is %+v, not the leader's own", outcome)
@@ -88,7 +92,9 @@ func TestAnInventedOutcomeIsNotAdopted(t *testing.T) {
 func TestAWitnessWithATrimmedLogNeedsAnAdministrator(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
-	b.tracker.Witness(b.desktop.ID()).Report(session.Finding{Frontier: record.Frontier{Space: nodetest.Lyon, Commit: 9}, Diverged: true, Trimmed: true})
+	b.tracker.Witness(b.desktop.ID()).Report(session.Finding{
+		Frontier: record.Frontier{Space: nodetest.Lyon, Commit: 9}, Diverged: true, Trimmed: true,
+	})
 	must(t, b.tracker.step(t.Context(), b.host))
 	if status := b.tracker.Status(); !status.Stopped || !status.Manual || b.begun != nil {
 		t.Errorf("the status is %+v, and a generation leaves %v behind", status, b.begun)

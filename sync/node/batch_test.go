@@ -50,7 +50,9 @@ func consecutiveEntries(t *testing.T, n int) (data [][]byte) {
 
 func newMachine(t *testing.T) *stateMachine {
 	t.Helper()
-	return &stateMachine{store: nodetest.Store(t, t.TempDir(), nodetest.NewSigner("member")), log: slog.New(slog.DiscardHandler), lifetime: t.Context()}
+	return &stateMachine{
+		store: nodetest.Store(t, t.TempDir(), nodetest.NewSigner("member")), log: slog.New(slog.DiscardHandler), lifetime: t.Context(),
+	}
 }
 
 // However Raft batches its log, each entry has the same result as on its own, and the final state is the same.
@@ -59,7 +61,8 @@ func TestBatchEqualsEntriesAppliedSingly(t *testing.T) {
 	logs := []*raft.Log{
 		{
 			Data: e[0],
-		}, {Data: e[1]}, {Type: raft.LogConfiguration}, {Data: e[2]}, {Data: e[1]}, {Data: []byte("damaged")}, {Data: e[3]}, {Data: e[4]}, {Data: e[5]},
+		}, {Data: e[1]}, {Type: raft.LogConfiguration}, {Data: e[2]}, {Data: e[1]}, {Data: []byte("damaged")}, {Data: e[3]}, {Data: e[4]},
+		{Data: e[5]},
 	}
 	for i, l := range logs {
 		l.Index, l.Term = uint64(2*i+1), 3 // there are entries that the machine never sees

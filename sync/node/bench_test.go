@@ -183,7 +183,8 @@ func bareCluster(b *testing.B) *raft.Raft {
 	for i := range 3 {
 		credentials := cluster.Node(b, fmt.Sprint("bare ", i), "LYO")
 		listener, err := transport.Listen(context.Background(), transport.Config{
-			Addresses: []string{"127.0.0.1:0"}, Protocols: []string{transport.Raft}, Credentials: credentials, Wall: time.Now, Log: discardLogger(),
+			Addresses: []string{"127.0.0.1:0"}, Protocols: []string{transport.Raft}, Credentials: credentials, Wall: time.Now,
+			Log: discardLogger(),
 		})
 		must(b, err)
 		layer := transport.NewRaftLayer(

@@ -46,7 +46,8 @@ func (s *server) up(founder bool) {
 	s.listener, err = transport.Listen(ctx, transport.Config{
 		Addresses: []string{
 			s.port,
-		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: discardLogger(), EntryFormat: uint64(len(s.formats)),
+		}, Protocols: []string{transport.Raft}, Credentials: s.credentials, Wall: time.Now, Log: discardLogger(),
+		EntryFormat: uint64(len(s.formats)),
 	})
 	must(s.t, err)
 	s.port = s.listener.Addresses()[0]
@@ -58,8 +59,10 @@ func (s *server) up(founder bool) {
 		nil,
 	)
 	s.node, err = node.New(ctx, node.Config{
-		Store: s.store, Decider: s.decider, Device: s.id(), Dir: filepath.Join(s.dir, "raft"), Stream: raft.StreamLayer(layer), Bootstrap: founder,
-		Timing: node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, TrailingEntries: s.trailing, Formats: s.formats, MemberFormat: layer.MemberFormat,
+		Store: s.store, Decider: s.decider, Device: s.id(), Dir: filepath.Join(s.dir, "raft"), Stream: raft.StreamLayer(layer),
+		Bootstrap: founder,
+		Timing:    node.Timing{Heartbeat: cmp.Or(s.heartbeat, time.Second)}, TrailingEntries: s.trailing, Formats: s.formats,
+		MemberFormat: layer.MemberFormat,
 	})
 	must(s.t, err)
 }
@@ -155,7 +158,9 @@ func leaderAmong(t testing.TB, servers ...*server) *server {
 func waitConverged(t testing.TB, commits uint64, servers ...*server) {
 	t.Helper()
 	for _, s := range servers {
-		waitUntil(t, s.store, fmt.Sprintf("%d commits are there", commits), func() bool { return s.store.Frontier(nodetest.Lyon).Commit >= commits })
+		waitUntil(t, s.store, fmt.Sprintf("%d commits are there", commits), func() bool {
+			return s.store.Frontier(nodetest.Lyon).Commit >= commits
+		})
 	}
 	for _, s := range servers[1:] {
 		if a, b := servers[0].store.Frontier(nodetest.Lyon), s.store.Frontier(nodetest.Lyon); a != b {
@@ -328,7 +333,8 @@ func TestMembers(t *testing.T) {
 	servers := startCluster(t, 2, nodetest.Decider{})
 	members, err := servers[0].node.Members()
 	must(t, err)
-	if len(members) != 2 || !members[0].Voter || !members[1].Voter || !members[0].Leader || !members[1].Healthy || members[1].Address != servers[1].port {
+	if len(members) != 2 || !members[0].Voter || !members[1].Voter || !members[0].Leader || !members[1].Healthy ||
+		members[1].Address != servers[1].port {
 		t.Errorf("the members are %+v", members)
 	}
 	if node.SizeWarning(members) == "" {

@@ -48,10 +48,15 @@ func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 		decider node.Decider
 		results []record.Result
 	}{
-		"nobody gave it up":              {[]*record.Edit{lost, later, behind}, nodetest.Decider{}, nil},
-		"who gave it up may not":         {[]*record.Edit{lost, later, behind, release}, noGiveUpDecider{}, nil},
-		"it was given up":                {[]*record.Edit{lost, later, behind, release}, nodetest.Decider{}, []record.Result{record.Parked, record.Parked, record.Applied, record.Applied}},
-		"the record is about to be made": {[]*record.Edit{lost, later, behind, release, creation}, nodetest.Decider{}, []record.Result{record.Applied}},
+		"nobody gave it up":      {[]*record.Edit{lost, later, behind}, nodetest.Decider{}, nil},
+		"who gave it up may not": {[]*record.Edit{lost, later, behind, release}, noGiveUpDecider{}, nil},
+		"it was given up": {
+			[]*record.Edit{lost, later, behind, release}, nodetest.Decider{},
+			[]record.Result{record.Parked, record.Parked, record.Applied, record.Applied},
+		},
+		"the record is about to be made": {
+			[]*record.Edit{lost, later, behind, release, creation}, nodetest.Decider{}, []record.Result{record.Applied},
+		},
 	} {
 		b := newPlanFixture(c.pending...)
 		s := b.planInput(clock.Stamp(10) << 16)
@@ -83,7 +88,9 @@ func TestAnEditOfARecordThatIsGoneWaitsUntilItIsGivenUp(t *testing.T) {
 func TestGivenUpEditsApplyIfRecordArrives(t *testing.T) {
 	id := nodetest.NewID()
 	lost := sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(id, "The new title"))
-	b := newPlanFixture(lost, sealedEdit(t, 1, 2, 2<<16, giveUpDraft(id, lost)), sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(id, "It is back")))
+	b := newPlanFixture(
+		lost, sealedEdit(t, 1, 2, 2<<16, giveUpDraft(id, lost)), sealedEdit(t, 2, 1, 3<<16, nodetest.Ticket(id, "It is back")),
+	)
 	for range 2 {
 		s := b.planInput(clock.Stamp(10) << 16)
 		s.Touching = b.touching

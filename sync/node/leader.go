@@ -245,7 +245,9 @@ func (l *leaderTerm) propose(pipe *pipeline) bool {
 func (l *leaderTerm) format() uint64 {
 	format := l.node.commonFormat()
 	if format != l.lastFormat && len(l.node.cfg.Formats) > 1 {
-		l.node.cfg.Log.Info("Entries are written in the newest format that all voters read.", "format", format, "newest", len(l.node.cfg.Formats))
+		l.node.cfg.Log.Info(
+			"Entries are written in the newest format that all voters read.", "format", format, "newest", len(l.node.cfg.Formats),
+		)
 	}
 	l.lastFormat = format
 	return format
@@ -259,7 +261,9 @@ func (l *leaderTerm) finish(f *proposal) {
 	}
 	f.pipeline.complete(f)
 	if f.unknown != nil {
-		l.node.cfg.Log.Info("What became of an entry is not known; its changes are decided again.", "space", f.pipeline.space, "error", f.unknown)
+		l.node.cfg.Log.Info(
+			"What became of an entry is not known; its changes are decided again.", "space", f.pipeline.space, "error", f.unknown,
+		)
 		l.failed = true
 	}
 }

@@ -19,7 +19,8 @@ import (
 // leaveRequest is that node's request. Request and response are each one CBOR value, ended by closing the sending half of the
 // connection.
 
-// leaveRequest is what such a node asks for. It travels as CBOR in one piece, and so does the answer; each side ends what it says by closing its half.
+// leaveRequest is what such a node asks for. It travels as CBOR in one piece, and so does the answer; each side ends what it says by
+// closing its half.
 type leaveRequest struct {
 	Stopped bool `cbor:"1,keyasint"` // it has stopped taking part in the log
 }

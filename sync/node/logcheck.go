@@ -44,7 +44,9 @@ func isOnlyVoter(members raft.Configuration, device record.DeviceID) bool {
 }
 
 func damagedLogError(dir string, cause error) error {
-	return fault.Wrap(cause, fault.Corrupt, "node.New", "The Raft log in "+dir+" is damaged. Remove the node from the cluster and add it again.")
+	return fault.Wrap(
+		cause, fault.Corrupt, "node.New", "The Raft log in "+dir+" is damaged. Remove the node from the cluster and add it again.",
+	)
 }
 
 // tolerateDamageIfSole turns a corruption error into errDamaged, which starts a new log, if no other node relies on this one's votes.
@@ -82,7 +84,9 @@ func decodeMark(raw []byte, dir string) (f markFile, members raft.Configuration,
 	switch {
 	// a newer format includes its number in the sum, so a matching sum means that only the number is damaged
 	case f.Format > markFormat && !summed:
-		return f, members, fault.New(fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.")
+		return f, members, fault.New(
+			fault.NewerFormat, "node.New", "This node was last run by a newer Holdfast. Start the newer version; nothing was changed.",
+		)
 	case f.Format != markFormat, f.Checksum != 0 && !summed, f.ID != fmt.Sprintf("%d-%d", f.Term, f.Index), f.ConfigurationIndex > f.Index:
 		return f, members, damagedLogError(dir, errors.New("the snapshot mark fails its checks"))
 	}

@@ -19,7 +19,8 @@ type Member struct {
 	Voter   bool
 	Leader  bool
 	Self    bool
-	// Healthy is true if the member answers the leader. Only the leader knows of others; elsewhere only the leader and this node count as healthy.
+	// Healthy is true if the member answers the leader. Only the leader knows of others; elsewhere only the leader and this node count
+	// as healthy.
 	Healthy bool
 	// LastContact is when the leader last heard from an unhealthy member, or zero if unknown.
 	LastContact time.Time
@@ -90,7 +91,9 @@ func SizeWarning(members []Member) string {
 // Join adds the node at address ("host:port") as a non-voter. Only the leader can do it. Adding an existing member changes its address.
 func (n *Node) Join(ctx context.Context, device record.DeviceID, address string) error {
 	if n.Embedded() {
-		return fault.New(fault.Conflict, "node.Join", "This device works on its own, without a port that other nodes could reach. Make it a node first.")
+		return fault.New(
+			fault.Conflict, "node.Join", "This device works on its own, without a port that other nodes could reach. Make it a node first.",
+		)
 	}
 	server, found, err := n.findMember(device)
 	if err != nil {

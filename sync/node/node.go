@@ -117,7 +117,10 @@ func New(ctx context.Context, cfg Config) (*Node, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	n := &Node{cfg: cfg, planner: Planner{Decider: cfg.Decider}, watchers: map[chan struct{}]struct{}{}, failedContacts: map[raft.ServerID]failedContact{}}
+	n := &Node{
+		cfg: cfg, planner: Planner{Decider: cfg.Decider}, watchers: map[chan struct{}]struct{}{},
+		failedContacts: map[raft.ServerID]failedContact{},
+	}
 	n.resume = make(chan struct{}, 1)
 	n.lifetime, n.cancel = context.WithCancel(context.Background())
 	if err := n.start(ctx); err != nil {
@@ -219,7 +222,9 @@ func (n *Node) await(ctx context.Context, future raft.Future, op string) error {
 	case err := <-n.futureResult(future):
 		return n.wrapRaftError(err, op)
 	case <-ctx.Done():
-		return fault.Wrap(ctx.Err(), fault.Unavailable, op, "The nodes did not answer in time. Whether they will still do it is not known; look again.")
+		return fault.Wrap(
+			ctx.Err(), fault.Unavailable, op, "The nodes did not answer in time. Whether they will still do it is not known; look again.",
+		)
 	}
 }
 
@@ -232,7 +237,10 @@ func (n *Node) wrapRaftError(err error, op string) error {
 		if l := n.Leader(); l.Address != "" && !l.Self {
 			return fault.Wrap(err, NotLeader, op, "Another node leads the group. Ask the one at "+l.Address+".")
 		}
-		return fault.Wrap(err, NotLeader, op, "No node leads the group right now. Try again in a moment; if it stays so, most of the nodes do not answer.")
+		return fault.Wrap(
+			err, NotLeader, op,
+			"No node leads the group right now. Try again in a moment; if it stays so, most of the nodes do not answer.",
+		)
 	case raft.ErrRaftShutdown:
 		return fault.Wrap(err, fault.Unavailable, op, "This node is closing.")
 	}

@@ -14,11 +14,13 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Decider evaluates an edit against committed state. Outcome.Commit is left to the caller; the map holds the new committed states of the records that the
-// outcome writes. It is called from one goroutine at a time. A panic becomes the outcome poison; so does an error with code fault.Invalid. After any other
-// error the edit is left as it is and tried again later.
+// Decider evaluates an edit against committed state. Outcome.Commit is left to the caller; the map holds the new committed states of
+// the records that the outcome writes. It is called from one goroutine at a time. A panic becomes the outcome poison; so does an error
+// with code fault.Invalid. After any other error the edit is left as it is and tried again later.
 type Decider interface {
-	Decide(ctx context.Context, committed record.Reader, edit *record.Edit, received clock.Stamp) (*record.Outcome, map[record.ID]*record.State, error)
+	Decide(
+		ctx context.Context, committed record.Reader, edit *record.Edit, received clock.Stamp,
+	) (*record.Outcome, map[record.ID]*record.State, error)
 	// MayGiveUp reports whether the tentative edit by is allowed to give up waiting, an edit that waits for a missing record.
 	MayGiveUp(committed record.Reader, by, waiting *record.Edit) bool
 }
@@ -93,11 +95,12 @@ func (p *Planner) Plan(ctx context.Context, s PlanInput) (*Plan, error) {
 	}
 	s.Now = max(s.Now, s.Frontier.Time+1)
 	w := &entryBuilder{
-		planner: p, input: &s, states: map[record.ID]*record.State{}, read: map[record.ID]*record.State{}, sequences: map[record.Incarnation]uint64{},
-		early: map[record.EditID]*record.Edit{}, stuck: map[record.Incarnation]bool{},
+		planner: p, input: &s, states: map[record.ID]*record.State{}, read: map[record.ID]*record.State{},
+		sequences: map[record.Incarnation]uint64{}, early: map[record.EditID]*record.Edit{}, stuck: map[record.Incarnation]bool{},
 	}
 	w.entry = record.Entry{
-		Format: record.EntryFormat, Space: s.Frontier.Space, Generation: max(s.Generation, s.Frontier.Generation), EvaluatedAt: s.Frontier.Commit, Time: s.Now,
+		Format: record.EntryFormat, Space: s.Frontier.Space, Generation: max(s.Generation, s.Frontier.Generation),
+		EvaluatedAt: s.Frontier.Commit, Time: s.Now,
 		Before: s.Frontier.Chain,
 	}
 	if s.Generation > s.Frontier.Generation && s.Frontier.Commit > 0 {
@@ -309,7 +312,9 @@ func (p *Planner) readyFunc() func(record.Reader, *record.Edit) bool {
 }
 
 // callDecider checks that an edit is ready and evaluates it. A panic becomes a poison outcome.
-func (w *entryBuilder) callDecider(ctx context.Context, e *record.Edit) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
+func (w *entryBuilder) callDecider(
+	ctx context.Context, e *record.Edit,
+) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			outcome, states, err = w.poisonOutcome(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
@@ -355,8 +360,9 @@ const sentenceBytesMax = 500
 func (w *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{
-		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why, Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
-		Reason: &record.Reason{Code: record.ReasonPoison, Sentence: why},
+		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why,
+		Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
+		Reason:    &record.Reason{Code: record.ReasonPoison, Sentence: why},
 	}
 }
 
@@ -371,6 +377,7 @@ func (w *entryBuilder) build() *Plan {
 		after.Generation, after.Time = w.entry.Generation, w.entry.Time
 	}
 	return &Plan{
-		Entry: w.entry, Frontier: after, States: w.states, Sequences: w.sequences, Waiting: w.waiting + len(w.early), Failed: w.failed, PoisonCauses: w.poisonCauses,
+		Entry: w.entry, Frontier: after, States: w.states, Sequences: w.sequences, Waiting: w.waiting + len(w.early), Failed: w.failed,
+		PoisonCauses: w.poisonCauses,
 	}
 }

@@ -61,7 +61,8 @@ func (b *planFixture) planInput(now clock.Stamp) node.PlanInput {
 		Sequence: func(of record.Incarnation) uint64 { return b.sequences[of] },
 		Pending: func(after store.PendingCursor, most int) []*record.Edit {
 			from := 0
-			for from < len(b.pending) && cmp.Or(cmp.Compare(b.pending[from].Time, after.Time), b.pending[from].ID.Compare(after.Edit)) <= 0 {
+			for from < len(b.pending) &&
+				cmp.Or(cmp.Compare(b.pending[from].Time, after.Time), b.pending[from].ID.Compare(after.Edit)) <= 0 {
 				from++
 			}
 			return b.pending[from:min(len(b.pending), from+most)]
@@ -208,7 +209,8 @@ func TestACancelledPlanDecidesNothing(t *testing.T) {
 func TestNothingWaitsForARecordThatWasRefused(t *testing.T) {
 	refused, awaited := nodetest.NewID(), nodetest.NewID()
 	b := newPlanFixture(
-		sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(refused, "In vain")), sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
+		sealedEdit(t, 1, 1, 1<<16, nodetest.Retitle(refused, "In vain")),
+		sealedEdit(t, 1, 2, 2<<16, nodetest.Ticket(nodetest.NewID(), "Behind it")),
 		sealedEdit(t, 2, 1, 3<<16, nodetest.Retitle(awaited, "Too early")))
 	s := b.planInput(1)
 	s.Refused = func(id record.ID) bool { return id == refused }

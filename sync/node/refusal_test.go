@@ -48,7 +48,8 @@ func TestDecisionsOnAnOldStateAreRefused(t *testing.T) {
 	must(t, err)
 	cfg := configOf(s, device, t.TempDir())
 	cfg.Decider = &interferingDecider{store: s, entry: record.Entry{
-		Format: record.FormatVersion, Space: nodetest.Lyon, Generation: 1, Time: edit.Time, Edits: []record.Sealed{edit.Sealed}, Outcomes: [][]byte{encoded},
+		Format: record.FormatVersion, Space: nodetest.Lyon, Generation: 1, Time: edit.Time, Edits: []record.Sealed{edit.Sealed},
+		Outcomes: [][]byte{encoded},
 	}}
 	ticket := nodetest.NewID()
 	ids := appendAll(t, s, nodetest.Ticket(ticket, "Decided here"))

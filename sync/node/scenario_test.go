@@ -108,7 +108,8 @@ func TestTheUncommittedTailOfARecoveredNodeCommitsOnce(t *testing.T) {
 	leader.up(true)
 	waitUntilLeader(t, leader)
 	for range 3 {
-		if got := resend(t, desktop, device, first[0].Incarnation, leader.store); got.Known != 20 || got.Accepted != 0 || len(got.Quarantined) != 0 {
+		if got := resend(t, desktop, device, first[0].Incarnation, leader.store); got.Known != 20 || got.Accepted != 0 ||
+			len(got.Quarantined) != 0 {
 			t.Errorf("what a client sends again is taken as %+v", got)
 		}
 	}
@@ -146,7 +147,8 @@ func (h *hostile) newIncarnation() {
 func (h *hostile) write(t *testing.T, action string, payload []byte, bend func([]byte) []byte) record.Sealed {
 	t.Helper()
 	header, err := record.Encode(&record.Header{
-		Format: record.FormatVersion, ID: h.at, Previous: h.previous, Time: clock.At(time.Now()), Space: nodetest.Lyon, Action: action, Payload: sha256.Sum256(payload),
+		Format: record.FormatVersion, ID: h.at, Previous: h.previous, Time: clock.At(time.Now()), Space: nodetest.Lyon, Action: action,
+		Payload: sha256.Sum256(payload),
 	})
 	must(t, err)
 	if bend != nil {
@@ -191,7 +193,8 @@ func poisons(t *testing.T) []poison {
 	t.Helper()
 	notText := bytes.Replace(creation(t, nodetest.Kind, "@@@@"), []byte("@@@@"), []byte{0xff, 0xfe, 0xff, 0xfe}, 1)
 	negative := func(header []byte) []byte {
-		return bytes.Replace(header, []byte{0x02, 0x07, 0x03, 0x01}, []byte{0x02, 0x07, 0x03, 0x20}, 1) // the device's number 7, sequence -1
+		// the device's number 7, sequence -1
+		return bytes.Replace(header, []byte{0x02, 0x07, 0x03, 0x01}, []byte{0x02, 0x07, 0x03, 0x20}, 1)
 	}
 	return []poison{
 		{"not CBOR", "x", []byte{0xff, 0xff}, nil, record.Poison},

@@ -257,7 +257,9 @@ func (n *snapshotStore) spool(from uint64) (snapshotFile, error) {
 	}
 	defer snapshot.Close()
 	if snapshot.Position().Index < from {
-		return nil, fault.New(fault.Corrupt, "node.snapshots", "This node's data is older than its log. Remove the node from the cluster and add it again.")
+		return nil, fault.New(
+			fault.Corrupt, "node.snapshots", "This node's data is older than its log. Remove the node from the cluster and add it again.",
+		)
 	}
 	file, err := n.files.createTemp("stream")
 	if err != nil {

@@ -31,7 +31,9 @@ func memberWithReceivedSnapshot(t *testing.T, logs []*raft.Log, key []byte) (*No
 	if m.snapshots, err = openSnapshots(t.Context(), dir, key, m.store); err != nil {
 		t.Fatal(err)
 	}
-	sink, err := m.snapshots.Create(raft.SnapshotVersionMax, 5, 1, raft.Configuration{Servers: []raft.Server{{ID: "leader", Address: "leader"}}}, 1, nil)
+	sink, err := m.snapshots.Create(
+		raft.SnapshotVersionMax, 5, 1, raft.Configuration{Servers: []raft.Server{{ID: "leader", Address: "leader"}}}, 1, nil,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +57,9 @@ func memberWithReceivedSnapshot(t *testing.T, logs []*raft.Log, key []byte) (*No
 			t.Error(err)
 		}
 	})
-	return &Node{cfg: Config{Dir: dir, Store: m.store, Key: key, Stream: noStream{}, Log: slog.New(slog.DiscardHandler)}, log: log, entries: log}, m
+	return &Node{
+		cfg: Config{Dir: dir, Store: m.store, Key: key, Stream: noStream{}, Log: slog.New(slog.DiscardHandler)}, log: log, entries: log,
+	}, m
 }
 
 // restore restores the received snapshot as Raft does.

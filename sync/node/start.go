@@ -106,7 +106,10 @@ func (n *Node) startRaft(ctx context.Context) error {
 		return err
 	}
 	n.local = n.transport.LocalAddr()
-	n.machine = &stateMachine{store: n.cfg.Store, log: n.cfg.Log, snapshots: snapshots, formats: n.cfg.Formats, lifetime: n.lifetime, last: n.cfg.Store.RaftPosition()}
+	n.machine = &stateMachine{
+		store: n.cfg.Store, log: n.cfg.Log, snapshots: snapshots, formats: n.cfg.Formats, lifetime: n.lifetime,
+		last: n.cfg.Store.RaftPosition(),
+	}
 	if n.storeBehindLog {
 		n.machine.setHalted(divergedError())
 	}
@@ -156,7 +159,9 @@ func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStor
 	case known && last < position && position > snapshots.ahead:
 		return n.logMismatchError("This node's log is older than its data, as after restoring a part of its folder.")
 	case !known && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
-		return fault.New(fault.Conflict, "node.New", "This data folder belonged to another group of nodes. Let the node join with an empty folder.")
+		return fault.New(
+			fault.Conflict, "node.New", "This data folder belonged to another group of nodes. Let the node join with an empty folder.",
+		)
 	}
 	return nil
 }
@@ -250,7 +255,8 @@ func (n *Node) newTransport() (closableTransport, error) {
 		return inMemory, nil
 	}
 	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: n.cfg.Stream, MaxPool: poolSize, Timeout: transferTimeout, Logger: newRaftLogger(n.lifetime, n.cfg.Log, n.cfg.Wall), MsgpackUseNewTimeFormat: true,
+		Stream: n.cfg.Stream, MaxPool: poolSize, Timeout: transferTimeout, Logger: newRaftLogger(n.lifetime, n.cfg.Log, n.cfg.Wall),
+		MsgpackUseNewTimeFormat: true,
 	}), nil
 }
 
@@ -315,7 +321,9 @@ func (n *Node) initialPosition() (store.RaftPosition, error) {
 func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fault.Newf(fault.Corrupt, "node.New", "The node's log cannot be used: %v. Remove the node from the cluster and add it again.", p)
+			err = fault.Newf(
+				fault.Corrupt, "node.New", "The node's log cannot be used: %v. Remove the node from the cluster and add it again.", p,
+			)
 		}
 	}()
 	cache, err := raft.NewLogCache(cachedEntries, n.entries)
@@ -334,7 +342,9 @@ func (n *Node) triggerElection() error {
 	_, hand := raft.NewInmemTransport("hand")
 	hand.Connect(embeddedAddress, own)
 	defer hand.DisconnectAll()
-	request := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(n.cfg.Device.String())}}
+	request := &raft.TimeoutNowRequest{
+		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(n.cfg.Device.String())},
+	}
 	err := hand.TimeoutNow(raft.ServerID(n.cfg.Device.String()), embeddedAddress, request, &raft.TimeoutNowResponse{})
 	if err != nil {
 		n.cfg.Log.Debug("The embedded group elects itself later.", "error", err)

@@ -35,7 +35,8 @@ func Save(ctx context.Context, values MetaStore, device record.DeviceID, now []r
 		switch {
 		case at < 0 && len(merged) < spacesMax:
 			merged = append(merged, frontier)
-		case at >= 0 && (frontier.Generation > merged[at].Generation || frontier.Generation == merged[at].Generation && frontier.Commit > merged[at].Commit):
+		case at >= 0 && (frontier.Generation > merged[at].Generation ||
+			frontier.Generation == merged[at].Generation && frontier.Commit > merged[at].Commit):
 			merged[at] = frontier
 		}
 	}

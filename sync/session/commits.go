@@ -28,7 +28,9 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 		return err
 	}
 	s.receivedCount++
-	state.notePeerFrontier(record.Frontier{Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain})
+	state.notePeerFrontier(record.Frontier{
+		Space: m.Space, Generation: m.Generation, Commit: m.From + uint64(len(m.Rows)) - 1, Chain: m.Chain,
+	})
 	if s.downloading != "" {
 		s.cfg.Witness.AddCommits(m)
 	}
@@ -45,7 +47,9 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 			return err
 		}
 	}
-	return fault.New(fault.Unavailable, "session.Commits", "The committed history kept changing while it was brought up to date. It is tried again.")
+	return fault.New(
+		fault.Unavailable, "session.Commits", "The committed history kept changing while it was brought up to date. It is tried again.",
+	)
 }
 
 // applyCommits verifies and applies the new commits in m. It returns false if the frontier moved concurrently.
@@ -225,7 +229,8 @@ func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Me
 	if s.peer.OwnCommits || state.sentCommit >= frontier.Commit || s.cfg.Generations.IsAbandoned(frontier) {
 		return nil, nil
 	}
-	if state.peerAbandoned && (!s.peer.AcceptsReplacement || s.cfg.Snapshots == nil || frontier.Generation < s.cfg.Generations.Generation()) {
+	if state.peerAbandoned && (!s.peer.AcceptsReplacement || s.cfg.Snapshots == nil ||
+		frontier.Generation < s.cfg.Generations.Generation()) {
 		return nil, nil
 	}
 	if state.source != nil && s.snapshotTransfer().isOfferObsolete(state) {
@@ -249,7 +254,10 @@ func (s *Session) nextCommitsMessage(ctx context.Context, state *spaceState) (Me
 func (s *Session) serveTrimmedPeer(ctx context.Context, state *spaceState, frontier record.Frontier) (Message, error) {
 	if !state.trimmed {
 		state.trimmed = true
-		s.cfg.Log.Info("a peer is too far behind for single commits", "peer", s.peer.Device, "space", state.space, "peer at", state.sentCommit, "here", frontier.Commit)
+		s.cfg.Log.Info(
+			"a peer is too far behind for single commits", "peer", s.peer.Device, "space", state.space, "peer at", state.sentCommit, "here",
+			frontier.Commit,
+		)
 	}
 	if s.snapshotTransfer().shouldOfferSnapshot(state, frontier) {
 		return s.snapshotTransfer().nextSnapshotMessage(ctx, state)
@@ -292,7 +300,8 @@ func (s *Session) buildCommitsMessage(state *spaceState, frontier record.Frontie
 	}
 	m.Chain = chain
 	state.sentCommit, state.sentChain = state.sentCommit+uint64(len(m.Rows)), chain
-	state.reportedGeneration, state.reportedCommit = cmp.Or(state.reportedGeneration, frontier.Generation), max(state.reportedCommit, state.sentCommit)
+	state.reportedGeneration, state.reportedCommit = cmp.Or(state.reportedGeneration, frontier.Generation),
+		max(state.reportedCommit, state.sentCommit)
 	s.trackInFlight(size)
 	return m, nil
 }

@@ -32,7 +32,9 @@ func TestReplicasConverge(t *testing.T) {
 		for _, name := range n.order {
 			r := n.devices[name].replica
 			if got := r.Frontier(record.Organisation); got != want || len(r.Tails(record.Organisation)) > 0 || r.Quarantined > 0 {
-				t.Fatalf("%s stands at %+v with %v and %d aside; the node at %+v", name, got, r.Tails(record.Organisation), r.Quarantined, want)
+				t.Fatalf(
+					"%s stands at %+v with %v and %d aside; the node at %+v", name, got, r.Tails(record.Organisation), r.Quarantined, want,
+				)
 			}
 		}
 	})

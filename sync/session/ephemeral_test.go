@@ -27,11 +27,13 @@ func liveSession(t *testing.T, own session.EphemeralQueue, node bool, hear bool)
 	t.Helper()
 	here, there := memory.New(memory.Key("A"), 1), memory.New(memory.Key("B"), 1)
 	s := session.New(session.Config{
-		Self: here.ID(), Cluster: "acme", Spaces: []record.Space{"site/LYO"}, Devices: memory.NewRoster(here.PublicKey()), Ephemeral: own, Trusted: node,
+		Self: here.ID(), Cluster: "acme", Spaces: []record.Space{"site/LYO"}, Devices: memory.NewRoster(here.PublicKey()), Ephemeral: own,
+		Trusted: node,
 	}, here)
 	s.Start()
 	hello := &session.Hello{
-		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: record.FormatVersion}, Device: there.ID(), Cluster: "acme", SupportsEphemeral: hear,
+		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: record.FormatVersion}, Device: there.ID(),
+		Cluster: "acme", SupportsEphemeral: hear,
 		Positions: []session.Position{{Frontier: record.Frontier{Space: "site/LYO"}}},
 	}
 	if _, err := s.Step(t.Context(), hello); err != nil {

@@ -122,7 +122,8 @@ func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, err
 func (s *Session) withdrawAbandonedSpace(ctx context.Context, state *spaceState) error {
 	mine := s.replica.Frontier(state.space)
 	clusterLacksSpace := s.cfg.Trusted && s.peer.OwnCommits && state.peerFrontier.Commit == 0 && !state.peerAbandoned
-	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.IsAbandoned(mine) || s.cfg.Generations.LastCommonCommit(mine) > 0 {
+	if s.cfg.CommitsFromRaft || s.cfg.Snapshots == nil || !clusterLacksSpace || !s.cfg.Generations.IsAbandoned(mine) ||
+		s.cfg.Generations.LastCommonCommit(mine) > 0 {
 		return nil
 	}
 	if !s.cfg.Claims.tryAcquire(spaceClaimKey(state)) {

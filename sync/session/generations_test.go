@@ -70,7 +70,9 @@ func (r *recoverableReplica) commitPending(t *testing.T) {
 		Generation:  max(front.Generation, r.generation, 1),
 	}
 	for i, e := range r.store.Pending(record.Organisation) {
-		o, err := record.Encode(&record.Outcome{Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied})
+		o, err := record.Encode(&record.Outcome{
+			Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied,
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,8 +95,9 @@ func syncPair(t *testing.T, a, b *recoverableReplica) (aErr, bErr error) {
 	for i, s := range sides {
 		peer := sides[1-i]
 		s.session = session.New(session.Config{
-			Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: roster, Snapshots: session.SnapshotsOf(s.store),
-			Trusted: peer.node, CommitsFromRaft: s.node, Generation: s.generation, Generations: s.book,
+			Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: roster,
+			Snapshots: session.SnapshotsOf(s.store), Trusted: peer.node, CommitsFromRaft: s.node, Generation: s.generation,
+			Generations: s.book,
 		}, s.store)
 	}
 	type parcel struct {
@@ -154,12 +157,17 @@ func TestAbandonedCommitsReturnAsEdits(t *testing.T) {
 	ahead.append(t, note())
 	was := ahead.frontier()
 	mustSync(t, ahead, survivor)
-	if ahead.frontier() != survivor.frontier() || ahead.frontier() == was || survivor.store.PendingCount() != 2 || ahead.store.PendingCount() != 2 {
-		t.Fatalf("%+v with %d pending, the new group %+v with %d", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier(), survivor.store.PendingCount())
+	if ahead.frontier() != survivor.frontier() || ahead.frontier() == was || survivor.store.PendingCount() != 2 ||
+		ahead.store.PendingCount() != 2 {
+		t.Fatalf(
+			"%+v with %d pending, the new group %+v with %d", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier(),
+			survivor.store.PendingCount(),
+		)
 	}
 	survivor.commitPending(t)
 	mustSync(t, ahead, survivor)
-	if ahead.frontier() != survivor.frontier() || ahead.store.PendingCount() != 0 || survivor.frontier().Commit != 5 || !ahead.session.Status().Covered {
+	if ahead.frontier() != survivor.frontier() || ahead.store.PendingCount() != 0 || survivor.frontier().Commit != 5 ||
+		!ahead.session.Status().Covered {
 		t.Fatalf("%+v with %d pending, the new group %+v", ahead.frontier(), ahead.store.PendingCount(), survivor.frontier())
 	}
 	for _, r := range []*recoverableReplica{ahead, survivor} {
@@ -244,7 +252,8 @@ func TestUnsignedRecoveriesAreRejected(t *testing.T) {
 		t.Fatal(err)
 	}
 	hello := &session.Hello{
-		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: 1}, Device: b.signer.ID(), Cluster: "acme", Generations: [][]byte{forged},
+		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: 1}, Device: b.signer.ID(), Cluster: "acme",
+		Generations: [][]byte{forged},
 	}
 	s := session.New(session.Config{Self: a.signer.ID(), Cluster: "acme", Devices: memory.NewRoster(), Generations: a.book}, a.store)
 	s.Start()
@@ -259,7 +268,9 @@ func TestSpaceMissingAfterRecoveryIsResubmitted(t *testing.T) {
 	fresh.recover(t, 7)
 	mustSync(t, ahead, fresh)
 	if ahead.frontier().Commit != 0 || ahead.store.PendingCount() != 3 || fresh.store.PendingCount() != 3 {
-		t.Fatalf("%+v with %d pending; the new group has %d pending", ahead.frontier(), ahead.store.PendingCount(), fresh.store.PendingCount())
+		t.Fatalf(
+			"%+v with %d pending; the new group has %d pending", ahead.frontier(), ahead.store.PendingCount(), fresh.store.PendingCount(),
+		)
 	}
 	fresh.commitPending(t)
 	mustSync(t, ahead, fresh)

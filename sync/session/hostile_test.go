@@ -44,7 +44,9 @@ func newHostile(t *testing.T) *hostile {
 		t.Fatal(err)
 	}
 	for i := range commits {
-		h.chain.Rows = append(h.chain.Rows, session.CommitRow{Outcome: commits[i].Outcome, Time: commits[i].Time, Sealed: &commits[i].Sealed})
+		h.chain.Rows = append(h.chain.Rows, session.CommitRow{
+			Outcome: commits[i].Outcome, Time: commits[i].Time, Sealed: &commits[i].Sealed,
+		})
 	}
 	return h
 }

@@ -153,7 +153,8 @@ type WantDevices struct {
 	IDs []record.DeviceID `cbor:"1,keyasint"`
 }
 
-// SnapshotOffer offers a space's whole committed state to a peer that is too far behind for single commits. The commits wait for the answer.
+// SnapshotOffer offers a space's whole committed state to a peer that is too far behind for single commits. The commits wait for the
+// answer.
 type SnapshotOffer struct {
 	Frontier record.Frontier `cbor:"1,keyasint"` // the receiver's frontier after the import
 	// RecordsFirst is true if the sender can begin with the records.

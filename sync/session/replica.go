@@ -19,7 +19,9 @@ type Replica interface {
 	PendingEdit(id record.EditID) (*record.Edit, bool)
 	EditsFrom(space record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error)
 	Commits(space record.Space, from uint64, bytesMax int) ([]store.Commit, error)
-	Receive(ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed) (store.Received, error)
+	Receive(
+		ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed,
+	) (store.Received, error)
 	ApplyRun(ctx context.Context, entries []record.Entry, at store.RaftPosition) (bool, error)
 }
 

@@ -175,7 +175,12 @@ func (n *network) state() {
 		r := n.devices[name].replica
 		for _, space := range r.Spaces() {
 			front := r.Frontier(space)
-			n.note("%s", strings.TrimSpace(fmt.Sprintf("%s %s@%d %s %s", name, space, front.Commit, n.digest(front.Digest), n.tails(r.Tails(space)))))
+			n.note(
+				"%s",
+				strings.TrimSpace(fmt.Sprintf(
+					"%s %s@%d %s %s", name, space, front.Commit, n.digest(front.Digest), n.tails(r.Tails(space)),
+				)),
+			)
 		}
 	}
 }

@@ -89,7 +89,8 @@ const (
 var acceptedKinds = map[stage][]Kind{
 	stageHello: {KindHello, KindGoodbye},
 	stageLive: {KindProgress, KindCommits, KindWantCommits, KindOutOfReach, KindEdits, KindWantEdits, KindDevices, KindWantDevices,
-		KindSnapshotOffer, KindSnapshotWant, KindPreview, KindSnapshot, KindBlobWant, KindBlobChunk, KindBlobHave, KindEphemeral, KindGoodbye},
+		KindSnapshotOffer, KindSnapshotWant, KindPreview, KindSnapshot, KindBlobWant, KindBlobChunk, KindBlobHave, KindEphemeral,
+		KindGoodbye},
 }
 
 // Session is one exchange with one peer. Start, Step, Poll and End must be called from one goroutine; Status may be called from any.

@@ -32,7 +32,8 @@ func (s snapshotTransfer) shouldOfferSnapshot(state *spaceState, frontier record
 
 // isOfferObsolete reports whether an offer that the peer has not accepted is no longer of use to it.
 func (s snapshotTransfer) isOfferObsolete(state *spaceState) bool {
-	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit || state.peerFrontier.Commit > 0 && !s.peer.AcceptsReplacement)
+	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit ||
+		state.peerFrontier.Commit > 0 && !s.peer.AcceptsReplacement)
 }
 
 // nextSnapshotMessage returns a snapshot offer or, once that is accepted, the next chunk. It returns nil while the peer has not
@@ -136,7 +137,8 @@ func (s snapshotTransfer) acceptSnapshotOffer(ctx context.Context, state *spaceS
 		return nil
 	}
 	mine := s.replica.Frontier(state.space)
-	if useless := mine.Commit > 0 && (!s.cfg.Trusted || mine.Commit >= state.offer.Frontier.Commit); s.isOnAbandonedBranch(state) && !s.mayReplace(mine, state.offer.Frontier) ||
+	if useless := mine.Commit > 0 && (!s.cfg.Trusted || mine.Commit >= state.offer.Frontier.Commit); s.isOnAbandonedBranch(state) &&
+		!s.mayReplace(mine, state.offer.Frontier) ||
 		!s.isOnAbandonedBranch(state) && useless {
 		state.offer = nil // the state arrived another way; the peer continues from this side's next Progress
 		return nil

@@ -104,7 +104,9 @@ func (st *spaceState) isForked(of record.Incarnation) bool {
 
 // retryForks resumes and returns the forked incarnations of which more has been committed. If the peer's continuation was committed,
 // the local one has been set aside, and the edits that the peer sent meanwhile were dropped and must be requested again.
-func (st *spaceState) retryForks(tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) (resumed []record.Incarnation) {
+func (st *spaceState) retryForks(
+	tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
+) (resumed []record.Incarnation) {
 	for of, before := range st.forked {
 		if st.committedSequence(of, tails, heldSequence) > before {
 			st.clearFork(of)
@@ -136,7 +138,9 @@ func (st *spaceState) noteEditsRequested(of record.Incarnation, from, held uint6
 
 // committedSequence returns the highest sequence of an incarnation that is committed here. An incarnation without a tail has no
 // tentative edits, so all that is held of it is committed.
-func (st *spaceState) committedSequence(of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) uint64 {
+func (st *spaceState) committedSequence(
+	of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
+) uint64 {
 	i, tentative := slices.BinarySearchFunc(tails, of, func(t store.Tail, of record.Incarnation) int { return t.Incarnation.Compare(of) })
 	if tentative {
 		return tails[i].Committed

@@ -33,9 +33,18 @@ func TestAForkIsTriedAgainWithEachCommitOfIt(t *testing.T) {
 		held          uint64 // where there is no tail
 		left          bool
 	}{
-		{"nothing of it is committed", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}}, []store.Tail{{Incarnation: of, Committed: 1, Held: 4}}, 0, true},
-		{"the other continuation is committed in part, and this one is gone", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}}, nil, 3, false},
-		{"one of them is committed in part", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}}, []store.Tail{{Incarnation: of, Committed: 2, Held: 4}}, 0, false},
+		{
+			"nothing of it is committed", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}},
+			[]store.Tail{{Incarnation: of, Committed: 1, Held: 4}}, 0, true,
+		},
+		{
+			"the other continuation is committed in part, and this one is gone", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}},
+			nil, 3, false,
+		},
+		{
+			"one of them is committed in part", []store.Tail{{Incarnation: of, Committed: 1, Held: 4}},
+			[]store.Tail{{Incarnation: of, Committed: 2, Held: 4}}, 0, false,
+		},
 		{"it was seen with nothing tentative here", nil, nil, 3, true},
 		{"none of it was committed", []store.Tail{{Incarnation: of, Held: 1}}, []store.Tail{{Incarnation: of, Held: 1}}, 0, true},
 	} {

@@ -46,7 +46,10 @@ func (s *Session) Status() Status {
 
 // updateStatus recomputes what Status returns.
 func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
-	status := Status{Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Received: s.receivedCount, Delivered: s.sentCount - uint64(len(s.inFlight))}
+	status := Status{
+		Peer: s.peer.Device, Role: s.peer.Role, Live: true, Covered: true, Received: s.receivedCount,
+		Delivered: s.sentCount - uint64(len(s.inFlight)),
+	}
 	for _, space := range s.cfg.Spaces {
 		mine := s.replica.Frontier(space)
 		st := s.shared[space]
@@ -55,9 +58,11 @@ func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 			continue
 		}
 		spaceStatus := SpaceStatus{Space: space, Mine: mine, Theirs: st.peerFrontier}
-		spaceStatus.Covered = st.peerFrontier.Commit >= mine.Commit && !st.peerAbandoned && !s.cfg.Generations.IsAbandoned(mine) && st.peerHoldsAll(tails[space])
+		spaceStatus.Covered = st.peerFrontier.Commit >= mine.Commit && !st.peerAbandoned && !s.cfg.Generations.IsAbandoned(mine) &&
+			st.peerHoldsAll(tails[space])
 		spaceStatus.Received = s.cfg.Witness != nil && s.hasAllPeerEdits(st)
-		spaceStatus.DigestDiffers = mine.Commit == st.peerFrontier.Commit && st.peerFrontier.Digest != record.Hash{} && mine.Digest != st.peerFrontier.Digest
+		spaceStatus.DigestDiffers = mine.Commit == st.peerFrontier.Commit && st.peerFrontier.Digest != record.Hash{} &&
+			mine.Digest != st.peerFrontier.Digest
 		if st.sink != nil {
 			spaceStatus.ImportedRecords, spaceStatus.TotalRecords = min(st.sink.Records(), st.offer.Records), st.offer.Records
 		}

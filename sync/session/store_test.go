@@ -66,7 +66,9 @@ func (s *side) decide(t *testing.T) {
 		front := s.store.Frontier(record.Organisation)
 		entry := record.Entry{Format: record.FormatVersion, Space: record.Organisation, EvaluatedAt: front.Commit, Time: 1}
 		for i, e := range s.store.Pending(record.Organisation) {
-			o, err := record.Encode(&record.Outcome{Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied})
+			o, err := record.Encode(&record.Outcome{
+				Edit: e.ID, Hash: e.Sealed.Hash(), Commit: front.Commit + uint64(i) + 1, Result: record.Applied,
+			})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -95,8 +97,10 @@ func syncStores(t testing.TB, a, b *side, most int) map[session.Kind]int {
 		if blobs == nil {
 			blobs = s.store.Blobs()
 		}
-		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: roster,
-			Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, OnPeerHasBlob: s.onPeerHasBlob, Trusted: peer.node, CommitsFromRaft: s.node}, s.store)
+		s.session = session.New(session.Config{Self: s.signer.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
+			Devices: roster, Snapshots: session.SnapshotsOf(s.store), Blobs: blobs, OnPeerHasBlob: s.onPeerHasBlob, Trusted: peer.node,
+			CommitsFromRaft: s.node},
+			s.store)
 	}
 	type parcel struct {
 		to *side

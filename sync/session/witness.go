@@ -125,12 +125,15 @@ func (s *Session) reportLostCommits(positions []Position) (err error) {
 	}
 	for _, position := range positions {
 		theirs := position.Frontier
-		if s.shared[theirs.Space] == nil || theirs.Commit == 0 || s.cfg.Generations.IsAbandoned(theirs) || theirs.Generation > max(s.cfg.Generation, 1) {
+		if s.shared[theirs.Space] == nil || theirs.Commit == 0 || s.cfg.Generations.IsAbandoned(theirs) ||
+			theirs.Generation > max(s.cfg.Generation, 1) {
 			continue
 		}
 		relation := Compare(s.replica, theirs)
 		if relation != Contained {
-			s.cfg.Witness.Report(Finding{Frontier: theirs, Diverged: relation == Diverged, Trimmed: !s.peerLogStartsInSharedHistory(position)})
+			s.cfg.Witness.Report(Finding{
+				Frontier: theirs, Diverged: relation == Diverged, Trimmed: !s.peerLogStartsInSharedHistory(position),
+			})
 		}
 		if relation == Diverged {
 			err = sessionError(CodeHistoryDiffers, "session.Hello")

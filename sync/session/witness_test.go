@@ -27,7 +27,9 @@ func TestANodeReportsCommitsThatOnlyADesktopHolds(t *testing.T) {
 	}
 	greet := func(alter func(*session.Hello)) []session.Finding {
 		found, spaces := &findings{}, []record.Space{space}
-		hello := session.New(session.Config{Self: record.DeviceID{2}, Spaces: spaces, Trusted: true}, desktop.store).Start()[0].(*session.Hello)
+		hello := session.New(
+			session.Config{Self: record.DeviceID{2}, Spaces: spaces, Trusted: true}, desktop.store,
+		).Start()[0].(*session.Hello)
 		alter(hello)
 		s := session.New(session.Config{Self: record.DeviceID{1}, Spaces: spaces, CommitsFromRaft: true, Witness: found}, node.store)
 		s.Start()

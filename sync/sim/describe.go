@@ -14,7 +14,9 @@ func describe(m session.Message) string {
 	case *session.Commits:
 		return fmt.Sprintf("Commits %s %d..%d", m.Space, m.From, m.From+uint64(len(m.Rows))-1)
 	case *session.Edits:
-		return fmt.Sprintf("Edits %s %s.%x %d..%d", m.Space, m.Incarnation.Device.String()[:6], m.Incarnation.Number, m.From, m.From+uint64(len(m.Run))-1)
+		return fmt.Sprintf(
+			"Edits %s %s.%x %d..%d", m.Space, m.Incarnation.Device.String()[:6], m.Incarnation.Number, m.From, m.From+uint64(len(m.Run))-1,
+		)
 	case *session.WantEdits:
 		return fmt.Sprintf("WantEdits %s %s.%x from %d", m.Space, m.Incarnation.Device.String()[:6], m.Incarnation.Number, m.From)
 	case *session.WantCommits:

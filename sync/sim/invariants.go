@@ -134,7 +134,8 @@ func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Edi
 	if err != nil || s == nil {
 		return fmt.Errorf("the record of edit %s is not there: %w", shortID(e.id), err)
 	}
-	if e.comment != (record.ID{}) && !e.refused && !slices.ContainsFunc(s.Fields["notes"].Items, func(item record.Item) bool { return item.ID == e.comment }) {
+	if e.comment != (record.ID{}) && !e.refused &&
+		!slices.ContainsFunc(s.Fields["notes"].Items, func(item record.Item) bool { return item.ID == e.comment }) {
 		return fmt.Errorf("the comment of edit %s (%s) is not there", shortID(e.id), o.Result)
 	}
 	if e.refused != (o.Reason != nil && o.Reason.Code == "forbidden") {

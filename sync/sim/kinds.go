@@ -73,7 +73,9 @@ func (rules) Consequences(_ record.Reader, e *record.Edit, touched map[record.ID
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		if s := touched[m.Record]; s != nil && m.Op == record.OpTransition && m.Value.AsText() == "done" {
-			derived = append(derived, record.Mutation{Op: record.OpSet, Record: m.Record, Field: "urgent", Value: record.Flag(false), Seen: s.SeenIn("urgent")})
+			derived = append(derived, record.Mutation{
+				Op: record.OpSet, Record: m.Record, Field: "urgent", Value: record.Flag(false), Seen: s.SeenIn("urgent"),
+			})
 		}
 	}
 	return derived

@@ -42,12 +42,15 @@ var mutants = []mutant{
 	{"the last claim wins", "backend/engine/record/evaluate.go", "if !s.Shown(m.Field).Equal(m.Base) {", "if s == nil {"},
 	{"a merged text has one side only", "backend/engine/record/text.go", "Value: Text(result.Text)}", "Value: held.Value}"},
 	{"a counter is overwritten", "backend/engine/record/merge.go", "f.Sum += m.Delta", "f.Sum = m.Delta"},
-	{"a number is given twice", "backend/engine/record/number.go", "Field{Rule: RuleCounter, Sum: next}", "Field{Rule: RuleCounter, Sum: max(next/2, 1)}"},
+	{
+		"a number is given twice", "backend/engine/record/number.go", "Field{Rule: RuleCounter, Sum: next}",
+		"Field{Rule: RuleCounter, Sum: max(next/2, 1)}",
+	},
 	{"a duplicate is not flagged", "backend/engine/record/unique.go", "f.Values[i].Duplicate = holder\n", "_ = holder\n"},
 	{
 		"the comment of a parked edit is lost",
-		"backend/engine/record/decide.go",
-		"\t\tif m.Op == OpAppend {\n\t\t\tp.alter(s, m)\n\t\t} else {",
+		"backend/engine/record/decision.go",
+		"\t\tif m.Op == OpAppend {\n\t\t\tp.applyFieldMutation(s, m)\n\t\t} else {",
 		"\t\tif m.Op == OpAppend {\n\t\t\tcontinue\n\t\t} else {",
 	},
 	{
@@ -60,18 +63,27 @@ var mutants = []mutant{
 	{
 		"a save is answered before it is on the disk",
 		"backend/engine/store/journal.go",
-		"\t\terr = j.file.Sync()\n\t}\n\tif err != nil {\n\t\treturn j.takeBack",
-		"\t}\n\tif err != nil {\n\t\treturn j.takeBack",
+		"\t\terr = j.file.Sync()\n\t}\n\tif err != nil {\n\t\treturn j.rollBack",
+		"\t}\n\tif err != nil {\n\t\treturn j.rollBack",
 	},
-	{"an edit that lost its id is forgotten", "backend/engine/store/apply.go", "mine := e.ID.Device == a.store.device\n", "mine := false\n"},
-	{"a decided edit stays tentative", "backend/engine/store/apply.go", "\t\ta.change.gone = append(a.change.gone, held)\n", ""},
-	{"the chain of an incarnation is not checked", "backend/engine/store/receive.go", "case e.Previous != last:", "case e.Previous != last && e.Format == 0:"},
-	{"tentative edits go when a space is taken over", "backend/engine/store/rebase.go", "\t\t\tcase e.ID.Sequence > committed.Sequence:\n\t\t\t\tcontinue\n", ""},
+	{
+		"an edit that lost its id is forgotten", "backend/engine/store/apply.go", "mine := e.ID.Device == a.store.device\n",
+		"mine := false\n",
+	},
+	{"a decided edit stays tentative", "backend/engine/store/apply.go", "\t\ta.update.removed = append(a.update.removed, held)\n", ""},
+	{
+		"the chain of an incarnation is not checked", "backend/engine/store/receive.go", "case e.Previous != last:",
+		"case e.Previous != last && e.Format == 0:",
+	},
+	{
+		"tentative edits go when a space is taken over", "backend/engine/store/rebase.go",
+		"\t\t\tcase e.ID.Sequence > committed.Sequence:\n\t\t\t\tcontinue\n", "",
+	},
 	{
 		"the digest forgets what a record was",
 		"backend/engine/store/applyrows.go",
-		"a.frontier.Digest = a.frontier.Digest.Minus(w.before)",
-		"a.frontier.Digest = a.frontier.Digest.Plus(w.before)",
+		"a.frontier.Digest = a.frontier.Digest.Minus(w.oldDigest)",
+		"a.frontier.Digest = a.frontier.Digest.Plus(w.oldDigest)",
 	},
 	{"an entry applies at another frontier of the same number", "sync/node/plan.go", "\t\tBefore: s.Frontier.Chain,\n", ""},
 	{
@@ -82,16 +94,19 @@ var mutants = []mutant{
 	},
 	{
 		"a remove wins over an add that it did not see",
-		"backend/engine/record/members.go",
+		"backend/engine/record/collections.go",
 		"return id == self || saw.has(id) }\n\tdropped",
 		"return id == self || saw.has(id) || len(seen) > 0 }\n\tdropped",
 	},
-	{"who builds on a refused record waits for ever", "sync/node/plan.go", "|| !x.situation.Refused(id) {", "|| x.situation.Refused != nil {"},
+	{
+		"who builds on a refused record waits for ever", "sync/node/plan.go", "|| !x.input.Refused(id) {",
+		"|| x.input.Refused != nil {",
+	},
 	{
 		"who is behind a recovery stays behind",
-		"sync/session/recovered.go",
-		"!s.cfg.Generations.Left(mine) && !behind {",
-		"!s.cfg.Generations.Left(mine) && (behind || !behind) {",
+		"sync/session/generations.go",
+		"!s.cfg.Generations.IsAbandoned(mine) && !behind {",
+		"!s.cfg.Generations.IsAbandoned(mine) && (behind || !behind) {",
 	},
 	{
 		"what a recovery left behind is not offered again",
@@ -99,7 +114,10 @@ var mutants = []mutant{
 		"\treturn w.put(editKey(famTentative, space, o.Edit), c.Sealed)\n",
 		"\treturn nil\n",
 	},
-	{"what only the founder held counts as agreed", "sync/generation/statement.go", "return b.Commit - uint64(len(b.Tail)) }", "return b.Commit }"},
+	{
+		"what only the founder held counts as agreed", "sync/generation/statement.go", "return b.Commit - uint64(len(b.Tail)) }",
+		"return b.Commit }",
+	},
 	{
 		"a row of the history is not written",
 		"backend/engine/store/applyrows.go",
@@ -114,17 +132,17 @@ var mutants = []mutant{
 	},
 	{
 		"a ticket that was moved goes on changing where it was",
-		"backend/desk/moving.go",
-		"if site := ticket.MovedTo(state); site != \"\" {",
-		"if site := ticket.MovedTo(state); site == state.Space.Site() {",
+		"backend/desk/sitemove.go",
+		"if site := sitemove.MovedTo(state); site != \"\" {",
+		"if site := sitemove.MovedTo(state); site == state.Space.Site() {",
 	},
 	{
 		"what is said after a move stays behind",
-		"backend/desk/onward.go",
-		"following := carried(old, here, nil); len(following) > 0 {",
-		"following := carried(old, here, nil); len(following) > 1 {",
+		"backend/itsm/ticket/service/sitemove.go",
+		"following := missingEntries(old, here, nil); len(following) > 0 {",
+		"following := missingEntries(old, here, nil); len(following) > 1 {",
 	},
-	{"a ticket arrives that was not sent", "backend/desk/idle.go", "\tif !arrives(e) {\n", "\tif arrives(e) {\n"},
+	{"a ticket arrives that was not sent", "backend/desk/sitemove.go", "\tif !isArrival(e) {\n", "\tif isArrival(e) {\n"},
 	{
 		"a number from before a recovery is forgotten",
 		"backend/engine/store/withdraw.go",

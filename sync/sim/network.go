@@ -80,8 +80,9 @@ func (w network) connect(a, b *device) error {
 	for i, d := range []*device{a, b} {
 		l.ends[i] = &endpoint{device: d, link: l}
 		l.ends[i].session = session.New(session.Config{
-			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil, Generation: d.raftGeneration(), Generations: known[i], Devices: d.roster,
-			Snapshots: session.SnapshotsOf(d.store), SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
+			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil,
+			Generation: d.raftGeneration(), Generations: known[i], Devices: d.roster, Snapshots: session.SnapshotsOf(d.store),
+			SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
 		}, d.store)
 	}

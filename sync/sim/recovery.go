@@ -52,8 +52,8 @@ type recovery struct {
 }
 
 func newRecovery(seed uint64) recovery {
-	return recovery{authority: memory.Key(fmt.Sprint("authority", seed)), formerNumbers: map[record.ID]map[string]bool{}, lostNumbers: map[record.ID]map[string]bool{},
-		beforeIsolation: map[record.Space]record.Frontier{}, tail: map[record.Hash]bool{}}
+	return recovery{authority: memory.Key(fmt.Sprint("authority", seed)), formerNumbers: map[record.ID]map[string]bool{},
+		lostNumbers: map[record.ID]map[string]bool{}, beforeIsolation: map[record.Space]record.Frontier{}, tail: map[record.Hash]bool{}}
 }
 
 func (r *recovery) hasHappened() bool { return len(r.signed) > 0 }
@@ -176,7 +176,9 @@ func (w *world) buildStatement(f *device) (generation.Statement, error) {
 		if err != nil {
 			return s, err
 		}
-		s.Bases = append(s.Bases, generation.Base{Space: front.Space, Generation: front.Generation, Commit: front.Commit, Chain: front.Chain, Tail: tail})
+		s.Bases = append(s.Bases, generation.Base{
+			Space: front.Space, Generation: front.Generation, Commit: front.Commit, Chain: front.Chain, Tail: tail,
+		})
 	}
 	for _, n := range w.nodes() {
 		if n != f {
@@ -417,7 +419,9 @@ func (w checker) checkFormerNumbers(n *device, space record.Space) error {
 			}
 			is := func(e record.Element) bool { return e.Value.AsText() == number }
 			if s.Shown(record.FieldNumber).AsText() != number && !slices.ContainsFunc(s.Fields[record.FieldFormerNumbers].Elements, is) {
-				return fmt.Errorf("record %s was %s, is %s, and is not found by the number that it had", id, number, s.Shown(record.FieldNumber).AsText())
+				return fmt.Errorf(
+					"record %s was %s, is %s, and is not found by the number that it had", id, number, s.Shown(record.FieldNumber).AsText(),
+				)
 			}
 		}
 	}

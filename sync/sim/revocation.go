@@ -252,7 +252,8 @@ func (w checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocatio
 	var known []uint64
 	if e.space == record.Organisation {
 		known = []uint64{o.Commit - 1}
-	} else if raw, err := record.Encode(o); err == nil && !w.recovery.hasHappened() { // Commit numbers from another branch would be meaningless.
+		// Commit numbers from another branch would be meaningless.
+	} else if raw, err := record.Encode(o); err == nil && !w.recovery.hasHappened() {
 		known = w.revocation.plannedAt[record.ChainHash(record.Hash{}, raw)]
 	}
 	if len(known) > 0 && !slices.ContainsFunc(known, func(at uint64) bool { return revocations[at] == why }) {

@@ -59,7 +59,8 @@ func (w faults) rollBack(d *device, folder string, since int) error {
 				if err := w.users().editOn(d); err != nil {
 					return err
 				}
-				if now := w.ledger.edits; len(now) > before && slices.ContainsFunc(now[:before], func(e *savedEdit) bool { return e.id == now[before].id }) {
+				if now := w.ledger.edits; len(now) > before &&
+					slices.ContainsFunc(now[:before], func(e *savedEdit) bool { return e.id == now[before].id }) {
 					w.tally["an id given twice"]++
 				}
 			}

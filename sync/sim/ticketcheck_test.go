@@ -153,7 +153,8 @@ func (t *ticketDesk) checkEdit(w *world, n *device, e *savedEdit, outcomes map[r
 	if o.Result == record.Parked {
 		w.tally["moves: parked as "+o.Reason.Code]++
 		found, err := w.checker().isListedForReview(n, o)
-		undone := w.recovery.hasHappened() && (o.Reason.Code == reasonNotSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
+		undone := w.recovery.hasHappened() &&
+			(o.Reason.Code == reasonNotSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
 		if !undone && (system || !slices.Contains(allowedParkReasons, o.Reason.Code)) || !found || err != nil {
 			return fmt.Errorf("edit %s (%s %s) is parked for %+v, to be found %v: %w", shortID(e.id), e.op, e.field, o.Reason, found, err)
 		}

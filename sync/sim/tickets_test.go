@@ -63,7 +63,10 @@ func (t *ticketDesk) concerns(e *record.Edit) bool {
 // deskOf returns the desk that uses a device's store.
 func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
 	d, err := desk.New(
-		desk.Config{Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler)},
+		desk.Config{
+			Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules },
+			NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
+		},
 	)
 	if err != nil {
 		panic(err) // The built-in workflows failed to load.
@@ -116,8 +119,9 @@ func (t *ticketDesk) registerDevices(w *world) {
 			return record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: v}}}
 		}
 		s := &record.State{ID: id, Kind: identity.Device, Space: record.Organisation, Fields: map[string]record.Field{
-			identity.FieldTitle: shown(record.Text(d.name)), identity.FieldRole: shown(record.Text(role)), identity.FieldPerson: shown(record.Ref(d.person)),
-			identity.FieldRoles: {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(desk.RoleAdministrator)}}},
+			identity.FieldTitle: shown(record.Text(d.name)), identity.FieldRole: shown(record.Text(role)),
+			identity.FieldPerson: shown(record.Ref(d.person)),
+			identity.FieldRoles:  {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(desk.RoleAdministrator)}}},
 		}}
 		var sites record.Field
 		for _, space := range d.spaces[1:] {
@@ -239,7 +243,10 @@ func (t *ticketDesk) randomMutation(w *world, e *savedEdit, v *record.State) rec
 	switch n := t.rand.IntN(100); {
 	case n < 30:
 		there := slices.DeleteFunc(w.allSpaces()[1:], func(s record.Space) bool { return s == v.Space })
-		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
+		return record.Mutation{
+			Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(choose(t, there).Site()),
+			Seen: v.SeenIn(sitemove.FieldMovedTo),
+		}
 	case n < 50:
 		e.value = w.users().uniqueValue()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}

@@ -16,7 +16,12 @@ func (w *world) trimLog() error {
 	}
 	before := w.rand.Uint64N(d.store.Frontier(space).Commit + 2)
 	if s := w.recovery.lineage.Latest(); s != nil {
-		before = min(before, w.recovery.lineage.LastCommonCommit(record.Frontier{Space: space, Generation: d.store.Frontier(space).Generation, Commit: 1 << 40})+1)
+		before = min(
+			before,
+			w.recovery.lineage.LastCommonCommit(record.Frontier{
+				Space: space, Generation: d.store.Frontier(space).Generation, Commit: 1 << 40,
+			})+1,
+		)
 	}
 	w.tracef("%s forgets the commits of %s before %d", d.name, space, before)
 	if err := d.store.TrimLog(w.ctx, space, before); !w.isExpectedDiskFull(d, err) {

@@ -143,7 +143,8 @@ func (w users) adoptUnacknowledged(d *device) {
 // matches reports whether the edit is the one that this save wrote.
 func (a *unacknowledgedSave) matches(e *record.Edit) bool {
 	return a.draft.Action == e.Action && slices.EqualFunc(a.draft.Mutations, e.Mutations, func(x, y record.Mutation) bool {
-		return x.Op == y.Op && x.Record == y.Record && x.Field == y.Field && x.Item == y.Item && x.Delta == y.Delta && x.Value.Equal(y.Value)
+		return x.Op == y.Op && x.Record == y.Record && x.Field == y.Field && x.Item == y.Item && x.Delta == y.Delta &&
+			x.Value.Equal(y.Value)
 	})
 }
 
@@ -219,7 +220,9 @@ func (w users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft
 		e.comment = m.Item
 	} else if w.chance(20) {
 		e.comment = w.newID()
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: w.uniqueValue()})
+		draft.Mutations = append(draft.Mutations, record.Mutation{
+			Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: w.uniqueValue(),
+		})
 	}
 	if w.chance(3) {
 		draft.Action, e.refused = "forbidden", true
@@ -232,7 +235,9 @@ func rewriteLine(w *world, _ *savedEdit, v *record.State) record.Mutation {
 	base := v.Shown("body")
 	lines := strings.Split(base.AsText(), "\n")
 	lines[2*w.rand.IntN((len(lines)+1)/2)] = w.users().uniqueValue().AsText()
-	return record.Mutation{Op: record.OpText, Field: "body", Value: record.Text(strings.Join(lines, "\n")), Base: base, Seen: v.SeenIn("body")}
+	return record.Mutation{
+		Op: record.OpText, Field: "body", Value: record.Text(strings.Join(lines, "\n")), Base: base, Seen: v.SeenIn("body"),
+	}
 }
 
 // nextStatuses returns the allowed transitions from a status. From an invalid tentative status, only the initial one follows.
@@ -301,7 +306,8 @@ var ordinaryMutations = []func(w *world, e *savedEdit, v *record.State) record.M
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
 		from := v.Shown("status").AsText()
 		e.value = w.users().uniqueValue()
-		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(pick(w, nextStatuses(from))), Seen: v.SeenIn("result"),
+		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(pick(w, nextStatuses(from))),
+			Seen: v.SeenIn("result"),
 			With: []record.Pair{{Field: "result", Value: e.value}}}
 	},
 	func(w *world, e *savedEdit, v *record.State) record.Mutation {
@@ -309,7 +315,9 @@ var ordinaryMutations = []func(w *world, e *savedEdit, v *record.State) record.M
 		return record.Mutation{Op: record.OpClaim, Field: "owner", Value: e.value, Base: v.Shown("owner"), Seen: v.SeenIn("owner")}
 	},
 	func(w *world, _ *savedEdit, v *record.State) record.Mutation {
-		return record.Mutation{Op: record.OpSet, Field: "serial", Value: record.Text(fmt.Sprint("serial ", w.rand.IntN(6))), Seen: v.SeenIn("serial")}
+		return record.Mutation{
+			Op: record.OpSet, Field: "serial", Value: record.Text(fmt.Sprint("serial ", w.rand.IntN(6))), Seen: v.SeenIn("serial"),
+		}
 	},
 	func(w *world, _ *savedEdit, v *record.State) record.Mutation {
 		return record.Mutation{Op: pick(w, []record.Op{record.OpArchive, record.OpRestore}), Seen: v.SeenAll()}

@@ -149,7 +149,9 @@ func (w users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record
 		}
 	case w.chance(50):
 		e.record, e.op, e.field = view.ID, record.OpSet, newerField
-		draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: view.ID, Field: newerField, Value: e.value, Seen: view.SeenIn(newerField)}}
+		draft.Mutations = []record.Mutation{{
+			Op: record.OpSet, Record: view.ID, Field: newerField, Value: e.value, Seen: view.SeenIn(newerField),
+		}}
 	default:
 		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+w.rand.IntN(5))
 		draft.Mutations = []record.Mutation{{Op: opRaise, Record: view.ID, Field: "stock", Delta: e.delta}}

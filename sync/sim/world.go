@@ -113,8 +113,9 @@ func newWorld(ctx context.Context, cfg Config) *world {
 		chains: map[branch][]record.Hash{},
 
 		archived: map[branch][]store.Commit{}, decided: map[record.Hash]bool{},
-		due: map[int][]rareEvent{}, revocation: newRevocation(), gizmos: map[record.Space][]record.ID{}, raftClusters: []*raftCluster{{}}, recovery: newRecovery(cfg.Seed),
-		mover: cfg.mover,
+		due: map[int][]rareEvent{}, revocation: newRevocation(), gizmos: map[record.Space][]record.ID{}, raftClusters: []*raftCluster{{}},
+		recovery: newRecovery(cfg.Seed),
+		mover:    cfg.mover,
 	}
 }
 

@@ -17,10 +17,12 @@ func TestAlertsReachEveryDeviceAndDoNotCircle(t *testing.T) {
 		view                       alertView
 		shown, toNodes, toDesktops session.Alert
 	}{
-		"leader":              {alertView{member: true, leads: true, own: stopped}, stopped, stopped, stopped},
-		"new leader":          {alertView{member: true, leads: true, live: alerts{b: stopped}}, unresolved, unresolved, unresolved},
-		"follower":            {alertView{member: true, leader: a, live: alerts{a: stopped}}, stopped, none, stopped},
-		"former leader":       {alertView{member: true, leader: a, own: stopped, live: alerts{a: unresolved}}, unresolved, stopped, unresolved},
+		"leader":     {alertView{member: true, leads: true, own: stopped}, stopped, stopped, stopped},
+		"new leader": {alertView{member: true, leads: true, live: alerts{b: stopped}}, unresolved, unresolved, unresolved},
+		"follower":   {alertView{member: true, leader: a, live: alerts{a: stopped}}, stopped, none, stopped},
+		"former leader": {
+			alertView{member: true, leader: a, own: stopped, live: alerts{a: unresolved}}, unresolved, stopped, unresolved,
+		},
 		"follower, all clear": {alertView{member: true, leader: a, live: alerts{a: none}, recent: alerts{b: stopped}}, none, none, none},
 		"desktop":             {alertView{live: alerts{a: none, b: stopped}}, stopped, none, none},
 		"diverged desktop":    {alertView{recent: alerts{a: stopped}}, stopped, none, none},

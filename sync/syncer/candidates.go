@@ -180,5 +180,7 @@ func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, 
 
 // sharesSite reports whether a device is one to sync with: a node, or a device that reads one of this device's sites.
 func (s prober) sharesSite(who enrol.Identity) bool {
-	return who.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool { return slices.Contains(who.Sites, site) })
+	return who.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool {
+		return slices.Contains(who.Sites, site)
+	})
 }

@@ -74,7 +74,9 @@ func TestForeignCandidateIsDropped(t *testing.T) {
 func TestThousandsOfFalseCandidates(t *testing.T) {
 	cluster := enroltest.New(t)
 	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
-	a := newTestDevice(t, cluster.Member(t, enrol.Identity{Role: enrol.Desktop, Name: "a", Person: nodetest.NewID(), Sites: []string{"LYO"}}, nil))
+	a := newTestDevice(
+		t, cluster.Member(t, enrol.Identity{Role: enrol.Desktop, Name: "a", Person: nodetest.NewID(), Sites: []string{"LYO"}}, nil),
+	)
 	again := make(chan struct{}, 1)
 	a.meters = &meters{reachable: map[string]bool{b.port: true}, onUnreachable: func() {
 		select {
@@ -105,7 +107,9 @@ func TestThousandsOfFalseCandidates(t *testing.T) {
 }
 
 func connected(a, b *testDevice) bool {
-	return slices.ContainsFunc(a.syncer.Status().Peers, func(p syncer.PeerStatus) bool { return p.Device == b.credentials.Device().ID() && p.Connected })
+	return slices.ContainsFunc(a.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
+		return p.Device == b.credentials.Device().ID() && p.Connected
+	})
 }
 
 // A device that has a node, or is a Raft member, does not search. An address that a user enters is still dialled, and only a device of

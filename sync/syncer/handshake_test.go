@@ -99,8 +99,12 @@ func commitEditsOfDevices(t testing.TB, count int, stores ...*store.Store) {
 			var id record.ID
 			binary.BigEndian.PutUint64(id[:], at)
 			header := record.Header{Format: record.FormatVersion, Time: 1, Space: nodetest.Lyon, Action: "note"}
-			header.ID = record.EditID{Incarnation: record.Incarnation{Device: record.DeviceOf(key.Public().(ed25519.PublicKey)), Number: 1}, Sequence: 1}
-			sealed, err := record.Seal(header, record.Payload{Mutations: []record.Mutation{{Op: record.OpCreate, Record: id, Kind: nodetest.Kind}}})
+			header.ID = record.EditID{
+				Incarnation: record.Incarnation{Device: record.DeviceOf(key.Public().(ed25519.PublicKey)), Number: 1}, Sequence: 1,
+			}
+			sealed, err := record.Seal(header, record.Payload{
+				Mutations: []record.Mutation{{Op: record.OpCreate, Record: id, Kind: nodetest.Kind}},
+			})
 			must(t, err)
 			hash := sealed.Hash()
 			sealed.Signature = ed25519.Sign(key, hash[:])
@@ -224,7 +228,9 @@ func TestAPeerThatKnowsNoDigests(t *testing.T) {
 	codec, err := transport.NewCodec(1)
 	must(t, err)
 	for range 3 {
-		conn, err := (&transport.Dialer{Credentials: old, Wall: time.Now}).Dial(t.Context(), b.port, transport.Session, b.credentials.Device().ID())
+		conn, err := (&transport.Dialer{Credentials: old, Wall: time.Now}).Dial(
+			t.Context(), b.port, transport.Session, b.credentials.Device().ID(),
+		)
 		must(t, err)
 		raw, err := record.Encode(oldCard{Others: []oldOther{{told, enrol.Desktop, "c", "LYO", []string{"10.9.9.9:4711"}}}})
 		must(t, err)
@@ -245,7 +251,9 @@ func TestAPeerThatKnowsNoDigests(t *testing.T) {
 		_ = conn.Close() // b may have closed it first
 	}
 	b.until("it has heard of c", func() bool {
-		return slices.ContainsFunc(b.syncer.Status().Peers, func(p syncer.PeerStatus) bool { return p.Device == told && p.Address == "10.9.9.9:4711" })
+		return slices.ContainsFunc(b.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
+			return p.Device == told && p.Address == "10.9.9.9:4711"
+		})
 	})
 }
 

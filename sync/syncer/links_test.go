@@ -61,7 +61,8 @@ func TestRevokedDeviceIsDisconnected(t *testing.T) {
 	standing := enroltest.Revoking(func(d record.DeviceID) bool { return revoked.Load() && d == device })
 	n := newTestDevice(t, cluster.Member(t, identity, standing)).up()
 	desktop := enrol.Identity{Role: enrol.Desktop, Name: "b", Person: nodetest.NewID(), Sites: []string{"LYO"}}
-	a, b := invited(t, cluster, "a", n), newDeviceWithPeers(t, cluster.Member(t, desktop, standing), n).up() // b knows too: a may have got to know it
+	// b knows too: a may have got to know it
+	a, b := invited(t, cluster, "a", n), newDeviceWithPeers(t, cluster.Member(t, desktop, standing), n).up()
 	device = a.credentials.Device().ID()
 	a.up()
 	a.untilState(syncer.UpToDate)
@@ -94,7 +95,8 @@ func TestCancelledStartLeavesNothingRunning(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	s, err := syncer.New(ctx, syncer.Config{
-		Store: p.store, Credentials: p.credentials, Dialer: &transport.Dialer{Credentials: p.credentials, Wall: time.Now}, Listener: port, Devices: p.roster,
+		Store: p.store, Credentials: p.credentials, Dialer: &transport.Dialer{Credentials: p.credentials, Wall: time.Now}, Listener: port,
+		Devices: p.roster,
 	})
 	if s != nil || !errors.Is(err, context.Canceled) {
 		t.Errorf("it gives %v, %v", s, err)
@@ -154,7 +156,9 @@ func TestAFollowerPassesEditsOn(t *testing.T) {
 		return err == nil && state != nil && state.Shown(nodetest.Number).AsText() == "TCK-BER-00001"
 	})
 	desktop.untilState(syncer.UpToDate)
-	leader.until("it knows how far the follower is", func() bool { return leader.syncer.PeerCommit(identity.Device, record.SiteSpace("BER")) == 1 })
+	leader.until("it knows how far the follower is", func() bool {
+		return leader.syncer.PeerCommit(identity.Device, record.SiteSpace("BER")) == 1
+	})
 }
 
 func connectedTo(p, other *testDevice) bool {
@@ -214,7 +218,9 @@ func TestDesktopSwitchesFromNodeWithFullDisk(t *testing.T) {
 	must(t, full.store.Close())
 	disk := fillableDisk{full: new(atomic.Bool)}
 	var err error
-	full.store, err = store.Open(t.Context(), store.Config{Dir: t.TempDir(), Device: full.credentials.Device(), Kinds: nodetest.Kinds(), Files: disk})
+	full.store, err = store.Open(t.Context(), store.Config{
+		Dir: t.TempDir(), Device: full.credentials.Device(), Kinds: nodetest.Kinds(), Files: disk,
+	})
 	must(t, err)
 	defer func() {
 		disk.full.Store(false)

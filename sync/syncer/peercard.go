@@ -145,7 +145,9 @@ func (c *peerCard) needsSecondCard(knownDigest []byte) bool {
 func decodeCard(raw []byte) (peerCard, error) {
 	var c peerCard
 	if len(raw) > cardBytesMax {
-		return c, fault.New(fault.Invalid, "syncer.decodeCard", "The other device sent more than fits the conversation. Nothing was exchanged.")
+		return c, fault.New(
+			fault.Invalid, "syncer.decodeCard", "The other device sent more than fits the conversation. Nothing was exchanged.",
+		)
 	}
 	return c, record.Decode(raw, &c)
 }
@@ -163,7 +165,8 @@ func (s cardExchange) applyCards(from enrol.Identity, c *peerCard, others []adve
 	for _, o := range others[:min(len(others), othersMax)] {
 		s.addPeerAddresses(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
 		// A device that was reached has shown its certificate, which is more reliable. An invite lists devices without their sites.
-		if p := s.peers[o.Device]; p != nil && p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax && len(o.Site) <= limit.NameBytesMax {
+		if p := s.peers[o.Device]; p != nil && p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax &&
+			len(o.Site) <= limit.NameBytesMax {
 			p.Name, p.Site = cmp.Or(o.Name, p.Name), o.Site
 		}
 	}

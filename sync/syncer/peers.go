@@ -164,7 +164,8 @@ func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addre
 		s.peers[device] = p
 	}
 	for _, address := range addresses {
-		if _, _, err := net.SplitHostPort(address); err != nil || len(address) > limit.AddressBytesMax || slices.Contains(p.Addresses, address) {
+		if _, _, err := net.SplitHostPort(address); err != nil || len(address) > limit.AddressBytesMax ||
+			slices.Contains(p.Addresses, address) {
 			continue
 		}
 		if len(p.Addresses) == limit.AddressesMax {

@@ -39,7 +39,10 @@ var errDuplicateSession = errors.New("another session with the device stays")
 // runSession exchanges cards and runs a session over a connection until it ends. address is where the peer was dialled, or "" for an
 // incoming connection.
 func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address string) error {
-	framed := &frameConn{conn: conn, reader: transport.NewFrameReader(conn, s.codec), writer: transport.NewFrameWriter(conn, s.codec), onRead: s.wakeSupervisor}
+	framed := &frameConn{
+		conn: conn, reader: transport.NewFrameReader(conn, s.codec), writer: transport.NewFrameWriter(conn, s.codec),
+		onRead: s.wakeSupervisor,
+	}
 	uploadsOnly := s.isUploadOnly(conn.Peer().Device)
 	theirs, err := s.exchangeCards(ctx, framed, conn.Peer().Identity, uploadsOnly)
 	if err != nil {
@@ -92,8 +95,9 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	self := s.cfg.Credentials.Identity()
 	c := session.Config{
 		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
-		CommitsFromRaft: s.cfg.Raft != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
-		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, SyncFirst: s.cfg.SyncFirst, Log: s.cfg.Log, Ephemeral: &t.ephemeral,
+		CommitsFromRaft: s.cfg.Raft != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices,
+		Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(), Trusted: t.peer.Role == enrol.Node, Claims: s.claims,
+		SyncFirst: s.cfg.SyncFirst, Log: s.cfg.Log, Ephemeral: &t.ephemeral,
 		Alert:   func() session.Alert { return s.alertTracker().alertFor(t.peer.Role) },
 		OnAlert: func(alert session.Alert) { s.alertTracker().recordAlert(t.peer.Device, alert) },
 	}
@@ -213,7 +217,9 @@ func wrapConnectionError(err error) error {
 	if fault.CodeOf(err) != fault.Internal {
 		return err
 	}
-	return fault.Wrap(err, fault.Unavailable, "syncer.talk", "The other device ended the connection; perhaps it works offline. It is tried again.")
+	return fault.Wrap(
+		err, fault.Unavailable, "syncer.talk", "The other device ended the connection; perhaps it works offline. It is tried again.",
+	)
 }
 
 // exchangeCards exchanges cards with a peer and returns the peer's. inactive tells the peer that its user is inactive.

@@ -26,7 +26,9 @@ func TestNodeRelaysOverdueEdits(t *testing.T) {
 		{"that is news once", relayAfter + time.Second, true, 6, [3]bool{false, false, true}},
 		{"the leader is lost", relayAfter + 2*time.Second, false, 6, [3]bool{true, true, true}},
 	} {
-		tails := []store.Tail{{Incarnation: busy.Incarnation, Committed: step.committed, Held: 9}, {Incarnation: stuck.Incarnation, Held: 1}}
+		tails := []store.Tail{
+			{Incarnation: busy.Incarnation, Committed: step.committed, Held: 9}, {Incarnation: stuck.Incarnation, Held: 1},
+		}
 		more := r.update(step.led, map[record.Space][]store.Tail{lyon: tails}, begun.Add(step.after))
 		if got := [3]bool{more, r.shouldRelay(busy), r.shouldRelay(stuck)}; got != step.want {
 			t.Errorf("%s: news, and whether each passes: %v, want %v", step.what, got, step.want)

@@ -118,7 +118,10 @@ func deviceIDs(peers []*peer, most int) []record.DeviceID {
 
 // dialTargets applies choosePeers to the current state, omitting peers that have dialled this device themselves.
 func (s *Syncer) dialTargets() []record.DeviceID {
-	v := topology{self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{}, stalled: s.stalledNodes()}
+	v := topology{
+		self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{},
+		stalled: s.stalledNodes(),
+	}
 	if s.cfg.Raft != nil {
 		leader := s.cfg.Raft.Leader()
 		v.member, v.leader = true, leader.Leader

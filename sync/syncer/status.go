@@ -222,6 +222,7 @@ func (s *Status) looksSame(other *Status) bool {
 		s.Alert == other.Alert &&
 		slices.EqualFunc(s.Peers, other.Peers, func(a, b PeerStatus) bool {
 			return a.Device == b.Device && a.Name == b.Name && a.Address == b.Address && a.Role == b.Role && a.Connected == b.Connected &&
-				a.Covered == b.Covered && (a.LastError == nil) == (b.LastError == nil) && (a.LastError == nil || *a.LastError == *b.LastError)
+				a.Covered == b.Covered && (a.LastError == nil) == (b.LastError == nil) &&
+				(a.LastError == nil || *a.LastError == *b.LastError)
 		})
 }

@@ -74,7 +74,9 @@ type Files interface {
 
 func (c *Config) validateAndSetDefaults() error {
 	if c.Store == nil || c.Credentials == nil || c.Dialer == nil || c.Devices == nil {
-		return fault.New(fault.Invalid, "syncer.New", "Sharing needs a store, this device's certificate, a dialer and the cluster's devices.")
+		return fault.New(
+			fault.Invalid, "syncer.New", "Sharing needs a store, this device's certificate, a dialer and the cluster's devices.",
+		)
 	}
 	if c.Addresses == nil {
 		c.Addresses = func() []string { return nil }
@@ -135,9 +137,11 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 		return nil, err
 	}
 	s := &Syncer{
-		cfg: cfg, codec: codec, claims: session.NewClaims(), wake: make(chan struct{}, 1), wakeNow: make(chan struct{}, 1), peers: map[record.DeviceID]*peer{},
-		links: map[record.DeviceID]*link{}, sessions: map[record.DeviceID]*peerSession{}, candidates: map[string]*candidate{}, listeners: map[chan struct{}]struct{}{},
-		paused: cfg.Paused, pausedAt: cfg.Wall(), offlineSince: cfg.Wall(), alerts: map[record.DeviceID]nodeAlert{},
+		cfg: cfg, codec: codec, claims: session.NewClaims(), wake: make(chan struct{}, 1), wakeNow: make(chan struct{}, 1),
+		peers: map[record.DeviceID]*peer{},
+		links: map[record.DeviceID]*link{}, sessions: map[record.DeviceID]*peerSession{}, candidates: map[string]*candidate{},
+		listeners: map[chan struct{}]struct{}{}, paused: cfg.Paused, pausedAt: cfg.Wall(), offlineSince: cfg.Wall(),
+		alerts: map[record.DeviceID]nodeAlert{},
 	}
 	s.lifetime, s.cancel = context.WithCancel(context.Background())
 	s.loadPeers()

@@ -114,9 +114,10 @@ func (p *testDevice) up() *testDevice {
 	}
 	if p.credentials.Identity().Role == enrol.Node {
 		p.node, err = node.New(ctx, node.Config{
-			Store: p.store, Decider: nodetest.Decider{}, Device: p.credentials.Device().ID(), Dir: filepath.Join(p.dir, "raft"), Bootstrap: !p.joining,
-			Stream: transport.NewRaftLayer(p.listener.Protocol(transport.Raft), dialer, transport.Raft, p.port, nil),
-			Timing: node.Timing{Heartbeat: time.Second},
+			Store: p.store, Decider: nodetest.Decider{}, Device: p.credentials.Device().ID(), Dir: filepath.Join(p.dir, "raft"),
+			Bootstrap: !p.joining,
+			Stream:    transport.NewRaftLayer(p.listener.Protocol(transport.Raft), dialer, transport.Raft, p.port, nil),
+			Timing:    node.Timing{Heartbeat: time.Second},
 		})
 		must(p.t, err)
 		config.Raft = p.node
@@ -157,7 +158,9 @@ func newDeviceWithPeers(t testing.TB, credentials *enrol.Credentials, by ...*tes
 	membership := *credentials.Membership()
 	for _, p := range by {
 		identity := p.credentials.Identity()
-		membership.Peers = append(membership.Peers, enrol.Peer{Device: identity.Device, Role: identity.Role, Name: identity.Name, Addresses: []string{p.port}})
+		membership.Peers = append(membership.Peers, enrol.Peer{
+			Device: identity.Device, Role: identity.Role, Name: identity.Name, Addresses: []string{p.port},
+		})
 	}
 	must(t, credentials.Replace(&membership))
 	return newTestDevice(t, credentials)

@@ -44,13 +44,27 @@ func TestUnauthenticatedClientsGetNothing(t *testing.T) {
 	l := listen(t, node, nil)
 	sessions, logs := echo(t, l, transport.Session), echo(t, l, transport.Raft)
 	for name, config := range map[string]*tls.Config{
-		"no certificate":                        {NextProtos: []string{transport.Session}},
-		"TLS 1.2":                               {NextProtos: []string{transport.Session}, MaxVersion: tls.VersionTLS12, Certificates: []tls.Certificate{*desktop.Certificate()}},
+		"no certificate": {NextProtos: []string{transport.Session}},
+		"TLS 1.2": {
+			NextProtos: []string{transport.Session}, MaxVersion: tls.VersionTLS12, Certificates: []tls.Certificate{*desktop.Certificate()},
+		},
 		"enrolment's laxness, a session's name": {NextProtos: []string{transport.Enrolment, transport.Session}},
-		"a desktop in the log":                  {NextProtos: []string{transport.Raft}, Certificates: []tls.Certificate{*desktop.Certificate()}},
-		"somebody else's certificate":           {NextProtos: []string{transport.Session}, Certificates: []tls.Certificate{{Certificate: node.Certificate().Certificate, PrivateKey: desktop.Certificate().PrivateKey}}},
-		"the authority's name on its own":       {NextProtos: []string{transport.Session}, Certificates: []tls.Certificate{{Certificate: [][]byte{cluster.Authority.Certificate()}, PrivateKey: desktop.Certificate().PrivateKey}}},
-		"unknown protocol":                      {NextProtos: []string{"holdfast-session/9"}, Certificates: []tls.Certificate{*desktop.Certificate()}},
+		"a desktop in the log": {
+			NextProtos: []string{transport.Raft}, Certificates: []tls.Certificate{*desktop.Certificate()},
+		},
+		"somebody else's certificate": {
+			NextProtos:   []string{transport.Session},
+			Certificates: []tls.Certificate{{Certificate: node.Certificate().Certificate, PrivateKey: desktop.Certificate().PrivateKey}},
+		},
+		"the authority's name on its own": {
+			NextProtos: []string{transport.Session},
+			Certificates: []tls.Certificate{{
+				Certificate: [][]byte{cluster.Authority.Certificate()}, PrivateKey: desktop.Certificate().PrivateKey,
+			}},
+		},
+		"unknown protocol": {
+			NextProtos: []string{"holdfast-session/9"}, Certificates: []tls.Certificate{*desktop.Certificate()},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			config.InsecureSkipVerify = true
@@ -188,7 +202,9 @@ func TestConsoleForBrowsersAndDevices(t *testing.T) {
 			GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return stranger, nil }}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			transportation := &http.Transport{TLSClientConfig: c.config, ForceAttemptHTTP2: len(c.config.NextProtos) > 0 && c.config.NextProtos[0] == "h2"}
+			transportation := &http.Transport{
+				TLSClientConfig: c.config, ForceAttemptHTTP2: len(c.config.NextProtos) > 0 && c.config.NextProtos[0] == "h2",
+			}
 			defer transportation.CloseIdleConnections()
 			answer, err := (&http.Client{Transport: transportation}).Get("https://" + l.Addresses()[0] + "/")
 			if err != nil {

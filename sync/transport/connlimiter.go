@@ -35,7 +35,9 @@ type trackedConn struct {
 }
 
 func newConnLimiter(connectionsMax, handshakesMax int) *connLimiter {
-	return &connLimiter{connectionsMax: connectionsMax, handshakesMax: handshakesMax, conns: map[*trackedConn]struct{}{}, fromHost: map[string]int{}}
+	return &connLimiter{
+		connectionsMax: connectionsMax, handshakesMax: handshakesMax, conns: map[*trackedConn]struct{}{}, fromHost: map[string]int{},
+	}
 }
 
 // admit starts tracking a new connection, or returns an error if a limit is reached.

@@ -34,7 +34,8 @@ func TestInviteJoinConnectAndRevoke(t *testing.T) {
 		t.Fatal(err)
 	}
 	issuer := enrol.NewIssuer(enrol.IssuerConfig{
-		Authority: cluster.Authority, Ledger: ledger, Wall: time.Now, Random: rand.Reader, Revoked: revoked, Log: slog.New(slog.DiscardHandler),
+		Authority: cluster.Authority, Ledger: ledger, Wall: time.Now, Random: rand.Reader, Revoked: revoked,
+		Log: slog.New(slog.DiscardHandler),
 	})
 	var serving sync.WaitGroup
 	serving.Go(func() {
@@ -77,7 +78,9 @@ func TestInviteJoinConnectAndRevoke(t *testing.T) {
 	if !waitClosed(t, conn) {
 		t.Fatal("a device that was shut out was answered")
 	}
-	if _, err := dialer(credentials).Dial(t.Context(), invite.Addresses[0], transport.Session, record.DeviceID{}); !fault.Is(err, enrol.DeviceRevoked) {
+	if _, err := dialer(credentials).Dial(
+		t.Context(), invite.Addresses[0], transport.Session, record.DeviceID{},
+	); !fault.Is(err, enrol.DeviceRevoked) {
 		t.Fatalf("got %v", err)
 	}
 	if _, err := applicant.Renew(t.Context(), joined.Membership, invite.Addresses); !fault.Is(err, enrol.DeviceRevoked) {

@@ -235,7 +235,9 @@ func (h shortDeadlineConn) SetWriteDeadline(at time.Time) error {
 
 // A peer that stalls within a frame, or reads nothing, is disconnected. An idle one is not.
 func TestAPeerThatStallsIsCutOff(t *testing.T) {
-	for name, begun := range map[string][]byte{"in the header": {0, 0}, "in the payload": append(binary.BigEndian.AppendUint32(nil, limit.FrameBytesMax), 0, 1, 2)} {
+	for name, begun := range map[string][]byte{
+		"in the header": {0, 0}, "in the payload": append(binary.BigEndian.AppendUint32(nil, limit.FrameBytesMax), 0, 1, 2),
+	} {
 		here, there := net.Pipe()
 		defer here.Close()
 		defer there.Close()
@@ -247,7 +249,9 @@ func TestAPeerThatStallsIsCutOff(t *testing.T) {
 	here, there := net.Pipe()
 	defer here.Close()
 	defer there.Close()
-	if err := transport.NewFrameWriter(shortDeadlineConn{here}, codec(t)).WriteFrame([]byte("nobody takes it")); !errors.Is(err, os.ErrDeadlineExceeded) {
+	if err := transport.NewFrameWriter(shortDeadlineConn{here}, codec(t)).WriteFrame([]byte("nobody takes it")); !errors.Is(
+		err, os.ErrDeadlineExceeded,
+	) {
 		t.Errorf("a peer that takes nothing: %v", err)
 	}
 	quiet, late := net.Pipe()

@@ -269,7 +269,8 @@ func wrapListenError(err error, address string) error {
 			err,
 			fault.PortInUse,
 			op,
-			"Another program listens on "+address+" already. Stop it, or choose another port: with --peers for holdfast serve, with --listen for holdfast node.",
+			"Another program listens on "+address+
+				" already. Stop it, or choose another port: with --peers for holdfast serve, with --listen for holdfast node.",
 		)
 	case errors.Is(err, syscall.EACCES), onWindows && number == windowsForbidden:
 		return fault.Wrap(err, fault.Forbidden, op, "This user may not listen on "+address+". Choose a port above 1023 with --listen.")

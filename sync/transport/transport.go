@@ -62,7 +62,9 @@ func isPeerProtocol(protocol string) bool { return protocol == Session || isNode
 // already known and is never taken from the wire.
 func verifyPeer(credentials *enrol.Credentials, presented []*x509.Certificate) (enrol.Identity, error) {
 	if len(presented) == 0 {
-		return enrol.Identity{}, fault.New(enrol.NotEnrolled, "transport.peerOf", "The other side shows no certificate: it has not joined this cluster.")
+		return enrol.Identity{}, fault.New(
+			enrol.NotEnrolled, "transport.peerOf", "The other side shows no certificate: it has not joined this cluster.",
+		)
 	}
 	return credentials.Verify(presented[0].Raw)
 }
@@ -99,7 +101,9 @@ func checkExpected(peer enrol.Identity, protocol string, own, expect record.Devi
 		)
 	}
 	if !expect.IsZero() && peer.Device != expect {
-		return fault.Newf(WrongPeer, op, "Another device (%s) answers at this address than was expected. Its address may have changed.", peer.Name)
+		return fault.Newf(
+			WrongPeer, op, "Another device (%s) answers at this address than was expected. Its address may have changed.", peer.Name,
+		)
 	}
 	if isNodesOnly(protocol) && peer.Role != enrol.Node {
 		return notANodeError(op)
@@ -123,7 +127,12 @@ func wrapDialError(err error, op, address string) error {
 	case isAlert && strings.HasSuffix(refused.Err.Error(), "no application protocol"):
 		return fault.Wrap(err, fault.Unavailable, op, "The device at "+address+" does not offer what was asked of it.")
 	case isAlert:
-		return fault.Wrap(err, enrol.NotEnrolled, op, "The device at "+address+" refused this device's certificate: the two belong to different clusters.")
+		return fault.Wrap(
+			err, enrol.NotEnrolled, op,
+			"The device at "+address+" refused this device's certificate: the two belong to different clusters.",
+		)
 	}
-	return fault.Wrap(err, fault.Unavailable, op, "The device at "+address+" could not be reached, or ended the connection. It is tried again.")
+	return fault.Wrap(
+		err, fault.Unavailable, op, "The device at "+address+" could not be reached, or ended the connection. It is tried again.",
+	)
 }

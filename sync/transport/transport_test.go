@@ -90,7 +90,8 @@ func TestBothSidesKnowEachOther(t *testing.T) {
 			t.Errorf("the dialling side sees %+v", got)
 		}
 		got, want := <-peers, c.dialling.Identity()
-		if got.Device != want.Device || got.Role != want.Role || got.Person != want.Person || got.Site() != want.Site() || got.Skew.Abs() > 2*time.Second {
+		if got.Device != want.Device || got.Role != want.Role || got.Person != want.Person || got.Site() != want.Site() ||
+			got.Skew.Abs() > 2*time.Second {
 			t.Errorf("the listening side sees %+v, want %+v", got, want)
 		}
 		if conn.Protocol() != c.protocol {
@@ -158,10 +159,19 @@ func TestRefusals(t *testing.T) {
 		{name: "to be wiped, says a desktop", listening: colleague, dialling: away, want: enrol.DeviceRevoked},
 		{name: "expired", listening: node, dialling: expired, want: enrol.CertificateExpired},
 		{name: "expired, dialled", listening: expired, dialling: node, want: enrol.CertificateExpired},
-		{name: "clock ten years ahead", listening: node, dialling: desktop, wall: wallAt(time.Now().Add(tenYears)), want: fault.ClockSkewed},
-		{name: "clock ten years behind", listening: node, dialling: desktop, wall: wallAt(time.Now().Add(-tenYears)), want: fault.ClockSkewed},
+		{
+			name: "clock ten years ahead", listening: node, dialling: desktop, wall: wallAt(time.Now().Add(tenYears)),
+			want: fault.ClockSkewed,
+		},
+		{
+			name: "clock ten years behind", listening: node, dialling: desktop, wall: wallAt(time.Now().Add(-tenYears)),
+			want: fault.ClockSkewed,
+		},
 		{name: "clock at 1970", listening: node, dialling: desktop, wall: wallAt(time.Unix(0, 0)), want: fault.ClockSkewed},
-		{name: "shut out, with a wrong clock", listening: refusing, dialling: away, wall: wallAt(time.Now().Add(tenYears)), want: fault.ClockSkewed},
+		{
+			name: "shut out, with a wrong clock", listening: refusing, dialling: away, wall: wallAt(time.Now().Add(tenYears)),
+			want: fault.ClockSkewed,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := listen(t, c.listening, nil)
@@ -248,7 +258,8 @@ func TestPortInUse(t *testing.T) {
 	node := enroltest.New(t).Node(t, "node", "LYO")
 	l := listen(t, node, nil)
 	config := transport.Config{
-		Addresses: []string{"127.0.0.1:0", l.Addresses()[0]}, Protocols: everything, Credentials: node, Wall: time.Now, Log: slog.New(slog.DiscardHandler),
+		Addresses: []string{"127.0.0.1:0", l.Addresses()[0]}, Protocols: everything, Credentials: node, Wall: time.Now,
+		Log: slog.New(slog.DiscardHandler),
 	}
 	if _, err := transport.Listen(t.Context(), config); !fault.Is(err, fault.PortInUse) {
 		t.Fatalf("got %v", err)
@@ -278,7 +289,9 @@ func TestNobodyThere(t *testing.T) {
 	desktop := cluster.Desktop(t, "laptop", "LYO")
 	l := listen(t, cluster.Node(t, "node", "LYO"), func(c *transport.Config) { c.Protocols = []string{transport.Session} })
 	address := l.Addresses()[0]
-	if _, err := dialer(cluster.Node(t, "n", "LYO")).Dial(t.Context(), address, transport.Raft, record.DeviceID{}); !fault.Is(err, fault.Unavailable) {
+	if _, err := dialer(cluster.Node(t, "n", "LYO")).Dial(
+		t.Context(), address, transport.Raft, record.DeviceID{},
+	); !fault.Is(err, fault.Unavailable) {
 		t.Errorf("a protocol that is not offered: %v", err)
 	}
 	if l.Protocol(transport.Raft) != nil {

@@ -51,7 +51,9 @@ func StartLDAP(t testing.TB, people int, more ...string) *Server {
 		entries = append(entries, fmt.Sprintf(personEntry, i))
 	}
 	entries = append(entries, more...)
-	if output, err := exec.Command("/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, ""))).CombinedOutput(); err != nil {
+	if output, err := exec.Command(
+		"/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, "")),
+	).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, output)
 	}
 	s.command = []string{"/usr/sbin/slapd", "-d", "0", "-f", settings, "-h", "ldap://" + s.Address}

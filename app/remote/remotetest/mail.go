@@ -76,7 +76,10 @@ func StartIMAP(t testing.TB, settings ...string) *IMAP {
 	must(t, err)
 	must(t, errors.Join(os.Mkdir(s.folder+"/mail", 0o777), os.Chmod(s.folder+"/mail", 0o777)))
 	s.writeCertificate(t)
-	s.command = []string{"/usr/sbin/dovecot", "-F", "-c", s.write(t, "settings", strings.Join(settings, "\n")+fmt.Sprintf(dovecotSettings, owner.Username, group.Name))}
+	s.command = []string{
+		"/usr/sbin/dovecot", "-F", "-c",
+		s.write(t, "settings", strings.Join(settings, "\n")+fmt.Sprintf(dovecotSettings, owner.Username, group.Name)),
+	}
 	s.Start(t)
 	client, err := imapclient.DialInsecure(s.Address, nil)
 	must(t, err)

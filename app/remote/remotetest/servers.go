@@ -100,7 +100,9 @@ var Certificate = sync.OnceValues(func() (string, string) {
 	}
 	signed, _ := x509.CreateCertificate(rand.Reader, own, own, key.Public(), key)
 	private, _ := x509.MarshalPKCS8PrivateKey(key)
-	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: signed})), string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: signed})), string(
+		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}),
+	)
 })
 
 func (s *Server) writeCertificate(t testing.TB) {

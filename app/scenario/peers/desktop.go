@@ -31,7 +31,10 @@ func (r *benchmark) startDesktop(ctx context.Context, data string) (*desktop, er
 	if err := os.RemoveAll(ready); err != nil {
 		return nil, err
 	}
-	d := &desktop{process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready), client: &http.Client{}}
+	d := &desktop{
+		process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready),
+		client:  &http.Client{},
+	}
 	d.process.Cancel = func() error { return d.process.Process.Signal(syscall.SIGTERM) }
 	d.started = time.Now()
 	if err := d.process.Start(); err != nil {

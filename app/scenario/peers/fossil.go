@@ -57,7 +57,9 @@ func (h fossilHome) checkAllTickets(ctx context.Context, repository, condition s
 }
 
 func (h fossilHome) recordExtrapolated(what string, took time.Duration) {
-	h.record(measurement{fossil, what, took.Seconds() * float64(h.tickets) / fossilTickets, "s", fmt.Sprintf("reckoned from %d tickets", fossilTickets)})
+	h.record(measurement{
+		fossil, what, took.Seconds() * float64(h.tickets) / fossilTickets, "s", fmt.Sprintf("reckoned from %d tickets", fossilTickets),
+	})
 }
 
 func runFossil(ctx context.Context, r *benchmark) error {
@@ -85,13 +87,19 @@ func runFossil(ctx context.Context, r *benchmark) error {
 }
 
 func (h fossilHome) measureImport(ctx context.Context) error {
-	if err := errors.Join(h.run(ctx, "init", "--admin-user", "ana", serverRepository), h.run(ctx, "user", "password", "ana", "for-this-run", "-R", serverRepository)); err != nil {
+	if err := errors.Join(
+		h.run(ctx, "init", "--admin-user", "ana", serverRepository),
+		h.run(ctx, "user", "password", "ana", "for-this-run", "-R", serverRepository),
+	); err != nil {
 		return err
 	}
 	begun := time.Now()
 	took, err := timeRepeatedly(ctx, fossilTickets, func(n int) error {
 		t := h.ticket(n)
-		return h.run(ctx, "ticket", "add", "title", t.Title, "comment", t.Description, "status", t.Status, "priority", t.Priority, "--quiet", "-R", serverRepository)
+		return h.run(
+			ctx, "ticket", "add", "title", t.Title, "comment", t.Description, "status", t.Status, "priority", t.Priority, "--quiet", "-R",
+			serverRepository,
+		)
 	})
 	if err != nil {
 		return err
@@ -127,7 +135,10 @@ func (h fossilHome) measureSync(ctx context.Context, address string) error {
 		return err
 	}
 	for _, id := range ids {
-		err := errors.Join(h.run(ctx, "ticket", "set", id, "subsystem", "Cellar", "-R", serverRepository), h.run(ctx, "ticket", "set", id, "foundin", "Eva", "-R", cloneRepository))
+		err := errors.Join(
+			h.run(ctx, "ticket", "set", id, "subsystem", "Cellar", "-R", serverRepository),
+			h.run(ctx, "ticket", "set", id, "foundin", "Eva", "-R", cloneRepository),
+		)
 		if err != nil {
 			return err
 		}

@@ -150,7 +150,9 @@ func (r *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
 	if err != nil {
 		return err
 	}
-	took, err := timeRepeatedly(ctx, repetitions, func(i int) error { return d.create(ctx, person, fmt.Sprintf("Scanner %d does not start", i)) })
+	took, err := timeRepeatedly(ctx, repetitions, func(i int) error {
+		return d.create(ctx, person, fmt.Sprintf("Scanner %d does not start", i))
+	})
 	if err != nil {
 		return err
 	}

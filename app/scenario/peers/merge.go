@@ -33,7 +33,9 @@ func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) er
 	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
 	}
-	r.record(measurement{holdfast, mergeOffline, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, signed and agreed", count)})
+	r.record(measurement{
+		holdfast, mergeOffline, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, signed and agreed", count),
+	})
 	for n := range count {
 		var view api.RecordView
 		if err := second.call(ctx, http.MethodGet, "/records/"+r.ticket(n).ID.String(), nil, &view); err != nil {
@@ -49,7 +51,9 @@ func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) er
 }
 
 func (d *desktop) set(ctx context.Context, id, field, text string) error {
-	return d.call(ctx, http.MethodPost, "/records/"+id+"/changes", fields{"changes": []fields{{"op": "set", "field": field, "value": text}}}, nil)
+	return d.call(
+		ctx, http.MethodPost, "/records/"+id+"/changes", fields{"changes": []fields{{"op": "set", "field": field, "value": text}}}, nil,
+	)
 }
 
 // haveConverged reports whether neither desktop has pending edits and both have the same commits.

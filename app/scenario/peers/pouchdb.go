@@ -23,7 +23,8 @@ func runPouchDB(ctx context.Context, r *benchmark) error {
 	if err := r.writeExport(file); err != nil {
 		return err
 	}
-	script := exec.CommandContext(ctx, "node", "--max-old-space-size=4096", "--input-type=module", "-", r.modules, filepath.Join(r.folder, "pouchdb"), file,
+	script := exec.CommandContext(ctx, "node", "--max-old-space-size=4096", "--input-type=module", "-", r.modules,
+		filepath.Join(r.folder, "pouchdb"), file,
 		strconv.Itoa(mergedTickets))
 	script.Stdin = strings.NewReader(pouchdbScript)
 	var stderr strings.Builder

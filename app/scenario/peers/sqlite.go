@@ -70,8 +70,13 @@ func insertStatement(n int, t *tickettest.Ticket) string {
 	for _, note := range t.Notes {
 		notes += fmt.Sprintf(`{"at":%q,"text":%q},`, note.At, note.Text)
 	}
-	body := fmt.Sprintf(`{"title":%q,"description":%q,"impact":%q,"urgency":%q,"notes":[%s]}`, t.Title, t.Description, t.Impact, t.Urgency, notes)
-	return fmt.Sprintf("INSERT INTO t VALUES(%d,%s,%s,%s,%s);\n", n, quoteSQL(t.Status), quoteSQL(t.Created.Format(time.RFC3339)), quoteSQL(t.Title), quoteSQL(body))
+	body := fmt.Sprintf(
+		`{"title":%q,"description":%q,"impact":%q,"urgency":%q,"notes":[%s]}`, t.Title, t.Description, t.Impact, t.Urgency, notes,
+	)
+	return fmt.Sprintf(
+		"INSERT INTO t VALUES(%d,%s,%s,%s,%s);\n", n, quoteSQL(t.Status), quoteSQL(t.Created.Format(time.RFC3339)), quoteSQL(t.Title),
+		quoteSQL(body),
+	)
 }
 
 func runSQLite(ctx context.Context, r *benchmark) error {

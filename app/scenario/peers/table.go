@@ -39,7 +39,8 @@ type goal struct {
 var goals = []goal{
 	{firstPage, 1000, false}, {searchTypical, 0, true}, {searchSlow, 0, true}, {createTypical, 1.5, true}, {createSlow, 7, false},
 	{pageTypical, 1, true}, {pageSlow, 5, false}, {importListed, 10, true}, {importFound, 15, true}, {createDuringImport, 50, false},
-	{syncListed, 5, true}, {syncFound, 8, false}, {mergeOffline, 0, true}, {memoryIdle, 300, false}, {memoryPeak, 600, false}, {processorIdle, 0.05, false},
+	{syncListed, 5, true}, {syncFound, 8, false}, {mergeOffline, 0, true}, {memoryIdle, 300, false}, {memoryPeak, 600, false},
+	{processorIdle, 0.05, false},
 }
 
 // printTable prints Holdfast's results beside those of the others, with the ratio to each.

@@ -53,7 +53,8 @@ func TestOutermostFaultWins(t *testing.T) {
 			t.Errorf("%s: sentence %q, want %q", name, got, c.sentence)
 		}
 	}
-	if !fault.Is(named, fault.Unavailable) || fault.Is(named, fault.NotFound) || fault.Is(plain, fault.Internal) || fault.Is(nil, fault.Internal) {
+	if !fault.Is(named, fault.Unavailable) || fault.Is(named, fault.NotFound) || fault.Is(plain, fault.Internal) ||
+		fault.Is(nil, fault.Internal) {
 		t.Error("Is looks at the outermost fault, and only at faults")
 	}
 }

@@ -45,7 +45,10 @@ func For[T any](t testing.TB, condition string, probe func() (value T, ok bool))
 				last, changed = shown, time.Now()
 			}
 			if time.Since(changed) >= stallTimeout || time.Since(started) >= totalTimeout {
-				t.Fatalf("timed out after %s waiting for %s; last value: %.*s", time.Since(started).Round(time.Second), condition, maxShownRunes, last)
+				t.Fatalf(
+					"timed out after %s waiting for %s; last value: %.*s", time.Since(started).Round(time.Second), condition, maxShownRunes,
+					last,
+				)
 			}
 		}
 		time.Sleep(interval)

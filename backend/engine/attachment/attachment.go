@@ -55,7 +55,9 @@ func (f *File) Check() error {
 	const op = "attachment.Check"
 	switch {
 	case f.Size < 0 || f.Size > limit.BlobBytesMax:
-		return fault.Newf(fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20)
+		return fault.Newf(
+			fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20,
+		)
 	case f.Name == "" || f.Name != SanitiseName(f.Name):
 		return fault.New(fault.Invalid, op, "The file needs a name without folders or control characters.")
 	case f.Media != NormaliseMediaType(f.Media):
@@ -87,8 +89,8 @@ func Read(value record.Value) (File, bool) {
 	named := value.AsNamed()
 	blob := named[itemBlob].AsBytes()
 	f := File{
-		Name: SanitiseName(named[itemName].AsText()), Size: named[itemSize].AsInteger(), Media: NormaliseMediaType(named[itemMedia].AsText()),
-		Signer: named[itemSigner].AsText(), Signed: named[itemSigned].AsText(),
+		Name: SanitiseName(named[itemName].AsText()), Size: named[itemSize].AsInteger(),
+		Media: NormaliseMediaType(named[itemMedia].AsText()), Signer: named[itemSigner].AsText(), Signed: named[itemSigned].AsText(),
 	}
 	if len(blob) != len(f.Blob) || f.Size < 0 || f.Size > limit.BlobBytesMax {
 		return File{}, false
@@ -211,8 +213,9 @@ func IsSafeImage(media string) bool { return slices.Contains(safeImageTypes, med
 // OctetStream.
 func ServedType(media string) string {
 	switch {
-	case strings.HasSuffix(media, "+xml"), strings.HasSuffix(media, "/xml"), strings.Contains(media, "html"), strings.Contains(media, "script"),
-		strings.HasPrefix(media, "multipart/"), strings.HasPrefix(media, "message/"), media == "application/x-shockwave-flash":
+	case strings.HasSuffix(media, "+xml"), strings.HasSuffix(media, "/xml"), strings.Contains(media, "html"),
+		strings.Contains(media, "script"), strings.HasPrefix(media, "multipart/"), strings.HasPrefix(media, "message/"),
+		media == "application/x-shockwave-flash":
 		return OctetStream
 	}
 	return media

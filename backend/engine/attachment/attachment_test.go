@@ -46,7 +46,10 @@ func TestSafeNameIsUnchanged(t *testing.T) {
 }
 
 func TestExecutableTypesAreServedAsOctetStream(t *testing.T) {
-	for _, media := range []string{"text/html", "application/xhtml+xml", "image/svg+xml", "text/xml", "text/javascript", "application/ecmascript", "message/rfc822", "multipart/related"} {
+	for _, media := range []string{
+		"text/html", "application/xhtml+xml", "image/svg+xml", "text/xml", "text/javascript", "application/ecmascript", "message/rfc822",
+		"multipart/related",
+	} {
 		if ServedType(media) != OctetStream || IsSafeImage(media) {
 			t.Errorf("%s is handed out as %s", media, ServedType(media))
 		}
@@ -56,7 +59,9 @@ func TestExecutableTypesAreServedAsOctetStream(t *testing.T) {
 			t.Errorf("%s is handed out as %s", media, ServedType(media))
 		}
 	}
-	for given, want := range map[string]string{"IMAGE/PNG; q=1": "image/png", "": OctetStream, "png": OctetStream, "a/b\r\nX: y": OctetStream, "/x": OctetStream} {
+	for given, want := range map[string]string{
+		"IMAGE/PNG; q=1": "image/png", "": OctetStream, "png": OctetStream, "a/b\r\nX: y": OctetStream, "/x": OctetStream,
+	} {
 		if got := NormaliseMediaType(given); got != want {
 			t.Errorf("%q is %q, want %q", given, got, want)
 		}
@@ -75,12 +80,14 @@ func TestValueRoundTrip(t *testing.T) {
 
 func TestInvalidEntryFromPeerIsRejected(t *testing.T) {
 	for name, value := range map[string]record.Value{
-		"nothing":    nil,
-		"a text":     record.Text("photo.png"),
-		"no blob":    record.Named(map[string]record.Value{"name": record.Text("x"), "size": record.Integer(3)}),
-		"short blob": record.Named(map[string]record.Value{"blob": record.Bytes([]byte{1}), "name": record.Text("x"), "size": record.Integer(3)}),
-		"too large":  (&File{Name: "x", Size: limit.BlobBytesMax + 1}).Value(),
-		"negative":   (&File{Name: "x", Size: -1}).Value(),
+		"nothing": nil,
+		"a text":  record.Text("photo.png"),
+		"no blob": record.Named(map[string]record.Value{"name": record.Text("x"), "size": record.Integer(3)}),
+		"short blob": record.Named(map[string]record.Value{
+			"blob": record.Bytes([]byte{1}), "name": record.Text("x"), "size": record.Integer(3),
+		}),
+		"too large": (&File{Name: "x", Size: limit.BlobBytesMax + 1}).Value(),
+		"negative":  (&File{Name: "x", Size: -1}).Value(),
 	} {
 		if f, ok := Read(value); ok {
 			t.Errorf("%s is read as %+v", name, f)

@@ -38,7 +38,9 @@ func (l *laptop) write(t *testing.T, space record.Space, text string) (record.Se
 	id := record.EditID{Incarnation: record.Incarnation{Device: record.DeviceOf(l.public()), Number: 1}, Sequence: l.sequence}
 	sealed, err := record.Seal(
 		record.Header{Format: record.FormatVersion, ID: id, Previous: l.previous, Time: 1, Space: space, Action: "note"},
-		record.Payload{Salt: []byte("0123456789abcdef"), Mutations: []record.Mutation{{Op: record.OpSet, Field: "text", Value: record.Text(text)}}})
+		record.Payload{
+			Salt: []byte("0123456789abcdef"), Mutations: []record.Mutation{{Op: record.OpSet, Field: "text", Value: record.Text(text)}},
+		})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -83,10 +83,15 @@ func VerifyPack(pack []byte) (*Report, error) {
 	content, seal := pack[:at], pack[at:]
 	var claimed digest
 	var hash, key, signature []byte
-	_, err := fmt.Fscanf(bytes.NewReader(seal), sealBegins+"%d %d %d %x %x %x", &claimed.Length, &claimed.Sum, &claimed.Weighted, &hash, &key, &signature)
+	_, err := fmt.Fscanf(
+		bytes.NewReader(seal), sealBegins+"%d %d %d %x %x %x", &claimed.Length, &claimed.Sum, &claimed.Weighted, &hash, &key, &signature,
+	)
 	copy(claimed.Hash[:], hash)
-	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) || !ed25519.Verify(key, claimed.signedMessage(), signature) {
-		return nil, packAltered("the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently")
+	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) ||
+		!ed25519.Verify(key, claimed.signedMessage(), signature) {
+		return nil, packAltered(
+			"the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently",
+		)
 	}
 	if found := digestOf(content); found != claimed {
 		return nil, packAltered(claimed.describeDifference(found, content))

@@ -46,7 +46,9 @@ const opVerify = "audit.Verify"
 func Verify(r io.Reader) (*Report, error) { return newVerifier().read(r) }
 
 func newVerifier() *verifier {
-	return &verifier{report: &Report{Spaces: []SpaceReport{}}, keys: map[record.DeviceID]ed25519.PublicKey{}, authors: map[record.DeviceID]bool{}}
+	return &verifier{
+		report: &Report{Spaces: []SpaceReport{}}, keys: map[record.DeviceID]ed25519.PublicKey{}, authors: map[record.DeviceID]bool{},
+	}
 }
 
 func (v *verifier) read(r io.Reader) (*Report, error) {
@@ -61,7 +63,9 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 		if errors.Is(err, bufio.ErrTooLong) {
 			return v.report, v.altered("is longer than any entry can be")
 		}
-		return v.report, fault.Wrap(err, fault.Unavailable, opVerify, "The file could not be read to its end. Copy it again and repeat the check.")
+		return v.report, fault.Wrap(
+			err, fault.Unavailable, opVerify, "The file could not be read to its end. Copy it again and repeat the check.",
+		)
 	}
 	switch {
 	case v.report.Head.Format == 0:

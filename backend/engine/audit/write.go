@@ -40,7 +40,8 @@ func (w *Writer) Commit(c *Commit, after record.Hash) error {
 func (w *Writer) End(f record.Frontier) error {
 	if w.chain != f.Chain {
 		return fault.Newf(Altered, "audit.Writer.End",
-			"The history of %q on this device is not the one that was agreed. Run “holdfast doctor”, and export it on another device.", f.Space)
+			"The history of %q on this device is not the one that was agreed. Run “holdfast doctor”, and export it on another device.",
+			f.Space)
 	}
 	return w.out.Encode(End{Space: f.Space, Last: f.Commit, Chain: f.Chain.String()})
 }

@@ -111,7 +111,9 @@ func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files bl
 		}
 		fmt.Fprintf(&b, "parent %s\n", parent)
 	}
-	signature := fmt.Sprintf("%s <%s> %d +0000", sanitizeIdentity(info.Author, "Holdfast"), sanitizeIdentity(info.Email, ""), max(info.At.Unix(), 0))
+	signature := fmt.Sprintf(
+		"%s <%s> %d +0000", sanitizeIdentity(info.Author, "Holdfast"), sanitizeIdentity(info.Email, ""), max(info.At.Unix(), 0),
+	)
 	fmt.Fprintf(&b, "author %s\ncommitter %s\n\n%s\n", signature, signature, sanitizeMessage(info.Message))
 	hash, err := r.writeObject(s, plumbing.CommitObject, []byte(b.String()))
 	return Hash(hash.String()), err

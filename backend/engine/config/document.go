@@ -136,12 +136,16 @@ func checkParserLimits(content string) (what string, at Position) {
 
 // AddProblemAt reports a problem at a position. allowed lists the values that would be valid there, if that is known.
 func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
-	d.problems = append(d.problems, Problem{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
+	d.problems = append(d.problems, Problem{
+		File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed,
+	})
 }
 
 // AddNoticeAt reports that something at a position is ignored. A notice does not make the configuration invalid.
 func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
-	d.notices = append(d.notices, Problem{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
+	d.notices = append(d.notices, Problem{
+		File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed,
+	})
 }
 
 // addFindings reports the findings of a validation as problems or notices, each at the position of its path.

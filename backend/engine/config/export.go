@@ -32,7 +32,9 @@ func (r *Repository) Export(ctx context.Context, commit Hash, dir string) error 
 			err = os.WriteFile(file, []byte(tree[path]), 0o644)
 		}
 		if err != nil {
-			return fault.Wrap(err, diskfile.Code(err), op, "The file "+file+" could not be written. Check the disk and the rights on the folder.")
+			return fault.Wrap(
+				err, diskfile.Code(err), op, "The file "+file+" could not be written. Check the disk and the rights on the folder.",
+			)
 		}
 	}
 	return nil

@@ -107,7 +107,9 @@ func readBounded(file string) (string, error) {
 		return "", err
 	}
 	if !info.Mode().IsRegular() || info.Size() > maxFileBytes {
-		return "", fault.Newf(fault.Invalid, "config.ReadFolder", "%s is no file of a configuration: it is too large, or no plain file.", file)
+		return "", fault.Newf(
+			fault.Invalid, "config.ReadFolder", "%s is no file of a configuration: it is too large, or no plain file.", file,
+		)
 	}
 	content, err := os.ReadFile(file)
 	return strings.ReplaceAll(string(content), "\r\n", "\n"), err

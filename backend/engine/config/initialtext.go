@@ -30,12 +30,14 @@ func workflowAsMap(d workflow.Definition) map[string]any {
 	states, transitions := []any{}, []any{}
 	for _, s := range d.States {
 		states = append(states, withoutZeroValues(map[string]any{
-			"key": s.Key, "label": s.Label, "phase": s.Phase, "initial": s.Initial, "required": s.Required, "closes_after_days": s.ClosesAfterDays, "tasks_done": s.TasksDone,
+			"key": s.Key, "label": s.Label, "phase": s.Phase, "initial": s.Initial, "required": s.Required,
+			"closes_after_days": s.ClosesAfterDays, "tasks_done": s.TasksDone,
 		}))
 	}
 	for _, t := range d.Transitions {
 		transitions = append(transitions, withoutZeroValues(map[string]any{
-			"from": t.From, "to": t.To, "label": t.Label, "required": t.Required, "roles": t.Roles, "taken_on": t.TakenOn, "taken_after": t.TakenAfter, "when": t.When,
+			"from": t.From, "to": t.To, "label": t.Label, "required": t.Required, "roles": t.Roles, "taken_on": t.TakenOn,
+			"taken_after": t.TakenAfter, "when": t.When,
 		}))
 	}
 	return map[string]any{"states": states, "transitions": transitions}

@@ -122,7 +122,8 @@ func (l *Loader) checkFileNames() {
 		}
 		if stored := l.schema.StoredPath(file); stored != file {
 			l.config.Notices = append(l.config.Notices, fileProblem(
-				file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at "+stored+".",
+				file,
+				"Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at "+stored+".",
 			))
 			continue
 		}
@@ -283,10 +284,14 @@ func (l *Loader) LoadWorkflow(kind, file string) {
 		if !d.hasInvalidKey() {
 			l.stateKeys[kind] = append(l.stateKeys[kind], s.Key)
 		}
-		content.States[i].Required = d.DropUnknown(fmt.Sprintf("states[%d].required", i), l.resolveFieldNames(kind, s.Required), l.fieldNames(kind), "field")
+		content.States[i].Required = d.DropUnknown(
+			fmt.Sprintf("states[%d].required", i), l.resolveFieldNames(kind, s.Required), l.fieldNames(kind), "field",
+		)
 	}
 	for i, t := range content.Transitions {
-		content.Transitions[i].Required = d.DropUnknown(fmt.Sprintf("transitions[%d].required", i), l.resolveFieldNames(kind, t.Required), l.fieldNames(kind), "field")
+		content.Transitions[i].Required = d.DropUnknown(
+			fmt.Sprintf("transitions[%d].required", i), l.resolveFieldNames(kind, t.Required), l.fieldNames(kind), "field",
+		)
 		l.checkRoles(d, fmt.Sprintf("transitions[%d].roles", i), t.Roles)
 		for entry, field := range map[string]string{"taken_on": t.TakenOn, "taken_after": t.TakenAfter} {
 			if field != "" {

@@ -21,7 +21,10 @@ func automationShape() Shape {
 			"when",
 			List(
 				"what has to happen",
-				OneOf("changed: so that the conditions hold; answered: by whoever asked; quiet: for the time in after", automation.Events()...),
+				OneOf(
+					"changed: so that the conditions hold; answered: by whoever asked; quiet: for the time in after",
+					automation.Events()...,
+				),
 			),
 		),
 		Optional("after", Text("with quiet: how long nobody has touched it, such as 4 hours or 3 working days")),
@@ -71,7 +74,9 @@ func (l *Loader) loadAutomationRule(file string) {
 		return
 	}
 	defer l.Collect(d)
-	rule := automation.Rule{Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.ResolveCalendar(d, "calendar", content.Calendar)}
+	rule := automation.Rule{
+		Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.ResolveCalendar(d, "calendar", content.Calendar),
+	}
 	if len(rule.Kinds) == 0 {
 		rule.Kinds = l.schema.ticketKinds()
 	}

@@ -36,8 +36,9 @@ const (
 )
 
 var customFieldTypes = map[string]record.Type{
-	fieldText: record.TypeText, fieldLong: record.TypeMarkdown, fieldNumber: record.TypeInteger, fieldMoney: record.TypeMoney, fieldDate: record.TypeInstant,
-	fieldChoice: record.TypeChoice, fieldPerson: record.TypeRef, fieldRecord: record.TypeRef, fieldYesNo: record.TypeFlag,
+	fieldText: record.TypeText, fieldLong: record.TypeMarkdown, fieldNumber: record.TypeInteger, fieldMoney: record.TypeMoney,
+	fieldDate: record.TypeInstant, fieldChoice: record.TypeChoice, fieldPerson: record.TypeRef, fieldRecord: record.TypeRef,
+	fieldYesNo: record.TypeFlag,
 }
 
 // customFieldKey restricts keys to what can be used in filters, columns and commands.
@@ -47,7 +48,9 @@ func (s *Schema) fieldsShape() Shape {
 	return Object("",
 		Required("kinds", List("the kinds of records that have the fields", Text("one of "+strings.Join(s.KindNames(), ", ")))),
 		Required("fields", List("in the order in which people see them", CustomFieldShape(
-			Optional("shown_when", MapOf("by the name of another field: the values with which this one is asked for", List("", Text("a value")))),
+			Optional(
+				"shown_when", MapOf("by the name of another field: the values with which this one is asked for", List("", Text("a value"))),
+			),
 		))),
 	)
 }
@@ -57,10 +60,17 @@ func CustomFieldShape(extra ...Field) Shape {
 	return Object("", append([]Field{
 		Required("key", Text("stable: records hold it; small letters, digits and _")),
 		Required("label", Text("what people call it")),
-		Required("type", OneOf("what it holds", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord, fieldYesNo)),
+		Required(
+			"type",
+			OneOf(
+				"what it holds", fieldText, fieldLong, fieldNumber, fieldMoney, fieldDate, fieldChoice, fieldPerson, fieldRecord,
+				fieldYesNo,
+			),
+		),
 		Optional("unit", Text("of a number: what it counts, such as GB")),
 		Optional("choices", List("of a choice: what can be chosen", Object("",
-			Required("key", Text("stable: records hold it")), Required("label", Text("what people call it")), Optional("means", Text("one line that helps to choose")),
+			Required("key", Text("stable: records hold it")), Required("label", Text("what people call it")),
+			Optional("means", Text("one line that helps to choose")),
 		))),
 		Optional("record", Text("of a record: its kind")),
 		Optional("required", Flag("whether a new record must have it")),
@@ -109,7 +119,10 @@ func (l *Loader) loadCustomFields(file string) {
 // Definition converts the field to a record definition. kinds are those that it may refer to. If the field is invalid, Definition
 // reports a problem below path and returns false.
 func (f *CustomField) Definition(d *Document, path string, kinds []string) (record.Definition, bool) {
-	definition := record.Definition{Name: record.CustomFieldPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
+	definition := record.Definition{
+		Name: record.CustomFieldPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister,
+		Required: f.Required,
+	}
 	reject := func(at, what string, allowed []string) (record.Definition, bool) {
 		d.AddProblem(path+"."+at, what, allowed)
 		return definition, false
@@ -185,7 +198,9 @@ func (l *Loader) resolveFieldConditions() {
 			for _, value := range dependency.values {
 				if !slices.Contains(choices, value) {
 					notice := dependency.at
-					notice.What = fmt.Sprintf("%s of %s is never %q; that never asks for %s.", dependency.on, kind.Label, value, field.Label)
+					notice.What = fmt.Sprintf(
+						"%s of %s is never %q; that never asks for %s.", dependency.on, kind.Label, value, field.Label,
+					)
 					notice.Allowed = choices
 					l.config.Notices = append(l.config.Notices, notice)
 				}

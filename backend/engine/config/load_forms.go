@@ -9,7 +9,8 @@ import (
 
 func formShape() Shape {
 	when := MapOf("only when each question named has one of the answers", List("", Text("a choice's key, yes, or * for any answer")))
-	once, monthly := Optional("price", Text("what it costs once, such as 900 or 12.50")), Optional("monthly", Text("what it costs each month"))
+	once, monthly := Optional("price", Text("what it costs once, such as 900 or 12.50")),
+		Optional("monthly", Text("what it costs each month"))
 	return Object("",
 		Required("label", Text("what people call it")),
 		Optional("description", Text("when to use it")),
@@ -28,7 +29,13 @@ func formShape() Shape {
 			Required("type", OneOf("what the answer is", form.Types()...)),
 			Optional("hint", Text("one line that helps to answer")),
 			Optional("required", Flag("whether nobody can go on without an answer")),
-			Optional("choices", List("of a choice", Object("", Required("key", Text("stable")), Required("label", Text("what people call it")), once, monthly))),
+			Optional(
+				"choices",
+				List(
+					"of a choice",
+					Object("", Required("key", Text("stable")), Required("label", Text("what people call it")), once, monthly),
+				),
+			),
 			once, monthly,
 			Optional("min", Integer("the smallest number")),
 			Optional("max", Integer("the largest number")),
@@ -106,8 +113,8 @@ func (l *Loader) loadForm(file string) {
 	for i, q := range content.Questions {
 		path := fmt.Sprintf("questions[%d]", i)
 		question := form.Question{
-			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: form.Type(q.Type), Required: q.Required, Price: d.parsePrice(path, q.Price, q.Monthly), When: q.When,
-			Min: q.Min, Max: q.Max,
+			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: form.Type(q.Type), Required: q.Required,
+			Price: d.parsePrice(path, q.Price, q.Monthly), When: q.When, Min: q.Min, Max: q.Max,
 		}
 		for j, c := range q.Choices {
 			price := d.parsePrice(fmt.Sprintf("%s.choices[%d]", path, j), c.Price, c.Monthly)

@@ -54,7 +54,9 @@ func (l *Loader) loadRecurring(file string) {
 	if !isTime || seconds == SecondsPerDay {
 		d.AddProblem("at", "The time of day is written as 08:00.", nil)
 	}
-	when := automation.Recurrence{Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed)}
+	when := automation.Recurrence{
+		Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed),
+	}
 	if content.From != "" {
 		when.From = d.parseDate("from", content.From)
 	}

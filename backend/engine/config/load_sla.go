@@ -50,7 +50,9 @@ func (l *Loader) loadCalendar(file string) {
 	}
 	for i, c := range content.Closures {
 		path := fmt.Sprintf("closures[%d]", i)
-		rules.Closures = append(rules.Closures, sla.Closure{From: d.parseYearDay(path+".from", c.From), To: d.parseYearDay(path+".to", c.To), Name: c.Name})
+		rules.Closures = append(rules.Closures, sla.Closure{
+			From: d.parseYearDay(path+".from", c.From), To: d.parseYearDay(path+".to", c.To), Name: c.Name,
+		})
 	}
 	l.config.Calendars[KeyOf(file)] = nil
 	if len(d.problems) > 0 {

@@ -42,13 +42,21 @@ func slaOptionsShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	return Object("",
 		Optional("keep_informed", Flag("whether the next update is due again after each answer, also when the customer asks nothing")),
-		Optional("when_reopened", OneOf("the time for a solution: what was left of it, or all of it again; left out: "+reopenResumes, reopenResumes, reopenRestarts)),
+		Optional(
+			"when_reopened",
+			OneOf(
+				"the time for a solution: what was left of it, or all of it again; left out: "+reopenResumes, reopenResumes, reopenRestarts,
+			),
+		),
 		Optional("approval", target),
 		Optional("approval_state", Text("the state in which a ticket waits for the decision; left out: "+defaultApprovalState)),
-		Optional("steps", List("on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution", Object("",
-			Required("clock", OneOf("which one", clockNames()...)),
-			Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
-		))),
+		Optional("steps", List(
+			"on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution",
+			Object("",
+				Required("clock", OneOf("which one", clockNames()...)),
+				Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
+			),
+		)),
 		Optional("agreements", List("how long teams and suppliers may have a ticket", Object("",
 			Required("team", Text("the team's name")),
 			Required("within", target),
@@ -76,7 +84,9 @@ func (l *Loader) loadSLAOptions(file string) {
 	defer l.Collect(d)
 	at := slices.IndexFunc(l.config.SLA, func(p sla.Policy) bool { return p.Key == KeyOf(file) })
 	if at < 0 {
-		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.slaKeys())
+		d.AddNoticeAt(
+			Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.slaKeys(),
+		)
 		return
 	}
 	manner := sla.ClockOptions{
@@ -91,7 +101,8 @@ func (l *Loader) loadSLAOptions(file string) {
 	for i, a := range content.Agreements {
 		path := fmt.Sprintf("agreements[%d]", i)
 		agreements[i] = sla.PartyTarget{
-			File: d.path, Party: a.Team, Calendar: l.ResolveCalendar(d, path+".calendar", a.Calendar), Target: d.parseTarget(path+".within", a.Within),
+			File: d.path, Party: a.Team, Calendar: l.ResolveCalendar(d, path+".calendar", a.Calendar),
+			Target: d.parseTarget(path+".within", a.Within),
 		}
 		for n, priority := range a.Priorities {
 			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)

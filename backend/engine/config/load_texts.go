@@ -28,7 +28,8 @@ func (l *Loader) loadTemplate(file string) {
 	}
 	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
 		l.config.Notices = append(l.config.Notices, fileProblem(
-			file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
+			file,
+			"Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
 		))
 	}
 	for i := range content.Tasks {
@@ -123,12 +124,16 @@ func (l *Loader) loadMapping(file string) {
 	}
 	defer l.Collect(d)
 	loaded := Mapping{
-		Key: KeyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.parseZone("zone", m.Zone), Number: m.Number, Step: m.Step, StepAt: m.StepAt,
-		StepBy: m.StepBy, OpenedAt: m.OpenedAt, OpenedBy: m.OpenedBy, StateField: m.State, States: m.States, Title: m.Title, Fields: m.Fields, Facts: m.Facts,
+		Key: KeyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.parseZone("zone", m.Zone), Number: m.Number, Step: m.Step,
+		StepAt: m.StepAt,
+		StepBy: m.StepBy, OpenedAt: m.OpenedAt, OpenedBy: m.OpenedBy, StateField: m.State, States: m.States, Title: m.Title,
+		Fields: m.Fields, Facts: m.Facts,
 	}
 	layout, ok := dateLayout(m.DateFormat)
 	if !ok {
-		d.addFindings(finding.Finding{Path: "date_format", What: fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat)})
+		d.addFindings(finding.Finding{
+			Path: "date_format", What: fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat),
+		})
 	}
 	loaded.DateLayout = layout
 	for _, name := range sortedKeys(m.States) {
@@ -164,7 +169,9 @@ func (l *Loader) loadRunbook(file string) {
 	rest, begun := strings.CutPrefix(content, fence)
 	head, body, ended := strings.Cut(rest, "\n"+fence)
 	if !begun || !ended {
-		l.problems = append(l.problems, fileProblem(file, "A runbook begins with a head between two lines of three dashes, which gives its title."))
+		l.problems = append(
+			l.problems, fileProblem(file, "A runbook begins with a head between two lines of three dashes, which gives its title."),
+		)
 		return
 	}
 	loaded := Runbook{Path: file, Body: strings.TrimLeft(body, "\n")}

@@ -106,7 +106,9 @@ func (r *Repository) Revert(ctx context.Context, head, commit Hash, info CommitI
 }
 
 // mergeAndCommit merges three versions and, unless there are conflicts, commits the result with the given parents.
-func (r *Repository) mergeAndCommit(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, info CommitInfo) (MergeResult, error) {
+func (r *Repository) mergeAndCommit(
+	ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, info CommitInfo,
+) (MergeResult, error) {
 	trees, err := readMergeTrees(ctx, s, base, ours, theirs)
 	if err != nil {
 		return MergeResult{}, err

@@ -27,7 +27,9 @@ func drawTree() *rapid.Generator[Tree] {
 func TestMergeProperties(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		base, ours, theirs := drawTree().Draw(t, "base"), drawTree().Draw(t, "ours"), drawTree().Draw(t, "theirs")
-		for name, c := range map[string][3]Tree{"only theirs changed": {base, base, theirs}, "only ours changed": {base, theirs, base}, "alike": {base, theirs, theirs}} {
+		for name, c := range map[string][3]Tree{
+			"only theirs changed": {base, base, theirs}, "only ours changed": {base, theirs, base}, "alike": {base, theirs, theirs},
+		} {
 			if got, conflicts := mergeTrees(c[0], c[1], c[2]); len(conflicts) > 0 || !maps.Equal(got, theirs) {
 				t.Fatalf("%s: %q, %+v", name, got, conflicts)
 			}

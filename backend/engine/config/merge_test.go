@@ -63,11 +63,23 @@ func TestMergeConflicts(t *testing.T) {
 		path, what   string
 		missing      string
 	}{
-		{"same line", []config.FileEdit{set("a.md", "1\nzwei\n3\n")}, []config.FileEdit{set("a.md", "1\ndeux\n3\n")}, "a.md", "same lines", ""},
-		{"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md", "removed here", "ours"},
-		{"removed there", []config.FileEdit{set("b.md", "B\n")}, []config.FileEdit{{Path: "b.md", Remove: true}}, "b.md", "removed there", "theirs"},
+		{
+			"same line", []config.FileEdit{set("a.md", "1\nzwei\n3\n")}, []config.FileEdit{set("a.md", "1\ndeux\n3\n")}, "a.md",
+			"same lines", "",
+		},
+		{
+			"removed here", []config.FileEdit{{Path: "b.md", Remove: true}}, []config.FileEdit{set("b.md", "B\n")}, "b.md", "removed here",
+			"ours",
+		},
+		{
+			"removed there", []config.FileEdit{set("b.md", "B\n")}, []config.FileEdit{{Path: "b.md", Remove: true}}, "b.md",
+			"removed there", "theirs",
+		},
 		{"both added", []config.FileEdit{set("c.md", "ours\n")}, []config.FileEdit{set("c.md", "theirs\n")}, "c.md", "same lines", "base"},
-		{"names that collide", []config.FileEdit{set("Mail.md", "o")}, []config.FileEdit{set("mail.md", "t")}, "Mail.md", "Rename", "base theirs"},
+		{
+			"names that collide", []config.FileEdit{set("Mail.md", "o")}, []config.FileEdit{set("mail.md", "t")}, "Mail.md", "Rename",
+			"base theirs",
+		},
 		{"file and folder", []config.FileEdit{set("x", "o")}, []config.FileEdit{set("x/y", "t")}, "x", "Rename", "base theirs"},
 	}
 	for _, c := range cases {

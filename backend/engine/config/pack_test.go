@@ -151,7 +151,10 @@ func hostilePacks() map[string][]byte {
 		nested = append(nested, deep)
 	}
 	for range 6 {
-		bomb = tree(treeEntry("40000", "a", bomb), treeEntry("40000", "b", bomb), treeEntry("40000", "c", bomb), treeEntry("40000", "d", bomb), treeEntry("40000", "e", bomb))
+		bomb = tree(
+			treeEntry("40000", "a", bomb), treeEntry("40000", "b", bomb), treeEntry("40000", "c", bomb), treeEntry("40000", "d", bomb),
+			treeEntry("40000", "e", bomb),
+		)
 		bombs = append(bombs, bomb)
 	}
 	good := around(tree(treeEntry("100644", "a", blob)))
@@ -177,12 +180,14 @@ func hostilePacks() map[string][]byte {
 		"file as folder":     packOf(blob, tree(treeEntry("40000", "a", blob))),
 		"malformed folder":   packOf(tree("100644 a\x00short")),
 		"malformed version":  packOf(rawObject{1, "tree zzz\n\n"}),
-		"nobody's version":   packOf(blob, tree(treeEntry("100644", "a", blob)), rawObject{1, "tree " + tree(treeEntry("100644", "a", blob)).hash() + "\n\nx"}),
-		"a tag":              packOf(rawObject{4, "object x"}),
-		"a delta":            packOf(rawObject{7, "01234567890123456789"}),
-		"a large file":       packOf(rawObject{3, strings.Repeat("\x00", 2<<20)}),
-		"too deep":           packOf(append(nested, commitOf(deep))...),
-		"too many files":     packOf(append(bombs, commitOf(bomb))...),
+		"nobody's version": packOf(blob, tree(treeEntry("100644", "a", blob)), rawObject{
+			1, "tree " + tree(treeEntry("100644", "a", blob)).hash() + "\n\nx",
+		}),
+		"a tag":          packOf(rawObject{4, "object x"}),
+		"a delta":        packOf(rawObject{7, "01234567890123456789"}),
+		"a large file":   packOf(rawObject{3, strings.Repeat("\x00", 2<<20)}),
+		"too deep":       packOf(append(nested, commitOf(deep))...),
+		"too many files": packOf(append(bombs, commitOf(bomb))...),
 	}
 }
 

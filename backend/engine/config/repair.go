@@ -116,7 +116,9 @@ func hasValidChecksum(content []byte) bool {
 func setAside(paths ...string) error {
 	for _, path := range paths {
 		if err := diskfile.Rename(path, path+damagedSuffix); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return fault.Wrap(err, diskfile.Code(err), "config.Mend", "The damaged file "+path+" could not be set aside. Check the rights on it.")
+			return fault.Wrap(
+				err, diskfile.Code(err), "config.Mend", "The damaged file "+path+" could not be set aside. Check the rights on it.",
+			)
 		}
 	}
 	return nil

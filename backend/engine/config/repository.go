@@ -64,7 +64,9 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Repository, error
 		return nil, err
 	}
 	if err := makeFolders(dir, "objects", filepath.Join("refs", "heads")); err != nil {
-		return nil, fault.Wrap(err, diskfile.Code(err), op, "The folder "+dir+" for the configuration could not be made. Check the disk and the rights on it.")
+		return nil, fault.Wrap(
+			err, diskfile.Code(err), op, "The folder "+dir+" for the configuration could not be made. Check the disk and the rights on it.",
+		)
 	}
 	for _, file := range []struct{ name, sign, content string }{
 		{"HEAD", "ref: refs/", "ref: refs/heads/" + Main + "\n"},
@@ -109,7 +111,9 @@ func ensureFile(path, marker, content string) error {
 func (r *Repository) Empty() (bool, error) {
 	objects, err := os.ReadDir(filepath.Join(r.dir, "objects"))
 	if err != nil {
-		return false, fault.Wrap(err, fault.Unavailable, "config.Empty", "The folder of the configuration's objects could not be read. Check the rights on it.")
+		return false, fault.Wrap(
+			err, fault.Unavailable, "config.Empty", "The folder of the configuration's objects could not be read. Check the rights on it.",
+		)
 	}
 	_, missing := os.Stat(r.backupFile(Main))
 	return len(objects) == 0 && missing != nil, nil
@@ -193,7 +197,9 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 		return err
 	}
 	if now != from {
-		return fault.Newf(fault.Conflict, "config.MoveHead", "The branch %s has changed meanwhile. Look at the new version, then try again.", branch)
+		return fault.Newf(
+			fault.Conflict, "config.MoveHead", "The branch %s has changed meanwhile. Look at the new version, then try again.", branch,
+		)
 	}
 	return r.setHead(branch, to)
 }

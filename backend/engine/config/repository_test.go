@@ -205,8 +205,8 @@ func TestHostileAuthorsAndMessagesAreSanitized(t *testing.T) {
 func TestNonPortablePathsAreRejected(t *testing.T) {
 	r := open(t, t.TempDir())
 	for _, path := range []string{
-		"", "/a", "a/", "../a", "a/../b", ".git/config", "a/.GIT/hooks", "git~1", "con", "runbooks/NUL.md", "com1.yaml", "a.", "a ", "a:b", "a\\b",
-		"a\x01b", "a\u202eb", "cafe\u0301.md", "\xff.md", "a/b/c/d/e/f/g/h/i.md", strings.Repeat("n", 200) + ".md",
+		"", "/a", "a/", "../a", "a/../b", ".git/config", "a/.GIT/hooks", "git~1", "con", "runbooks/NUL.md", "com1.yaml", "a.", "a ", "a:b",
+		"a\\b", "a\x01b", "a\u202eb", "cafe\u0301.md", "\xff.md", "a/b/c/d/e/f/g/h/i.md", strings.Repeat("n", 200) + ".md",
 	} {
 		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set(path, "x")}, commitInfo("ana", 0))
 		if !fault.Is(err, fault.Invalid) {

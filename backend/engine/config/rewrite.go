@@ -369,7 +369,8 @@ func renderText(text string, inFlow bool) string {
 	if timeRange.MatchString(text) {
 		return text
 	}
-	if !plainText.MatchString(text) || nonStringScalar.MatchString(text) || strings.HasSuffix(text, " ") || inFlow && strings.Contains(text, ",") {
+	if !plainText.MatchString(text) || nonStringScalar.MatchString(text) || strings.HasSuffix(text, " ") ||
+		inFlow && strings.Contains(text, ",") {
 		raw, err := json.Marshal(text)
 		if err != nil {
 			return strconv.Quote(text)

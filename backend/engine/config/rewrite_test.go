@@ -112,10 +112,17 @@ func TestRewriteUsesBlockScalarsForLongText(t *testing.T) {
 
 func TestRewriteRoundTrips(t *testing.T) {
 	schema, _ := new(config.Schema).Describe("calendars/office.yaml")
-	text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"yes", "1", "# no", "a: b", "08:00-12:00", "Ténérife, x", " x", "", "-", "12e3", "~", "{}"}))
+	text := rapid.OneOf(
+		rapid.String(),
+		rapid.SampledFrom([]string{"yes", "1", "# no", "a: b", "08:00-12:00", "Ténérife, x", " x", "", "-", "12e3", "~", "{}"}),
+	)
 	rapid.Check(t, func(t *rapid.T) {
-		day := map[string]any{"date": text.Draw(t, "date"), "name": text.Draw(t, "name"), "windows": []any{text.Draw(t, "hours"), "08:00-12:00"}}
-		value := map[string]any{"label": text.Draw(t, "label"), "zone": "UTC", "exceptions": []any{day}, "week": map[string]any{"monday": []any{}}}
+		day := map[string]any{
+			"date": text.Draw(t, "date"), "name": text.Draw(t, "name"), "windows": []any{text.Draw(t, "hours"), "08:00-12:00"},
+		}
+		value := map[string]any{
+			"label": text.Draw(t, "label"), "zone": "UTC", "exceptions": []any{day}, "week": map[string]any{"monday": []any{}},
+		}
 		for _, before := range []string{"", commented} {
 			written, err := config.Rewrite(before, value, schema.Shape)
 			if err != nil {

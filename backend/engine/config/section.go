@@ -16,8 +16,8 @@ type Section struct {
 	CompleteTemplate func(t *Template)
 }
 
-// ChoiceSource returns the choices of one field for a kind of record, in display order, or nil if the field takes any text. It is also called
-// during loading, when later parts of the configuration are still missing.
+// ChoiceSource returns the choices of one field for a kind of record, in display order, or nil if the field takes any text. It is also
+// called during loading, when later parts of the configuration are still missing.
 type ChoiceSource func(c *Configuration, kind string) []Choice
 
 // Stage is the point in loading at which a section is read.
@@ -33,8 +33,8 @@ const (
 	StageWorkflows
 )
 
-// SectionValue returns what the named section's Load returned, or the zero value if the configuration has no such section. Each area wraps it
-// in a typed accessor.
+// SectionValue returns what the named section's Load returned, or the zero value if the configuration has no such section. Each area
+// wraps it in a typed accessor.
 func SectionValue[T any](c *Configuration, name string) T {
 	value, _ := c.sections[name].(T)
 	return value

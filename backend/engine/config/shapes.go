@@ -73,7 +73,11 @@ func (s *Schema) cachedFiles() []FileShape {
 // engineFiles describes the files that belong to no area.
 func (s *Schema) engineFiles() []FileShape {
 	return []FileShape{
-		{filesLaterWorkflow, "The life cycle of another kind of record, in place of the built-in one. The name of the file is the kind's.", false, WorkflowShape(), 30},
+		{
+			filesLaterWorkflow,
+			"The life cycle of another kind of record, in place of the built-in one. The name of the file is the kind's.", false,
+			WorkflowShape(), 30,
+		},
 		{filePriorities, "The scales of impact, urgency and priority, and the matrix between them.", true, prioritiesShape(), 40},
 		{fileTicketDefaults, "What new tickets have where nobody says otherwise.", false, ticketDefaultsShape(), 50},
 		{fileCategories, "The categories of tickets.", true, categoriesShape(), 60},
@@ -85,13 +89,20 @@ func (s *Schema) engineFiles() []FileShape {
 		{filesSLA, "A service level: what is promised. The name of the file is its key.", false, s.slaShape(), 130},
 		{filesSLAOptions, "What the service level of the same name says beyond its promises.", false, slaOptionsShape(), 140},
 		{filesTemplate, "A ticket filled in advance.", false, templateShape(s.ticketKinds()...), 150},
-		{filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false, templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160},
+		{
+			filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false,
+			templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160,
+		},
 		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape(), 170},
 		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape(s.Metrics), 190},
 		{filesMacro, "Several changes and a text that people make by one key.", false, macroShape(), 200},
 		{filesForm, "What people fill in to ask for something that a service offers, and who has to agree.", false, formShape(), 210},
-		{filesApprovals, "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.", false, approvalShape("",
-			Optional("when", MapOf("only where each field named says one of these", List("", Text("a choice's key, as of a change's risk"))))), 220,
+		{filesApprovals, "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.", false,
+			approvalShape("",
+				Optional(
+					"when", MapOf("only where each field named says one of these", List("", Text("a choice's key, as of a change's risk"))),
+				)),
+			220,
 		},
 		{fileLetterhead, "What stands above documents that people save or print.", false, letterheadShape(), 260},
 		{filesAutomation, "What Holdfast does by itself when something happens to a record.", false, automationShape(), 270},
@@ -138,7 +149,9 @@ func WorkflowShape() Shape {
 			Optional("initial", Flag("whether tickets start here; one state does")),
 			Optional("required", fields),
 			Optional("closes_after_days", Integer("days of 24 hours after which a resolved ticket closes by itself; left out: never")),
-			Optional("tasks_done", OneOf("which tasks have to be done before; left out: none", workflow.CompulsoryTasks, workflow.AllTasks)),
+			Optional(
+				"tasks_done", OneOf("which tasks have to be done before; left out: none", workflow.CompulsoryTasks, workflow.AllTasks),
+			),
 		))),
 		Required("transitions", List("the steps that are allowed; all others are not", Object("",
 			Required("from", Text("a state's key")),
@@ -247,7 +260,9 @@ func (s *Schema) slaShape() Shape {
 		Required("kind", OneOf("what it is for", s.ticketKinds()...)),
 		Optional("default", Flag("whether it holds where a service names no other")),
 		Optional("calendar", calendar),
-		Optional("on_change", OneOf("what a change of priority or service does to a running clock; left out: retroactive", sla.ChangeRules()...)),
+		Optional(
+			"on_change", OneOf("what a change of priority or service does to a running clock; left out: retroactive", sla.ChangeRules()...),
+		),
 		Required("promises", List("one for each priority", Object("",
 			Required("priority", Text("a priority's key")),
 			Optional("calendar", Text("another calendar's key for this priority; \"none\" for open all the time")),

@@ -27,7 +27,9 @@ func SimilarNames(a, b string) bool {
 
 // exactWords returns the words of a name in which a single character distinguishes people: initials and numbers.
 func exactWords(name string) []string {
-	return slices.DeleteFunc(strings.Fields(name), func(word string) bool { return len(word) > 2 && !strings.ContainsAny(word, "0123456789") })
+	return slices.DeleteFunc(strings.Fields(name), func(word string) bool {
+		return len(word) > 2 && !strings.ContainsAny(word, "0123456789")
+	})
 }
 
 // allowedTypos returns the edit distance tolerated in a name of this length. Short names that differ belong to different people.

@@ -64,7 +64,8 @@ func formatGraph(graph impact.Graph) string {
 }
 
 func TestAWalkFollowsWhatBreaksOrWhatIsNeeded(t *testing.T) {
-	// Mail (1) depends on a machine (2) that runs on a cluster (3), of which a disk shelf (4) is a part; a vault (5) backs the machine up; a switch (6) is beside.
+	// Mail (1) depends on a machine (2) that runs on a cluster (3), of which a disk shelf (4) is a part; a vault (5) backs the machine
+	// up; a switch (6) is beside.
 	site := landscape{"1 depends_on 2", "2 runs_on 3", "4 part_of 3", "2 backed_up_by 5", "3 connected_to 6", "7 depends_on 6"}
 	for _, c := range []struct {
 		from      int

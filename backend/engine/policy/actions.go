@@ -54,7 +54,9 @@ func ActionsOf(area, like, many string) []Action {
 	for _, verb := range []string{Create, Edit, Assign, Resolve} {
 		actions = append(actions, Action{Name: area + "." + verb, Label: verb + " " + many, Like: like + "." + verb})
 	}
-	return append(actions, Action{Name: area + "." + Override, Label: "set the priority of " + many + " by hand", Like: like + "." + Override})
+	return append(actions, Action{
+		Name: area + "." + Override, Label: "set the priority of " + many + " by hand", Like: like + "." + Override,
+	})
 }
 
 // Actions returns the built-in actions in display order: the general ones, and those of tickets, services and articles.

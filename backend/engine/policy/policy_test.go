@@ -36,9 +36,15 @@ func TestMay(t *testing.T) {
 		reason  string
 	}{
 		{"requester", policy.TicketCreate, true, "The role Requester may create tickets."},
-		{"requester", policy.TicketEdit, false, "Your role (Requester) may not edit tickets; this needs Technician or Service manager or admin."},
+		{
+			"requester", policy.TicketEdit, false,
+			"Your role (Requester) may not edit tickets; this needs Technician or Service manager or admin.",
+		},
 		{"technician", policy.TicketImport, true, "The role Technician may import tickets."},
-		{"technician", policy.ConfigPublish, false, "Your role (Technician) may not publish configuration; this needs Service manager or admin."},
+		{
+			"technician", policy.ConfigPublish, false,
+			"Your role (Technician) may not publish configuration; this needs Service manager or admin.",
+		},
 		{"requester technician", policy.ArticleEdit, true, "The role Technician may edit articles."},
 		{"admin", "something.new", true, "The role admin may do something.new."},
 		{"technician", "something.new", false, "Your role (Technician) may not do something.new; this needs admin."},
@@ -93,7 +99,8 @@ func TestAnUnknownActionIsANotice(t *testing.T) {
 		list := roles()
 		list[0].May = []string{action}
 		findings := policy.Check(list)
-		if len(findings) != 1 || !findings[0].Notice || findings[0].Path != "roles[0].may[0]" || !strings.Contains(findings[0].What, action) {
+		if len(findings) != 1 || !findings[0].Notice || findings[0].Path != "roles[0].may[0]" ||
+			!strings.Contains(findings[0].What, action) {
 			t.Errorf("%s: %+v", action, findings)
 		}
 		if _, err := policy.New(list); err != nil {

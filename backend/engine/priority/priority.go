@@ -78,7 +78,10 @@ func checkShape(d Definition) []finding.Finding {
 	var findings []finding.Finding
 	if len(d.Matrix) != len(d.Impacts) {
 		return []finding.Finding{
-			{Path: "matrix", What: fmt.Sprintf("The matrix has %d rows; it needs one for each of the %d impacts.", len(d.Matrix), len(d.Impacts))},
+			{
+				Path: "matrix",
+				What: fmt.Sprintf("The matrix has %d rows; it needs one for each of the %d impacts.", len(d.Matrix), len(d.Impacts)),
+			},
 		}
 	}
 	for i, row := range d.Matrix {
@@ -93,7 +96,8 @@ func checkShape(d Definition) []finding.Finding {
 		for j, key := range row {
 			if indexOfLevel(d.Priorities, key) < 0 {
 				findings = append(findings, finding.Finding{
-					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: fmt.Sprintf("There is no priority %q.", key), Allowed: levelKeys(d.Priorities),
+					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: fmt.Sprintf("There is no priority %q.", key),
+					Allowed: levelKeys(d.Priorities),
 				})
 			}
 		}

@@ -110,7 +110,8 @@ func TestMoreImpactOrUrgencyNeverLowersThePriority(t *testing.T) {
 
 func TestDefaultImpactAndUrgency(t *testing.T) {
 	for text, want := range map[string]priority.Defaults{
-		"1 2 3 / 2 3 4 / 3 4 5": {Impact: "3", Urgency: "2"}, "1 1 2 4 / 1 2 3 4 / 2 3 3 4": {Impact: "3", Urgency: "3"}, "1": {Impact: "1", Urgency: "1"},
+		"1 2 3 / 2 3 4 / 3 4 5": {Impact: "3", Urgency: "2"}, "1 1 2 4 / 1 2 3 4 / 2 3 3 4": {Impact: "3", Urgency: "3"},
+		"1": {Impact: "1", Urgency: "1"},
 	} {
 		m, err := priority.New(definition(5, text))
 		if err != nil {

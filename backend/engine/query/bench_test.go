@@ -21,7 +21,8 @@ func benchmarkTable() *query.Table {
 	sources := make([]query.Source, 0, benchmarkRows)
 	for n := range benchmarkRows {
 		source := toy{
-			n: n, title: fmt.Sprint(n * 7919 % 100_003), status: benchmarkStates[n%5], team: fmt.Sprint("team", n%80), tags: []string{fmt.Sprint("tag", n%12)},
+			n: n, title: fmt.Sprint(n * 7919 % 100_003), status: benchmarkStates[n%5], team: fmt.Sprint("team", n%80),
+			tags: []string{fmt.Sprint("tag", n%12)},
 		}.source()
 		if n%4 > 0 {
 			source.Due = clock.At(first.Add(time.Duration(n*7919%benchmarkRows) * 10 * time.Minute))
@@ -69,13 +70,19 @@ func BenchmarkList(b *testing.B) {
 
 // BenchmarkRange reads first pages of the records that are due within a year.
 func BenchmarkRange(b *testing.B) {
-	year := query.Range{From: clock.At(time.Date(2025, 6, 1, 0, 0, 0, 0, time.UTC)), To: clock.At(time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC))}
-	benchLists(b, query.Request{Order: "changedAt", Descending: true, Limit: 50, Filters: openFilter, Ranges: map[string][]query.Range{"due": {year}}})
+	year := query.Range{
+		From: clock.At(time.Date(2025, 6, 1, 0, 0, 0, 0, time.UTC)), To: clock.At(time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)),
+	}
+	benchLists(b, query.Request{
+		Order: "changedAt", Descending: true, Limit: 50, Filters: openFilter, Ranges: map[string][]query.Range{"due": {year}},
+	})
 }
 
 // BenchmarkGrouped reads first pages grouped by status.
 func BenchmarkGrouped(b *testing.B) {
-	benchLists(b, query.Request{Order: "changedAt", Descending: true, Limit: 50, Filters: openFilter, GroupBy: "status", Groups: benchmarkStates})
+	benchLists(b, query.Request{
+		Order: "changedAt", Descending: true, Limit: 50, Filters: openFilter, GroupBy: "status", Groups: benchmarkStates,
+	})
 }
 
 // BenchmarkBoard reads the counts and the first 20 cards of each column.

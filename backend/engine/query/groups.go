@@ -110,7 +110,9 @@ func (t *Table) validateRequest(op string, q *Request) (by int, err error) {
 		return 0, fault.Newf(fault.Invalid, op, "A page holds between 1 and %d rows.", limit.PageRowsMax)
 	}
 	if by = t.orderIndex(q.Order); by < 0 {
-		return 0, fault.Newf(fault.Invalid, op, "This list cannot be sorted by %q. It can be by %s.", q.Order, strings.Join(t.Orders(), ", "))
+		return 0, fault.Newf(
+			fault.Invalid, op, "This list cannot be sorted by %q. It can be by %s.", q.Order, strings.Join(t.Orders(), ", "),
+		)
 	}
 	for name := range q.Filters {
 		if t.facetIndex(name) < 0 {

@@ -35,7 +35,8 @@ func TestSortByLinkCount(t *testing.T) {
 	}
 	to := func(as string, id byte) record.Link { return record.Link{As: as, To: record.ID{id}} }
 	tables.Refresh(
-		state("incident", 1, false), state("incident", 2, false, to(link.CausedBy, 'b')), state("incident", 3, false, to(link.CausedBy, 'b')),
+		state("incident", 1, false), state("incident", 2, false, to(link.CausedBy, 'b')),
+		state("incident", 3, false, to(link.CausedBy, 'b')),
 		state("problem", 'a', false, to(link.Causes, 1), to(link.RelatesTo, 2), to(link.RelatesTo, 3)),
 		state("problem", 'b', false, to(link.Causes, 2)), state("problem", 'c', false),
 	)
@@ -53,7 +54,10 @@ func TestSortByLinkCount(t *testing.T) {
 	if titles, counts := list(); titles != "bac" || !slices.Equal(counts, []int{2, 1, 0}) {
 		t.Errorf("%s with %v", titles, counts)
 	}
-	tables.Refresh(state("incident", 1, false, to(link.CausedBy, 'c')), state("incident", 2, true), state("incident", 3, false, to(link.CausedBy, 'c')))
+	tables.Refresh(
+		state("incident", 1, false, to(link.CausedBy, 'c')), state("incident", 2, true),
+		state("incident", 3, false, to(link.CausedBy, 'c')),
+	)
 	if titles, counts := list(); titles != "cab" || !slices.Equal(counts, []int{2, 1, 0}) {
 		t.Errorf("after a change %s with %v", titles, counts)
 	}

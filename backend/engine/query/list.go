@@ -67,7 +67,10 @@ func (t *Table) List(q Request) (*Page, error) {
 		}
 		q.Offset = max(0, place-q.Limit/2)
 	}
-	page := &Page{Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(base, matching, filters, q.Filters), Revision: t.revision}
+	page := &Page{
+		Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(base, matching, filters, q.Filters),
+		Revision: t.revision,
+	}
 	if q.GroupBy == "" {
 		page.Rows = t.pageRows(order, matching, q)
 	} else {

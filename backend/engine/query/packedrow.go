@@ -114,7 +114,8 @@ func (u *decoder) readString() string {
 func (t *Table) unpack(p packedRow) Row {
 	u := decoder{rest: string(p[headerBytes:])}
 	row := Row{
-		ID: p.id(), Created: p.stamp(createdOffset), Changed: p.stamp(changedOffset), Edited: p.stamp(editedOffset), Due: p.stamp(dueOffset), Pending: u.readUint64() > 0,
+		ID: p.id(), Created: p.stamp(createdOffset), Changed: p.stamp(changedOffset), Edited: p.stamp(editedOffset),
+		Due: p.stamp(dueOffset), Pending: u.readUint64() > 0,
 	}
 	row.Conflicts, row.Parked = int(u.readUint32()), int(u.readUint32())
 	row.Kind, row.Space = t.kinds.keys[u.readUint32()], record.Space(t.spaces.keys[u.readUint32()])

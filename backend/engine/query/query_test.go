@@ -57,7 +57,9 @@ func (x toy) source() query.Source {
 	return query.Source{State: &record.State{
 		ID: id(x.n), Kind: "toy", Space: record.SiteSpace("LYO"), Archived: x.archived,
 		Changed: record.Origin{At: clock.Stamp(x.n)}, Created: record.Origin{At: clock.Stamp(x.n)},
-		Fields: map[string]record.Field{"title": held(x.title), "status": held(x.status), "team": held(x.team), "tags": tags, "caller": held(x.caller)},
+		Fields: map[string]record.Field{
+			"title": held(x.title), "status": held(x.status), "team": held(x.team), "tags": tags, "caller": held(x.caller),
+		},
 	}}
 }
 
@@ -121,7 +123,9 @@ func TestListMatchesReferenceModel(t *testing.T) {
 func removeSome(t *rapid.T, table *query.Table, model map[int]toy) {
 	var ids []record.ID
 	want := 0
-	for _, n := range rapid.SliceOfNDistinct(rapid.IntRange(0, 400), 0, rapid.SampledFrom([]int{1, 1, 2, 2, 300}).Draw(t, "forgotten at most"), rapid.ID).Draw(t, "forgotten") {
+	for _, n := range rapid.SliceOfNDistinct(
+		rapid.IntRange(0, 400), 0, rapid.SampledFrom([]int{1, 1, 2, 2, 300}).Draw(t, "forgotten at most"), rapid.ID,
+	).Draw(t, "forgotten") {
 		if x, known := model[n]; known && !x.archived {
 			want++
 		}
@@ -135,7 +139,9 @@ func removeSome(t *rapid.T, table *query.Table, model map[int]toy) {
 
 func compare(t *rapid.T, table *query.Table, model map[int]toy) {
 	filters := map[string][]string{}
-	for facet, keys := range map[string][]string{"status": {"new", "held", "closed"}, "team": {"red", "none"}, "tags": {"vip", "vpn", query.None}} {
+	for facet, keys := range map[string][]string{
+		"status": {"new", "held", "closed"}, "team": {"red", "none"}, "tags": {"vip", "vpn", query.None},
+	} {
 		filters[facet] = rapid.SliceOfNDistinct(rapid.SampledFrom(keys), 0, len(keys), rapid.ID).Draw(t, facet)
 	}
 	q := query.Request{
@@ -272,7 +278,9 @@ func TestFilterOnlyFacetCountsRequestedKeys(t *testing.T) {
 	for n := range 10 {
 		table.Put(toy{n: n, status: []string{"new", "closed"}[n%2], caller: []string{"ana", "ben", "eve"}[n%3]}.source())
 	}
-	page, err := table.List(query.Request{Order: "title", Limit: 10, Filters: map[string][]string{"caller": {"ana", "zoe"}, "phase": {"open"}}})
+	page, err := table.List(query.Request{
+		Order: "title", Limit: 10, Filters: map[string][]string{"caller": {"ana", "zoe"}, "phase": {"open"}},
+	})
 	if err != nil || page.Total != 2 || !slices.Equal(page.Facets["caller"], []query.Count{{Key: "ana", Count: 2}, {Key: "zoe"}}) {
 		t.Errorf("%+v, %v", page, err)
 	}
@@ -284,7 +292,10 @@ func TestFilterOnlyFacetCountsRequestedKeys(t *testing.T) {
 
 func TestUnsetFlagIsNeitherYesNorNo(t *testing.T) {
 	kinds := record.Catalogue{
-		{Name: "toy", Title: "title", Fields: []record.Definition{{Name: "active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true}}},
+		{
+			Name: "toy", Title: "title",
+			Fields: []record.Definition{{Name: "active", Rule: record.RuleRegister, Type: record.TypeFlag, Filter: true}},
+		},
 	}
 	table := query.NewTable(query.SpecFor(kinds, phase), kinds)
 	for n, value := range []record.Value{nil, record.Flag(true), record.Flag(false)} {

@@ -110,7 +110,9 @@ func TestDamagedOrMismatchedSnapshotIsRejected(t *testing.T) {
 			t.Errorf("%s: a file opens with another key", name)
 		}
 		into := tablesOf(store)
-		if err := into.Restore(bytes.NewReader(whole), key, func(string) bool { return false }); !errors.Is(err, query.ErrSnapshotMismatch) || into.Len() != 0 {
+		if err := into.Restore(bytes.NewReader(whole), key, func(string) bool { return false }); !errors.Is(
+			err, query.ErrSnapshotMismatch,
+		) || into.Len() != 0 {
 			t.Errorf("%s: a file whose note is not good gives %d rows: %v", name, into.Len(), err)
 		}
 	}

@@ -70,16 +70,26 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 		}
 		if field.Type == record.TypeInstant && field.Rule == record.RuleRegister {
 			column := len(spec.StampColumns)
-			spec.StampColumns = append(spec.StampColumns, StampColumn{Name: field.Name, Value: func(s *Source) clock.Stamp { return s.State.Shown(field.Name).AsInstant() }})
-			spec.Orders = append(spec.Orders, Order{Name: field.Name, Date: func(r *Row) clock.Stamp { return orNever(r.stampColumn(column)) }})
+			spec.StampColumns = append(spec.StampColumns, StampColumn{
+				Name: field.Name, Value: func(s *Source) clock.Stamp { return s.State.Shown(field.Name).AsInstant() },
+			})
+			spec.Orders = append(spec.Orders, Order{
+				Name: field.Name, Date: func(r *Row) clock.Stamp { return orNever(r.stampColumn(column)) },
+			})
 		}
 		if isNumeric(field) {
 			column := len(spec.StampColumns)
-			spec.StampColumns = append(spec.StampColumns, StampColumn{Name: field.Name, Value: func(s *Source) clock.Stamp { return numericStampOf(s.State.Shown(field.Name)) }})
-			spec.Orders = append(spec.Orders, Order{Name: field.Name, Numeric: true, Date: func(r *Row) clock.Stamp { return r.stampColumn(column) }})
+			spec.StampColumns = append(spec.StampColumns, StampColumn{
+				Name: field.Name, Value: func(s *Source) clock.Stamp { return numericStampOf(s.State.Shown(field.Name)) },
+			})
+			spec.Orders = append(spec.Orders, Order{
+				Name: field.Name, Numeric: true, Date: func(r *Row) clock.Stamp { return r.stampColumn(column) },
+			})
 		}
 		if field.Filter {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: facetValuesFunc(field), FilterOnly: true, Set: field.Rule == record.RuleSet})
+			spec.Facets = append(spec.Facets, Facet{
+				Name: field.Name, Values: facetValuesFunc(field), FilterOnly: true, Set: field.Rule == record.RuleSet,
+			})
 		}
 		if field.Filter && !isCountedFacet(field) && field.Type == record.TypeText && field.Rule != record.RuleSet {
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
@@ -108,7 +118,8 @@ func isCountedFacet(field record.Definition) bool {
 
 // isNumeric reports whether a field holds a single integer or amount by which lists can sort.
 func isNumeric(field record.Definition) bool {
-	return (field.Type == record.TypeInteger || field.Type == record.TypeMoney) && (field.Rule == record.RuleRegister || field.Rule == record.RuleUnique)
+	return (field.Type == record.TypeInteger || field.Type == record.TypeMoney) &&
+		(field.Rule == record.RuleRegister || field.Rule == record.RuleUnique)
 }
 
 // numericStampOf encodes a numeric value as a stamp, so that numbers and dates share sorting and range filters. It returns zero for no

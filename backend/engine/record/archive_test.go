@@ -29,7 +29,9 @@ func TestArchiveAgainstConcurrentEditKeepsTheRecord(t *testing.T) {
 		if s.Archived || len(f.Conflicts()) != 1 || f.Conflicts()[0].Edit != gone.ID || f.Conflicts()[0].Author != a.person {
 			t.Errorf("swapped %v: archived %v, %+v", swapped, s.Archived, f.Values)
 		}
-		if o := g.decide(b.write(t, at(10), "archive", archive(boat, s.SeenAll()...))); o.Result != record.Applied || !g.states[boat].Archived {
+		if o := g.decide(
+			b.write(t, at(10), "archive", archive(boat, s.SeenAll()...)),
+		); o.Result != record.Applied || !g.states[boat].Archived {
 			t.Errorf("swapped %v: archiving with all seen was %s: %+v", swapped, o.Result, g.states[boat].Fields[record.FieldArchived])
 		}
 		_ = first
@@ -53,7 +55,9 @@ func TestArchiveTwiceAndRestore(t *testing.T) {
 	if o := g.decide(b.write(t, at(8), "restore", restore)); o.Result != record.Applied || g.states[boat].Archived {
 		t.Errorf("restoring: %s, archived %v", o.Result, g.states[boat].Archived)
 	}
-	if o := g.decide(a.write(t, at(9), "archive", archive(boat, g.states[boat].SeenAll()...))); o.Result != record.Applied || !g.states[boat].Archived {
+	if o := g.decide(a.write(
+		t, at(9), "archive", archive(boat, g.states[boat].SeenAll()...),
+	)); o.Result != record.Applied || !g.states[boat].Archived {
 		t.Errorf("archiving again: %s, archived %v: %+v", o.Result, g.states[boat].Archived, g.states[boat].Fields[record.FieldArchived])
 	}
 }

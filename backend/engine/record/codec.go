@@ -43,7 +43,9 @@ func Decode(raw []byte, into any) error {
 }
 
 func errUnreadable(err error) error {
-	return fault.Wrap(err, fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.")
+	return fault.Wrap(
+		err, fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",
+	)
 }
 
 // Hash returns the hash of the edit's header, by which outcomes and the next edit of the incarnation refer to it.

@@ -26,9 +26,14 @@ func fullyPopulatedState(t testing.TB) *record.State {
 		return record.Mutation{Op: op, Record: boat, Field: "tags", Value: record.Text(tag), Seen: seen}
 	}
 	for _, e := range []*record.Edit{
-		b.write(t, at(2), "x", set(boat, "mark", "2", first.ID), text(boat, "one\ntwo\nthree", ""), tag(record.OpAdd, "old"), note(boat, "n", "hello")),
+		b.write(
+			t, at(2), "x", set(boat, "mark", "2", first.ID), text(boat, "one\ntwo\nthree", ""), tag(record.OpAdd, "old"),
+			note(boat, "n", "hello"),
+		),
 		c.write(t, at(2), "x", text(boat, "one\ntwo\nthree", ""), tag(record.OpAdd, "old"), tag(record.OpRemove, "new", ghost)),
-		c.write(t, at(3), "x", set(boat, "colour", "red", ghost), record.Mutation{Op: record.OpCount, Record: boat, Field: "miles", Delta: -5}),
+		c.write(t, at(3), "x", set(boat, "colour", "red", ghost), record.Mutation{
+			Op: record.OpCount, Record: boat, Field: "miles", Delta: -5,
+		}),
 		b.write(t, at(4), "x", archive(boat, first.ID), set(boat, "field of a newer version", "kept")),
 	} {
 		if o := g.decide(e); o.Result == record.Parked || o.Result == record.Poison {
@@ -89,7 +94,8 @@ func TestOutcomeRoundTrip(t *testing.T) {
 	yes := true
 	held := record.Held{Origin: record.Origin{Edit: newLaptop("a").next(), Author: id("a"), At: at(1), On: at(2)}, Value: record.Flag(true)}
 	o := record.Outcome{
-		Edit: newLaptop("a").next(), Hash: record.Hash{1, 31: 2}, Commit: 1 << 40, Result: "of the future", Effective: at(1) + 3, Skewed: true,
+		Edit: newLaptop("a").next(), Hash: record.Hash{1, 31: 2}, Commit: 1 << 40, Result: "of the future", Effective: at(1) + 3,
+		Skewed: true,
 		Reason: &record.Reason{Code: "c", Sentence: "s", Args: map[string]string{"b": "2", "a": "1"}},
 		Writes: []record.Write{
 			{Record: id("x"), Kind: "boat", Space: lyon, Created: &held.Origin, Changed: &held.Origin},
@@ -183,7 +189,9 @@ func TestHashArithmeticCarries(t *testing.T) {
 	if ones.Plus(one) != (record.Hash{}) || (record.Hash{}).Minus(one) != ones {
 		t.Error("2^256 - 1 and 1 do not make zero")
 	}
-	if got := (record.Hash{23: 0, 24: 0xff, 25: 0xff, 26: 0xff, 27: 0xff, 28: 0xff, 29: 0xff, 30: 0xff, 31: 0xff}).Plus(one); got != (record.Hash{23: 1}) {
+	if got := (record.Hash{
+		23: 0, 24: 0xff, 25: 0xff, 26: 0xff, 27: 0xff, 28: 0xff, 29: 0xff, 30: 0xff, 31: 0xff,
+	}).Plus(one); got != (record.Hash{23: 1}) {
 		t.Errorf("no carry between words: %s", got)
 	}
 }

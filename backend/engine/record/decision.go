@@ -32,7 +32,9 @@ func (v *evaluation) addEffects(o *Outcome) {
 }
 
 func (v *evaluation) poisonOutcome() *Outcome {
-	return v.buildOutcome(Poison, &Reason{Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it."})
+	return v.buildOutcome(Poison, &Reason{
+		Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it.",
+	})
 }
 
 // buildWrites returns a write for every modified field and stamps the modified records.

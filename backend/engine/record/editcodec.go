@@ -171,7 +171,9 @@ func decodeHeader(raw []byte, h *Header) error {
 // finish returns an error if reading failed or bytes are left over.
 func (w *cborReader) finish() error {
 	if w.failed || len(w.rest) != 0 {
-		return fault.New(fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.")
+		return fault.New(
+			fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",
+		)
 	}
 	return nil
 }

@@ -154,7 +154,9 @@ func (v *evaluation) applyMutation(m *Mutation) (*Reason, error) {
 		if v.edit.MaySkip {
 			return nil, nil
 		}
-		return &Reason{Code: ReasonNewer, Sentence: "The change was made by a newer Holdfast. Update the sync nodes, then send it again."}, nil
+		return &Reason{
+			Code: ReasonNewer, Sentence: "The change was made by a newer Holdfast. Update the sync nodes, then send it again.",
+		}, nil
 	case resolvesParkedEdit(m):
 		v.resolvedParked = append(v.resolvedParked, m.Seen...)
 		return nil, nil
@@ -216,7 +218,9 @@ func (v *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 		return &Reason{Code: ReasonExists, Sentence: "This record was created before."}, nil
 	}
 	if _, ok := v.kinds.Kind(m.Kind); !ok || Internal(m.Kind) {
-		return &Reason{Code: ReasonUnknownKind, Sentence: "The sync nodes do not know this kind of record. Update them, then send the change again."}, nil
+		return &Reason{
+			Code: ReasonUnknownKind, Sentence: "The sync nodes do not know this kind of record. Update them, then send the change again.",
+		}, nil
 	}
 	s := (*State)(nil).copy(m.Record)
 	s.Fields = make(map[string]Field, len(v.edit.Mutations))
@@ -229,7 +233,9 @@ func (v *evaluation) applyCreate(m *Mutation) (*Reason, error) {
 // rule.
 func (v *evaluation) applyFieldMutation(s *State, m *Mutation) *Reason {
 	misfit := func() *Reason {
-		return &Reason{Code: ReasonMisfit, Sentence: "The change treats a field as something that it is not. Update the device that made it."}
+		return &Reason{
+			Code: ReasonMisfit, Sentence: "The change treats a field as something that it is not. Update the device that made it.",
+		}
 	}
 	for _, pair := range m.With {
 		if !opSuitsRule(OpSet, v.mergeRule(s, pair.Field, OpSet)) {

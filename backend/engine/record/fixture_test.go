@@ -116,7 +116,9 @@ func (r rules) Transition(_ record.Reader, s *record.State, e *record.Edit, m *r
 			return nil
 		}
 	}
-	return &record.Reason{Code: "transition", Sentence: "A boat that is " + s.Shown(m.Field).AsText() + " cannot become " + m.Value.AsText() + "."}
+	return &record.Reason{
+		Code: "transition", Sentence: "A boat that is " + s.Shown(m.Field).AsText() + " cannot become " + m.Value.AsText() + ".",
+	}
 }
 
 func (r rules) Consequences(_ record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {

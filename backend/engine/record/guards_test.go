@@ -67,7 +67,8 @@ func TestStaleTransitionIsParkedAndItsTextKept(t *testing.T) {
 		transition(boat, "moored", "sailing", record.Pair{Field: "reason", Value: record.Text("to the island")}),
 		note(boat, "n1", "back by six"), set(boat, "colour", "green"))
 	view := record.Fold(boat, g.states[boat], []*record.Edit{late})
-	if shown(view, "state") != "sunk" || !view.Fields["state"].Pending || view.Pending != 1 || itemTexts(view.Fields["notes"].Items) != "back by six" {
+	if shown(view, "state") != "sunk" || !view.Fields["state"].Pending || view.Pending != 1 ||
+		itemTexts(view.Fields["notes"].Items) != "back by six" {
 		t.Errorf("the view shows %q with %q", shown(view, "state"), itemTexts(view.Fields["notes"].Items))
 	}
 	o := g.decide(late)
@@ -91,8 +92,11 @@ func TestFieldsOfATransitionKeepWhatTheAuthorDidNotSee(t *testing.T) {
 	g, boat, _, a, b := setUpBoatAndTwoLaptops(t)
 	unseen := a.write(t, at(5), "explain", set(boat, "reason", "for repairs"))
 	g.decide(unseen)
-	o := g.decide(b.write(t, at(6), "sail", transition(boat, "moored", "sailing", record.Pair{Field: "reason", Value: record.Text("for fun")})))
-	if s := g.states[boat]; o.Result != record.Conflict || shown(s, "reason") != "for fun" || strings.Join(conflicts(s, "reason"), ",") != "for repairs" {
+	o := g.decide(b.write(
+		t, at(6), "sail", transition(boat, "moored", "sailing", record.Pair{Field: "reason", Value: record.Text("for fun")}),
+	))
+	if s := g.states[boat]; o.Result != record.Conflict || shown(s, "reason") != "for fun" ||
+		strings.Join(conflicts(s, "reason"), ",") != "for repairs" {
 		t.Errorf("%s: %q against %q", o.Result, shown(s, "reason"), conflicts(s, "reason"))
 	}
 	f := g.states[boat].Fields["reason"]
@@ -130,7 +134,9 @@ func TestImportedTransitionsAreApplied(t *testing.T) {
 			steps = append(steps, c.From.AsText()+">"+c.To.AsText()+" by "+c.Author.String()[:4]+" at "+c.At.Time().Format("15:04"))
 		}
 	}
-	want := []string{"moored>sunk by " + id("old hand").String()[:4] + " at 03:40", "sunk>moored by " + id("other hand").String()[:4] + " at 05:20"}
+	want := []string{
+		"moored>sunk by " + id("old hand").String()[:4] + " at 03:40", "sunk>moored by " + id("other hand").String()[:4] + " at 05:20",
+	}
 	if strings.Join(steps, "|") != strings.Join(want, "|") {
 		t.Errorf("history %q, want %q", steps, want)
 	}
@@ -183,7 +189,8 @@ func TestConsequencesBelongToTheEdit(t *testing.T) {
 	}
 	overruled := a.write(t, at(6), "paint", set(boat, "colour", "green", e.ID))
 	g.decide(overruled)
-	if got := formatRows(g.history[boat], overruled.ID); shown(g.states[boat], "colour") != "pink" || !strings.HasSuffix(got, "colour green>pink applied") {
+	if got := formatRows(g.history[boat], overruled.ID); shown(g.states[boat], "colour") != "pink" ||
+		!strings.HasSuffix(got, "colour green>pink applied") {
 		t.Errorf("a consequence that overrules: %q", got)
 	}
 	g.rules.consequences = func(*record.Edit, map[record.ID]*record.State) []record.Mutation {

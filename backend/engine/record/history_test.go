@@ -49,11 +49,17 @@ func TestHistoryRows(t *testing.T) {
 			"state moored>sailing applied\nreason ->fun applied",
 		},
 		"a step that is refused": {
-			[]record.Mutation{set(boat, "colour", "red"), transition(boat, "", "flying", record.Pair{Field: "reason", Value: record.Text("fun")}), note(boat, "n", "hi")},
+			[]record.Mutation{
+				set(boat, "colour", "red"), transition(boat, "", "flying", record.Pair{Field: "reason", Value: record.Text("fun")}),
+				note(boat, "n", "hi"),
+			},
 			"->- parked\nnotes ->hi applied\nnotes ->Reason: fun parked",
 		},
 		"members and counts": {
-			[]record.Mutation{tag, {Op: record.OpCount, Record: boat, Field: "miles", Delta: 3}, {Op: record.OpCount, Record: boat, Field: "miles", Delta: 4}},
+			[]record.Mutation{
+				tag, {Op: record.OpCount, Record: boat, Field: "miles", Delta: 3},
+				{Op: record.OpCount, Record: boat, Field: "miles", Delta: 4},
+			},
 			"tags ->old applied\nmiles 0>3 applied\nmiles 3>7 applied",
 		},
 		"archiving": {[]record.Mutation{archive(boat)}, "archived ->yes conflict"},

@@ -78,7 +78,8 @@ func TestUniqueValueGoesToTheFirstRecordThenTheNext(t *testing.T) {
 	first := createWithMark(t, g, a, "first", "FR-1")
 	second := createWithMark(t, g, a, "second", "FR-1")
 	createWithMark(t, g, a, "third", "FR-1")
-	if shown(g.states[id("second")], "mark") != "FR-1" || duplicates(g, "second")[0] != id("first") || duplicates(g, "third")[0] != id("first") {
+	if shown(g.states[id("second")], "mark") != "FR-1" || duplicates(g, "second")[0] != id("first") ||
+		duplicates(g, "third")[0] != id("first") {
 		t.Fatalf("duplicates of %v and %v", duplicates(g, "second"), duplicates(g, "third"))
 	}
 	g.decide(a.write(t, at(2), "mark", set(id("first"), "mark", "FR-2", first.ID)))
@@ -122,21 +123,27 @@ func TestCatalogueCheck(t *testing.T) {
 		return record.Catalogue{{Name: "boat", Fields: []record.Definition{d}}}
 	}
 	for name, c := range map[string]record.Catalogue{
-		"no name":            {{}},
-		"twice":              {{Name: "a"}, {Name: "a"}},
-		"reserved":           {{Name: "sequence"}},
-		"one prefix twice":   {{Name: "a", Prefix: "X"}, {Name: "b", Prefix: "X"}},
-		"prefix, no number":  {{Name: "a", Prefix: "X"}},
-		"no title field":     {{Name: "a", Title: "name"}},
-		"no field name":      field(record.Definition{Rule: record.RuleRegister, Type: record.TypeText}),
-		"reserved field":     field(record.Definition{Name: record.FieldArchived, Rule: record.RuleRegister, Type: record.TypeFlag}),
-		"unknown rule":       field(record.Definition{Name: "x", Rule: "magic", Type: record.TypeText}),
-		"unknown type":       field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: "magic"}),
-		"text of numbers":    field(record.Definition{Name: "x", Rule: record.RuleText, Type: record.TypeInteger}),
-		"claimable set":      field(record.Definition{Name: "x", Rule: record.RuleSet, Type: record.TypeText, Claimable: true}),
-		"number of no kind":  field(record.Definition{Name: "number", Rule: record.RuleNumber, Type: record.TypeText}),
-		"reference to none":  field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeRef, Target: "ghost"}),
-		"the same field two": {{Name: "a", Fields: append(field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeText})[0].Fields, record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeText})}},
+		"no name":           {{}},
+		"twice":             {{Name: "a"}, {Name: "a"}},
+		"reserved":          {{Name: "sequence"}},
+		"one prefix twice":  {{Name: "a", Prefix: "X"}, {Name: "b", Prefix: "X"}},
+		"prefix, no number": {{Name: "a", Prefix: "X"}},
+		"no title field":    {{Name: "a", Title: "name"}},
+		"no field name":     field(record.Definition{Rule: record.RuleRegister, Type: record.TypeText}),
+		"reserved field":    field(record.Definition{Name: record.FieldArchived, Rule: record.RuleRegister, Type: record.TypeFlag}),
+		"unknown rule":      field(record.Definition{Name: "x", Rule: "magic", Type: record.TypeText}),
+		"unknown type":      field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: "magic"}),
+		"text of numbers":   field(record.Definition{Name: "x", Rule: record.RuleText, Type: record.TypeInteger}),
+		"claimable set":     field(record.Definition{Name: "x", Rule: record.RuleSet, Type: record.TypeText, Claimable: true}),
+		"number of no kind": field(record.Definition{Name: "number", Rule: record.RuleNumber, Type: record.TypeText}),
+		"reference to none": field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeRef, Target: "ghost"}),
+		"the same field two": {{
+			Name: "a",
+			Fields: append(
+				field(record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeText})[0].Fields,
+				record.Definition{Name: "x", Rule: record.RuleRegister, Type: record.TypeText},
+			),
+		}},
 	} {
 		if err := c.Check(); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: %v", name, err)

@@ -31,7 +31,9 @@ func drawSeen(t *rapid.T, known []record.EditID, at int) []record.EditID {
 
 // drawHistory generates a history with mutations from make. Times are arbitrary, and seen may list any edit of another laptop, so
 // cycles occur.
-func drawHistory(t *rapid.T, tb testing.TB, make func(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation) editHistory {
+func drawHistory(
+	t *rapid.T, tb testing.TB, make func(t *rapid.T, boat record.ID, n int, seen []record.EditID) record.Mutation,
+) editHistory {
 	laptops := []*laptop{newLaptop("a"), newLaptop("b"), newLaptop("c"), newLaptop("d")}
 	s := editHistory{boat: id("boat")}
 	s.first = newLaptop("founder").write(tb, at(0), "create", create(s.boat, "Ida")...)

@@ -84,7 +84,8 @@ func TestRedactionOfNothing(t *testing.T) {
 		"a list's past":   {redactSparingMutation(boat, "notes", "")},
 		"two at once":     {redactMutation(boat, "name", ""), redactMutation(boat, "name", "")},
 	} {
-		if o := g.decide(a.write(t, at(9), record.ActionRedact, m...)); o.Result != record.Parked || o.Reason.Code != record.ReasonNothing || o.Redacts != nil {
+		if o := g.decide(a.write(t, at(9), record.ActionRedact, m...)); o.Result != record.Parked ||
+			o.Reason.Code != record.ReasonNothing || o.Redacts != nil {
 			t.Errorf("%s: %s, %+v", name, o.Result, o.Reason)
 		}
 	}
@@ -100,7 +101,9 @@ func TestRedactionsKeepTheirPlaceInTheChain(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	o := g.decide(a.write(t, at(9), record.ActionRedact, redactMutation(boat, "name", "")))
 	o.Redacts.Blobs = []record.Hash{{1}, {2}}
-	o.Redacts.Commits = []record.RedactedCommit{{Number: 1, After: record.Hash{9}}, {Number: 7, Before: record.Hash{8}, After: record.Hash{9}}}
+	o.Redacts.Commits = []record.RedactedCommit{
+		{Number: 1, After: record.Hash{9}}, {Number: 7, Before: record.Hash{8}, After: record.Hash{9}},
+	}
 	raw, err := record.Encode(o)
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +130,9 @@ func TestRedactionErasesAWholeSet(t *testing.T) {
 	g.decide(added)
 	o := g.decide(a.write(t, at(7), record.ActionRedact, redactMutation(boat, "tags", "")))
 	assertPasswordErased(t, g, boat, o)
-	g.decide(b.write(t, at(6), "edit", record.Mutation{Op: record.OpRemove, Record: boat, Field: "tags", Value: record.Text(password), Seen: []record.EditID{added.ID}}))
+	g.decide(b.write(t, at(6), "edit", record.Mutation{
+		Op: record.OpRemove, Record: boat, Field: "tags", Value: record.Text(password), Seen: []record.EditID{added.ID},
+	}))
 	g.decide(b.write(t, at(8), "edit", tag("green")))
 	assertPasswordErased(t, g, boat, o)
 	if tags := g.states[boat].Texts("tags"); !slices.Equal(tags, []string{"green"}) || !o.Redacts.Affects(added) {
@@ -139,7 +144,9 @@ func TestErasedUniqueValueGoesToTheNextRecord(t *testing.T) {
 	g, boat, _, a, _ := setUpBoatAndTwoLaptops(t)
 	twin := id("twin")
 	g.decide(a.write(t, at(5), "edit", set(boat, "mark", password)))
-	g.decide(a.write(t, at(6), "create", record.Mutation{Op: record.OpCreate, Record: twin, Kind: g.states[boat].Kind}, set(twin, "mark", password)))
+	g.decide(a.write(
+		t, at(6), "create", record.Mutation{Op: record.OpCreate, Record: twin, Kind: g.states[boat].Kind}, set(twin, "mark", password),
+	))
 	first := g.decide(a.write(t, at(7), record.ActionRedact, redactMutation(boat, "mark", "")))
 	if len(g.states[boat].Shown("mark")) > 0 || g.states[twin].Fields["mark"].Values[0].Duplicate != (record.ID{}) {
 		t.Fatalf("%+v and %+v", g.states[boat], g.states[twin])
@@ -162,7 +169,8 @@ func TestSparingRedactionKeepsCurrentValueAndFile(t *testing.T) {
 	g.decide(a.write(t, at(6), "edit", set(boat, "colour", "blue", wrong.ID)))
 	o := g.decide(a.write(t, at(7), record.ActionRedact, redactSparingMutation(boat, "colour", "")))
 	rows, _ := o.Redacts.EraseFromHistory(g.history[boat], nil)
-	if g.states[boat].Text("colour") != "blue" || len(o.Writes) > 0 || !o.Redacts.Affects(wrong) || bytes.Contains(record.EncodeChanges(rows), []byte("hunter2")) {
+	if g.states[boat].Text("colour") != "blue" || len(o.Writes) > 0 || !o.Redacts.Affects(wrong) ||
+		bytes.Contains(record.EncodeChanges(rows), []byte("hunter2")) {
 		t.Errorf("%+v, %+v", g.states[boat], o)
 	}
 	file := note(boat, "n1", "")

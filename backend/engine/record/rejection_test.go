@@ -14,20 +14,30 @@ func TestInvalidEditsAreParked(t *testing.T) {
 		mutations []record.Mutation
 		code      string
 	}{
-		"an unknown record":    {lyon, []record.Mutation{set(id("ghost"), "name", "x")}, record.ReasonUnknown},
-		"another space":        {"site/BER", []record.Mutation{set(boat, "name", "x")}, record.ReasonWrongSpace},
-		"a record twice":       {lyon, create(boat, "x"), record.ReasonExists},
-		"an unknown kind":      {lyon, []record.Mutation{{Op: record.OpCreate, Record: id("new"), Kind: "plane"}}, record.ReasonUnknownKind},
-		"an internal kind":     {lyon, []record.Mutation{{Op: record.OpCreate, Record: id("new"), Kind: "sequence"}}, record.ReasonUnknownKind},
+		"an unknown record": {lyon, []record.Mutation{set(id("ghost"), "name", "x")}, record.ReasonUnknown},
+		"another space":     {"site/BER", []record.Mutation{set(boat, "name", "x")}, record.ReasonWrongSpace},
+		"a record twice":    {lyon, create(boat, "x"), record.ReasonExists},
+		"an unknown kind": {
+			lyon, []record.Mutation{{Op: record.OpCreate, Record: id("new"), Kind: "plane"}}, record.ReasonUnknownKind,
+		},
+		"an internal kind": {
+			lyon, []record.Mutation{{Op: record.OpCreate, Record: id("new"), Kind: "sequence"}}, record.ReasonUnknownKind,
+		},
 		"a state set by hand":  {lyon, []record.Mutation{set(boat, "state", "sailing")}, record.ReasonMisfit},
 		"a number set by hand": {lyon, []record.Mutation{set(boat, "number", "BOT-LYO-00007")}, record.ReasonMisfit},
 		"a list set":           {lyon, []record.Mutation{set(boat, "notes", "x")}, record.ReasonMisfit},
 		"a set counted":        {lyon, []record.Mutation{{Op: record.OpCount, Record: boat, Field: "tags", Delta: 1}}, record.ReasonMisfit},
 		"no field":             {lyon, []record.Mutation{set(boat, "", "x")}, record.ReasonMisfit},
 		"the hidden field":     {lyon, []record.Mutation{set(boat, record.FieldArchived, "x")}, record.ReasonMisfit},
-		"a list in a step":     {lyon, []record.Mutation{transition(boat, "moored", "sailing", record.Pair{Field: "tags", Value: record.Text("x")})}, record.ReasonMisfit},
-		"a number in a step":   {lyon, []record.Mutation{transition(boat, "moored", "sailing", record.Pair{Field: "number", Value: record.Text("x")})}, record.ReasonMisfit},
-		"a newer op":           {lyon, []record.Mutation{{Op: "teleport", Record: boat, Field: "name"}}, record.ReasonNewer},
+		"a list in a step": {
+			lyon, []record.Mutation{transition(boat, "moored", "sailing", record.Pair{Field: "tags", Value: record.Text("x")})},
+			record.ReasonMisfit,
+		},
+		"a number in a step": {
+			lyon, []record.Mutation{transition(boat, "moored", "sailing", record.Pair{Field: "number", Value: record.Text("x")})},
+			record.ReasonMisfit,
+		},
+		"a newer op": {lyon, []record.Mutation{{Op: "teleport", Record: boat, Field: "name"}}, record.ReasonNewer},
 	} {
 		g, _, _, _, _ := setUpBoatAndTwoLaptops(t)
 		before := string(record.EncodeState(g.states[boat]))
@@ -70,7 +80,9 @@ func TestInternalRecordsCannotBeTouched(t *testing.T) {
 func TestFieldOfANewerVersionIsKept(t *testing.T) {
 	g, boat, first, a, b := setUpBoatAndTwoLaptops(t)
 	for _, e := range []*record.Edit{
-		a.write(t, at(5), "x", set(boat, "hull", "oak"), record.Mutation{Op: record.OpAdd, Record: boat, Field: "crew", Value: record.Text("Ida")}),
+		a.write(t, at(5), "x", set(boat, "hull", "oak"), record.Mutation{
+			Op: record.OpAdd, Record: boat, Field: "crew", Value: record.Text("Ida"),
+		}),
 		b.write(t, at(6), "paint", set(boat, "colour", "red", first.ID)),
 		b.write(t, at(7), "x", set(boat, "hull", "teak")),
 	} {
@@ -148,7 +160,8 @@ func TestFoldOfNothing(t *testing.T) {
 	if s := record.Fold(id("other"), nil, []*record.Edit{both, late}); s == nil || shown(s, "name") != "Eva" || s.Pending != 1 {
 		t.Errorf("the second record of an edit: %+v", s)
 	}
-	if s := record.Fold(boat, nil, []*record.Edit{late, both}); s == nil || shown(s, "colour") != "red" || s.Pending != 2 || s.Created.Edit != both.ID {
+	if s := record.Fold(boat, nil, []*record.Edit{late, both}); s == nil || shown(s, "colour") != "red" || s.Pending != 2 ||
+		s.Created.Edit != both.ID {
 		t.Errorf("a change before the creation: %+v", s)
 	}
 }

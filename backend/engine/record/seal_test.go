@@ -113,7 +113,8 @@ func TestOpenRefuses(t *testing.T) {
 func sealWithPayload(t *testing.T, a *laptop, payload []byte) record.Sealed {
 	t.Helper()
 	h := record.Header{
-		Format: 1, ID: a.next(), Previous: a.previous, Time: at(1), Author: a.person, Space: lyon, Action: "x", Payload: sha256.Sum256(payload),
+		Format: 1, ID: a.next(), Previous: a.previous, Time: at(1), Author: a.person, Space: lyon, Action: "x",
+		Payload: sha256.Sum256(payload),
 	}
 	header, err := record.Encode(&h)
 	if err != nil {
@@ -186,8 +187,9 @@ func TestSealRefuses(t *testing.T) {
 	long := strings.Repeat("x", limit.NameBytesMax+1)
 	for name, mutations := range map[string][]record.Mutation{
 		"too many steps": steps, "too large": {set(id("boat"), "name", strings.Repeat("x", limit.EditBytesMax))},
-		"no op": {{Record: id("boat")}}, "a long field": {set(id("boat"), long, "x")}, "a field that is no text": {set(id("boat"), "\xff", "x")},
-		"a pair without a field": {transition(id("boat"), "", "x", record.Pair{})},
+		"no op": {{Record: id("boat")}}, "a long field": {set(id("boat"), long, "x")},
+		"a field that is no text": {set(id("boat"), "\xff", "x")},
+		"a pair without a field":  {transition(id("boat"), "", "x", record.Pair{})},
 	} {
 		if _, err := a.seal(at(1), "x", mutations...); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: %v", name, err)
@@ -227,8 +229,9 @@ func TestVerifyBatch(t *testing.T) {
 		run []record.Sealed
 	}{
 		"nobody's key": {nil, run}, "another's key": {b.public(), run}, "nothing": {a.public(), nil}, "unsigned": {a.public(), unsigned},
-		"out of order": {a.public(), swapped}, "a gap": {a.public(), append(slices.Clone(run[:1]), run[2:]...)}, "forged": {a.public(), forged},
-		"junk": {a.public(), []record.Sealed{{Header: []byte{1}}}},
+		"out of order": {a.public(), swapped}, "a gap": {a.public(), append(slices.Clone(run[:1]), run[2:]...)},
+		"forged": {a.public(), forged},
+		"junk":   {a.public(), []record.Sealed{{Header: []byte{1}}}},
 	} {
 		if err := record.VerifyBatch(c.key, c.run); err == nil {
 			t.Errorf("%s: verified", name)

@@ -27,7 +27,9 @@ func withManual(t *testing.T) (g *fakeLeader, boat record.ID, written *record.Ed
 
 func TestTextsThatDoNotOverlapAreMerged(t *testing.T) {
 	g, boat, written, a, b := withManual(t)
-	g.decide(a.write(t, at(5), "write", text(boat, strings.Replace(manual, "Switch it on.", "Switch it on and wait.", 1), manual, written.ID)))
+	g.decide(a.write(
+		t, at(5), "write", text(boat, strings.Replace(manual, "Switch it on.", "Switch it on and wait.", 1), manual, written.ID),
+	))
 	late := b.write(t, at(4), "write", text(boat, strings.Replace(manual, "Switch it off.", "Leave it on.", 1), manual, written.ID))
 	view := record.Fold(boat, g.states[boat], []*record.Edit{late})
 	o := g.decide(late)

@@ -52,9 +52,12 @@ func Kinds() []record.Kind {
 	title.Required = true
 	return []record.Kind{{Name: View, Label: "Saved view", Title: FieldTitle, Fields: []record.Definition{
 		title, kinds,
-		{Name: FieldFor, Label: "For", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true, Choices: []record.Choice{
-			{Key: ForPerson, Label: "Me"}, {Key: ForTeam, Label: "A team"}, {Key: ForSite, Label: "The site"},
-		}},
+		{
+			Name: FieldFor, Label: "For", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true,
+			Choices: []record.Choice{
+				{Key: ForPerson, Label: "Me"}, {Key: ForTeam, Label: "A team"}, {Key: ForSite, Label: "The site"},
+			},
+		},
 		{Name: FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team, Facet: true},
 		{Name: FieldDefault, Label: "Opens first", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldFilters, Label: "Filters", Rule: record.RuleSet, Type: record.TypeText},
@@ -64,7 +67,8 @@ func Kinds() []record.Kind {
 		text(FieldSort, "Sorted by"),
 		text(FieldGroup, "Grouped by"),
 		{Name: FieldShown, Label: "Shown as", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-			{Key: ShownList, Label: "List"}, {Key: ShownBoard, Label: "Board"}, {Key: ShownCalendar, Label: "Calendar"}, {Key: ShownCards, Label: "Cards"},
+			{Key: ShownList, Label: "List"}, {Key: ShownBoard, Label: "Board"}, {Key: ShownCalendar, Label: "Calendar"},
+			{Key: ShownCards, Label: "Cards"},
 		}},
 		text(FieldBy, "Columns or days by"),
 	}}}
@@ -86,7 +90,8 @@ func TouchesOnlyPersonalViews(r record.Reader, author record.ID, mutations []rec
 			continue
 		}
 		state, err := r.Committed(m.Record)
-		if err != nil || state == nil || state.Kind != View || state.Created.Author != author || state.Shown(FieldFor).AsText() != ForPerson {
+		if err != nil || state == nil || state.Kind != View || state.Created.Author != author ||
+			state.Shown(FieldFor).AsText() != ForPerson {
 			return false, err
 		}
 	}

@@ -124,7 +124,8 @@ func TestEncryptedIndexContainsNoPlaintext(t *testing.T) {
 func TestIndexWithAnotherKeyIsReset(t *testing.T) {
 	signs := plaintextMarkers()
 	for name, keys := range map[string][2][]byte{
-		"in the clear before": {nil, folderKey}, "encrypted before": {folderKey, nil}, "another key": {folderKey, bytes.Repeat([]byte{8}, 32)},
+		"in the clear before": {nil, folderKey}, "encrypted before": {folderKey, nil},
+		"another key": {folderKey, bytes.Repeat([]byte{8}, 32)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "index")

@@ -32,7 +32,8 @@ var foldTable = func() (all [foldTableSize]foldedLetter) {
 
 var specialFolds = map[rune]foldedLetter{
 	'ä': {"a", "ae"}, 'ö': {"o", "oe"}, 'ü': {"u", "ue"}, 'å': {"a", "aa"}, 'ø': {"o", "oe"},
-	'ß': {"ss", "ss"}, 'æ': {"ae", "ae"}, 'œ': {"oe", "oe"}, 'ł': {"l", "l"}, 'đ': {"d", "d"}, 'ð': {"d", "d"}, 'þ': {"th", "th"}, 'ı': {"i", "i"},
+	'ß': {"ss", "ss"}, 'æ': {"ae", "ae"}, 'œ': {"oe", "oe"}, 'ł': {"l", "l"}, 'đ': {"d", "d"}, 'ð': {"d", "d"}, 'þ': {"th", "th"},
+	'ı': {"i", "i"},
 }
 
 // fold returns the folded spellings of a character. They are empty for an accent and for a character that is not part of a word.
@@ -64,5 +65,7 @@ func isAccent(r rune) bool { return r >= 0x300 && r < 0x370 }
 
 // isUnspacedScript reports whether r belongs to a script without spaces between words. Each such character is indexed as a word.
 func isUnspacedScript(r rune) bool {
-	return r >= 0xE00 && unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar)
+	return r >= 0xE00 && unicode.In(
+		r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar,
+	)
 }

@@ -78,7 +78,8 @@ func Open(c Config) (*Index, error) {
 	ctx, stop := context.WithCancel(context.Background())
 	x := &Index{
 		config: c, active: newMemtable(), checkpoint: string(kept.Checkpoint), stop: stop,
-		resets: make(chan struct{}, 1), flushWanted: make(chan struct{}, 1), flushNow: make(chan struct{}, 1), mergeWanted: make(chan struct{}, 1),
+		resets: make(chan struct{}, 1), flushWanted: make(chan struct{}, 1), flushNow: make(chan struct{}, 1),
+		mergeWanted: make(chan struct{}, 1),
 	}
 	x.flushed = sync.NewCond(&x.mu)
 	x.stored.Store(kept)
@@ -263,11 +264,16 @@ func wrapSearchError(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fault.Wrap(err, fault.Unavailable, "search.Search", "The search could not be carried out. Try again in a moment; your records are not affected.")
+	return fault.Wrap(
+		err, fault.Unavailable, "search.Search",
+		"The search could not be carried out. Try again in a moment; your records are not affected.",
+	)
 }
 
 // runQuery returns the best hits of all parts. If a part is damaged, it resets the index and returns the error.
-func (x *Index) runQuery(ctx context.Context, clauses []clause, q Request, typos bool, collect func(*topHits) []scoredHit) ([]scoredHit, error) {
+func (x *Index) runQuery(
+	ctx context.Context, clauses []clause, q Request, typos bool, collect func(*topHits) []scoredHit,
+) ([]scoredHit, error) {
 	top := topHits{limit: q.Limit}
 	if bad, err := x.matchAll(ctx, clauses, q.Kinds, typos, &top); err != nil {
 		if errors.Is(err, errDamaged) {

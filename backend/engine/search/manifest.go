@@ -87,7 +87,9 @@ func openManifest(c *Config) (*manifest, error) {
 		)
 	}
 	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
-		return nil, fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions and start Holdfast again.")
+		return nil, fault.Wrap(
+			err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions and start Holdfast again.",
+		)
 	}
 	return &manifest{}, nil
 }

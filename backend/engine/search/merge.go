@@ -115,7 +115,9 @@ func (m *merger) appendPostings(i int, e postingsRef) (err error) {
 }
 
 // mergeSegments writes several segments as one, leaving out the documents flagged in deleted.
-func mergeSegments(ctx context.Context, dir string, number uint64, key []byte, from []*segment, dead [][]bool, oldest bool) (*segment, error) {
+func mergeSegments(
+	ctx context.Context, dir string, number uint64, key []byte, from []*segment, dead [][]bool, oldest bool,
+) (*segment, error) {
 	out, err := createSegment(dir, number, key)
 	if err != nil {
 		return nil, err

@@ -27,8 +27,10 @@ func TestNumbersAreFoundAsPeopleTypeThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	for text, want := range map[string]record.ID{
-		"896": id(1), "00896": id(1), "0896": id(1), "LYO-896": id(1), "INC-LYO-00896": id(1), "print-12": id(2), "PRINT 12": id(2), "3 421": id(3), "3421": id(3), "104": id(4), "000104": id(4),
-		"57": id(5), "0057": id(5), "INC57": id(5), "inc 57": id(5), "inc0057": id(5), "INC0000057": id(5), "10003": id(6), "RITM10003": id(6), "ritm0010003": id(6),
+		"896": id(1), "00896": id(1), "0896": id(1), "LYO-896": id(1), "INC-LYO-00896": id(1), "print-12": id(2), "PRINT 12": id(2),
+		"3 421": id(3), "3421": id(3), "104": id(4), "000104": id(4),
+		"57": id(5), "0057": id(5), "INC57": id(5), "inc 57": id(5), "inc0057": id(5), "INC0000057": id(5), "10003": id(6),
+		"RITM10003": id(6), "ritm0010003": id(6),
 	} {
 		hits, err := x.Search(t.Context(), search.Request{Text: text, Limit: 20})
 		if err != nil {

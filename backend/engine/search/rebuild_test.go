@@ -36,7 +36,10 @@ func TestPutDuringRebuildTakesPrecedence(t *testing.T) {
 		t.Fatalf("it stands for %q, want 2: %v", x.Checkpoint(), err)
 	}
 	for range 2 {
-		for text, want := range map[string][]record.ID{"another life": {}, "elephant": {id(7)}, "giraffe": {id(60)}, "INC-LYO-00007": {}, "INC-LYO-00060": {}, "INC-LYO-00061": {}, "INC-LYO-00062": {id(62)}} {
+		for text, want := range map[string][]record.ID{
+			"another life": {}, "elephant": {id(7)}, "giraffe": {id(60)}, "INC-LYO-00007": {}, "INC-LYO-00060": {}, "INC-LYO-00061": {},
+			"INC-LYO-00062": {id(62)},
+		} {
 			if got := searchIDs(t, x, text); !slices.Equal(got, want) {
 				t.Errorf("%q finds %v, want %v", text, got, want)
 			}

@@ -173,7 +173,9 @@ func TestDamagedIndexIsReset(t *testing.T) {
 				if err := os.WriteFile(name, damaged, 0o600); err != nil {
 					return err
 				}
-				if what := fmt.Sprintf("%s of %d bytes, %s at %d", filepath.Base(name), len(whole), how, at); recoverAndCheck(t, dir, nil, filledSteps, what) {
+				if what := fmt.Sprintf(
+					"%s of %d bytes, %s at %d", filepath.Base(name), len(whole), how, at,
+				); recoverAndCheck(t, dir, nil, filledSteps, what) {
 					t.Errorf("%s: it is taken for whole", what)
 				}
 			}

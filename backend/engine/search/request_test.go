@@ -10,7 +10,8 @@ import (
 // A record is found by its title, whatever that is, even if other titles are similar.
 func FuzzTitle(f *testing.F) {
 	for _, titles := range [][2]string{
-		{"It does not print", "It does print"}, {`19" monitor "as new"`, `19"`}, {"Strößner: C++/C#", "stroessner c"}, {"a-b's c.d–e", "b's-c"}, {"画面が暗いx", "面x"}, {"ﬁle \xff\xfe e\u0301", "\u0345ΐ"}, {"हिन्दी ไทย", "İstanbul"},
+		{"It does not print", "It does print"}, {`19" monitor "as new"`, `19"`}, {"Strößner: C++/C#", "stroessner c"},
+		{"a-b's c.d–e", "b's-c"}, {"画面が暗いx", "面x"}, {"ﬁle \xff\xfe e\u0301", "\u0345ΐ"}, {"हिन्दी ไทย", "İstanbul"},
 	} {
 		f.Add(titles[0], titles[1])
 	}

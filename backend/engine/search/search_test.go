@@ -37,7 +37,10 @@ func documents() []search.Document {
 			Names: []string{"INC-LYO-~01AB"},
 			Text:  "Serial SN-9931-X, second floor. Drucker druckt nicht.",
 		},
-		{ID: id(3), Kind: "article", Title: "How to reset the VPN client", Names: []string{"KB-00007"}, Text: "Close the tunnel, then open the client."},
+		{
+			ID: id(3), Kind: "article", Title: "How to reset the VPN client", Names: []string{"KB-00007"},
+			Text: "Close the tunnel, then open the client.",
+		},
 	}
 }
 
@@ -160,7 +163,9 @@ func TestAllReturnsEveryMatch(t *testing.T) {
 	const count = 2500
 	documents := make([]search.Document, count)
 	for i := range documents {
-		documents[i] = search.Document{ID: record.ID{byte(i >> 8), byte(i), 1}, Kind: "incident", Title: "Printer jams", Changed: time.Unix(int64(i), 0)}
+		documents[i] = search.Document{
+			ID: record.ID{byte(i >> 8), byte(i), 1}, Kind: "incident", Title: "Printer jams", Changed: time.Unix(int64(i), 0),
+		}
 	}
 	documents[0].Kind, documents[1].Title = "request", "Mouse"
 	x.Put(documents...)

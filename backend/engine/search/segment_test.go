@@ -16,7 +16,8 @@ func sampleMemtable(from, count int) *memtable {
 		t.put(&Document{
 			ID: record.ID{
 				15: byte(n),
-			}, Kind: "incident", Title: fmt.Sprintf("Gerät %d im Büro", n), Names: []string{fmt.Sprintf("INC-LYO-%05d", n)}, Text: "It is at 10.4.0.17, it says. 画面 " + fmt.Sprint(n%3), Gone: n%7 == 3,
+			}, Kind: "incident", Title: fmt.Sprintf("Gerät %d im Büro", n), Names: []string{fmt.Sprintf("INC-LYO-%05d", n)},
+			Text: "It is at 10.4.0.17, it says. 画面 " + fmt.Sprint(n%3), Gone: n%7 == 3,
 		})
 	}
 	return t
@@ -74,7 +75,9 @@ func FuzzSegment(f *testing.F) {
 				m.match(s, resolveCompounds([]part{s}, demands), nil, typos, &topHits{limit: 5}) // it may fail, and may find anything
 			}
 		}
-		if joined, err := mergeSegments(t.Context(), dir, 3, nil, []*segment{s, whole}, copyDeletedFlags([]*segment{s, whole}), true); err == nil {
+		if joined, err := mergeSegments(
+			t.Context(), dir, 3, nil, []*segment{s, whole}, copyDeletedFlags([]*segment{s, whole}), true,
+		); err == nil {
 			joined.file.close()
 		}
 	})

@@ -25,10 +25,11 @@ type tokenizer struct {
 type tokenKind uint8
 
 const (
-	tokenWord         tokenKind = iota
-	tokenSpelling               // another spelling of the previous word
-	tokenCompound               // words joined by punctuation, such as a number or an address, as one term: -inc-lyo-00042. It follows its words
-	tokenUnhyphenated           // a compound of letters and hyphens as one word: wifi for Wi-Fi. It follows the compound
+	tokenWord     tokenKind = iota
+	tokenSpelling           // another spelling of the previous word
+	// words joined by punctuation, such as a number or an address, as one term: -inc-lyo-00042. It follows its words
+	tokenCompound
+	tokenUnhyphenated // a compound of letters and hyphens as one word: wifi for Wi-Fi. It follows the compound
 )
 
 // tokenize calls emit for each token of a text, in order.

@@ -15,7 +15,10 @@ var queryCases = []struct {
 	finds       []string
 	not         []string
 }{
-	{"Printer not working", "", []string{"Printer not working", "printer NOT working", "not work", `"not working"`}, []string{"printer is working"}},
+	{
+		"Printer not working", "", []string{"Printer not working", "printer NOT working", "not work", `"not working"`},
+		[]string{"printer is working"},
+	},
 	{"It does not print", "", []string{"It does not print", "does not", `"it does"`}, nil},
 	{"Monitor geht nicht an", "", []string{"Monitor geht nicht an", "geht nicht an", "monitör"}, nil},
 	{"Laptop for Strößner", "", []string{"Strößner", "strossner", "stroessner", "STRÖẞNER", "ströss", "strosner", "Stro\u0308ßner"}, nil},
@@ -31,7 +34,10 @@ var queryCases = []struct {
 		[]string{`\\files\share`, `\\files\share\plans`, `files\sha`, `"files share"`},
 		[]string{`\\files\plans`},
 	},
-	{"Mail bounces", "From anna.weiss@example.org, error 5.7.1", []string{"anna.weiss@example.org", "anna.weiss", "5.7.1"}, []string{"5.7.2"}},
+	{
+		"Mail bounces", "From anna.weiss@example.org, error 5.7.1", []string{"anna.weiss@example.org", "anna.weiss", "5.7.1"},
+		[]string{"5.7.2"},
+	},
 	{"VPN-Client hangs", "", []string{"VPN-Client", "vpn client", "client"}, nil},
 	{"Wi\u2011Fi weak in café", "", []string{"Wi-Fi weak in café", "wi-fi", "wifi weak", "wi\u2011fi", `"wi-fi weak"`}, nil},
 	{"Send no e-mail", "", []string{"e-mail", "email", "emai", "E-Mail", "mail"}, nil},

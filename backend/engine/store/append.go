@@ -218,7 +218,9 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		}
 		last := &r.edits[len(r.edits)-1].Sealed
 		if size += len(last.Header) + len(last.Payload); size > appendBytesMax {
-			return fault.Newf(fault.Invalid, "store.Append", "More than %d MiB cannot be saved in one step. Save it in parts.", appendBytesMax>>20)
+			return fault.Newf(
+				fault.Invalid, "store.Append", "More than %d MiB cannot be saved in one step. Save it in parts.", appendBytesMax>>20,
+			)
 		}
 	}
 	maps.Copy(staged, mine)

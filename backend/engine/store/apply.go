@@ -195,7 +195,8 @@ func (a *applier) run(ctx context.Context, decoded []decision) (bool, error) {
 // entryFollowsFrontier reports whether the current entry was evaluated at the frontier that the preceding entries produced.
 func (a *applier) entryFollowsFrontier() bool {
 	e, f := a.entry, &a.frontier
-	return e.Space == a.entries[0].Space && e.Generation == f.Generation && e.EvaluatedAt == f.Commit && (e.Before == record.Hash{} || e.Before == f.Chain)
+	return e.Space == a.entries[0].Space && e.Generation == f.Generation && e.EvaluatedAt == f.Commit &&
+		(e.Before == record.Hash{} || e.Before == f.Chain)
 }
 
 // matchTentativeEdits links outcomes to the tentative edits already in memory, which saves decoding them again.

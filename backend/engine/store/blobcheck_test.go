@@ -40,7 +40,8 @@ func TestADamagedBlobIsRefusedAndRequestedAgain(t *testing.T) {
 			if count, _ := b.Damaged(); b.Has(hash) || count != 1 || !slices.Contains(b.Wanted(1), hash) {
 				t.Fatalf("%s: the blob is not requested again", name)
 			}
-			if listed, err := b.ListDamaged(); err != nil || len(listed) != 1 || listed[0].Hash != hash || listed[0].Path != b.damagedPath(hash) {
+			if listed, err := b.ListDamaged(); err != nil || len(listed) != 1 || listed[0].Hash != hash ||
+				listed[0].Path != b.damagedPath(hash) {
 				t.Fatalf("%s: the damaged blobs are %v (%v)", name, listed, err)
 			}
 			_, err = b.WriteChunk(t.Context(), hash, 0, size, content)

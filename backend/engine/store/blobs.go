@@ -296,7 +296,8 @@ func (b *Blobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 // requested.
 func (b *Blobs) resetCorruptDownload(op string, h record.Hash) error {
 	return errors.Join(
-		fault.New(fault.Corrupt, op, "The attached file arrived damaged. It was dropped and will be asked for again."), os.Truncate(b.partialPath(h), 0))
+		fault.New(fault.Corrupt, op, "The attached file arrived damaged. It was dropped and will be asked for again."),
+		os.Truncate(b.partialPath(h), 0))
 }
 
 // beginDownload is findDownload for writers: it registers the entry so that concurrent writers share its lock.

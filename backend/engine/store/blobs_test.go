@@ -180,7 +180,10 @@ func TestPlainFilesOfAnEncryptedFolderAreSealed(t *testing.T) {
 		must(t, os.WriteFile(older.path(hash), raw, fileMode))
 	}
 	one, begun := record.Hash(sha256.Sum256([]byte("one"))), record.Hash{7}
-	for name, raw := range map[string][]byte{older.holderPath(one): []byte(strings.Repeat("ab", len(record.DeviceID{}))), older.partialPath(begun): []byte("beg"), older.uploadPath(newID()): []byte("up")} {
+	for name, raw := range map[string][]byte{
+		older.holderPath(one): []byte(strings.Repeat("ab", len(record.DeviceID{}))), older.partialPath(begun): []byte("beg"),
+		older.uploadPath(newID()): []byte("up"),
+	} {
 		must(t, os.MkdirAll(filepath.Dir(name), folderMode))
 		must(t, os.WriteFile(name, raw, fileMode))
 	}

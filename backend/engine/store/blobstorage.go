@@ -52,7 +52,9 @@ func newBlobStorage(cfg *Config) (folder string, s blobStorage, err error) {
 	if err != nil {
 		return "", nil, err
 	}
-	return filepath.Join(cfg.Dir, sealedName), encryptedStorage{box: sealedfile.New(derived[:sha256.Size], cfg.Random), nameKey: derived[sha256.Size:]}, nil
+	return filepath.Join(cfg.Dir, sealedName), encryptedStorage{
+		box: sealedfile.New(derived[:sha256.Size], cfg.Random), nameKey: derived[sha256.Size:],
+	}, nil
 }
 
 // plainStorage stores content unencrypted, in files named after its hash.
@@ -205,5 +207,8 @@ func sealedFault(err error) error {
 	if !errors.Is(err, sealedfile.ErrDamaged) {
 		return err
 	}
-	return fault.Wrap(err, fault.Corrupt, "store.Blobs", "An attached file on this device is damaged and cannot be read. Other devices may hold it whole.")
+	return fault.Wrap(
+		err, fault.Corrupt, "store.Blobs",
+		"An attached file on this device is damaged and cannot be read. Other devices may hold it whole.",
+	)
 }

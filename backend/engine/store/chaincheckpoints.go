@@ -20,7 +20,9 @@ type chainCheckpoint struct {
 }
 
 // fillChainHashes sets the chain hashes before and after each commit in found. They stay zero if the log's start has been trimmed.
-func (r *reader) fillChainHashes(ctx context.Context, space record.Space, found map[uint64]*record.RedactedCommit, checkpoints *sync.Map) error {
+func (r *reader) fillChainHashes(
+	ctx context.Context, space record.Space, found map[uint64]*record.RedactedCommit, checkpoints *sync.Map,
+) error {
 	for _, target := range found {
 		number, chain, err := r.checkpointBefore(space, target.Number, checkpoints)
 		for number++; number <= target.Number && err == nil; number++ {

@@ -51,8 +51,10 @@ func regionsOf(raw []byte) []region {
 		return nil
 	}
 	return []region{
-		{"the first block's start", 0, 8}, {"the blocks", 8, index - 32}, {"the last block's end", index - 32, index}, {"the index", index, size},
-		{"the length of the index", size, sum}, {"the checksum", sum, len(raw) - length}, {"the length of the checksum", len(raw) - length, len(raw)},
+		{"the first block's start", 0, 8}, {"the blocks", 8, index - 32}, {"the last block's end", index - 32, index},
+		{"the index", index, size},
+		{"the length of the index", size, sum}, {"the checksum", sum, len(raw) - length},
+		{"the length of the checksum", len(raw) - length, len(raw)},
 	}
 }
 
@@ -93,7 +95,9 @@ func corruptOneFile(dir string, trial int) (what string, err error) {
 			raw[i] ^= byte(1 + random.IntN(255))
 		}
 	}
-	return fmt.Sprintf("trial %d: %s of %s at %d of %d", trial, in.name, filepath.Base(name), at, len(raw)), os.WriteFile(name, raw, fileMode)
+	return fmt.Sprintf(
+		"trial %d: %s of %s at %d of %d", trial, in.name, filepath.Base(name), at, len(raw),
+	), os.WriteFile(name, raw, fileMode)
 }
 
 // openCorruptedCopies opens and uses copies of a store, each damaged in a different way.
@@ -198,7 +202,9 @@ func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 			}
 			child := exec.CommandContext(t.Context(), self)
 			trials := *rotTrials / 3
-			child.Env = append(os.Environ(), rotFolder+"="+dir, rotFolder+"_KEY="+c.key, fmt.Sprintf("%s_TRIALS=%d %d", rotFolder, i*trials, trials))
+			child.Env = append(
+				os.Environ(), rotFolder+"="+dir, rotFolder+"_KEY="+c.key, fmt.Sprintf("%s_TRIALS=%d %d", rotFolder, i*trials, trials),
+			)
 			var said, wrong bytes.Buffer
 			child.Stdout, child.Stderr = &said, &wrong
 			if err := child.Run(); err != nil {
@@ -228,7 +234,8 @@ func TestADamagedTableIsUnmappedOnce(t *testing.T) {
 			t.Errorf("a wrong byte at %d of %d is not noticed", at, len(raw))
 			continue
 		}
-		if text := wrong.Error(); strings.Contains(text, "sync file") || strings.Contains(text, "munmap") || strings.Contains(text, "already closed") {
+		if text := wrong.Error(); strings.Contains(text, "sync file") || strings.Contains(text, "munmap") ||
+			strings.Contains(text, "already closed") {
 			t.Fatalf("a wrong byte at %d of %d: %v", at, len(raw), wrong)
 		}
 		if strings.Contains(wrong.Error(), "mismatch") {

@@ -130,7 +130,9 @@ func TestAFullDiskRefusesAndRecovers(t *testing.T) {
 			saves.save(s, "before", 3)
 			disk.setRefuse(errno)
 			_, err = s.Append(context.Background(), draftOf(newID(), true, "no room"))
-			want := map[syscall.Errno]fault.Code{syscall.ENOSPC: fault.DiskFull, syscall.EROFS: fault.ReadOnly, syscall.EIO: fault.Unavailable}[errno]
+			want := map[syscall.Errno]fault.Code{
+				syscall.ENOSPC: fault.DiskFull, syscall.EROFS: fault.ReadOnly, syscall.EIO: fault.Unavailable,
+			}[errno]
 			if !fault.Is(err, want) || !isSentence(fault.SentenceOf(err)) || !errors.Is(err, errno) {
 				t.Errorf("got %v", err)
 			}
@@ -214,7 +216,9 @@ func TestATornEndIsCutOff(t *testing.T) {
 	saves.save(s, "whole", 2)
 	must(t, s.Close())
 	must(t, os.Remove(filepath.Join(dir, cleanName)))
-	for _, torn := range [][]byte{{1}, make([]byte, 4096), []byte("garbage that is longer than a frame's head"), {200, 0, 0, 0, 1, 2, 3, 4, 5}} {
+	for _, torn := range [][]byte{
+		{1}, make([]byte, 4096), []byte("garbage that is longer than a frame's head"), {200, 0, 0, 0, 1, 2, 3, 4, 5},
+	} {
 		name := filepath.Join(dir, journalName, "00000001.log")
 		raw, err := os.ReadFile(name)
 		must(t, err)

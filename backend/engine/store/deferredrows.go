@@ -56,7 +56,9 @@ func (o *deferredRows) sortedRows() ([]Row, error) {
 		if row.edit != nil {
 			var err error
 			if value, err = record.Encode(row.edit.Sealed); err != nil {
-				return nil, fault.Wrap(err, fault.Internal, "store.payOwed", "A saved change could not be copied to the database. The journal has it.")
+				return nil, fault.Wrap(
+					err, fault.Internal, "store.payOwed", "A saved change could not be copied to the database. The journal has it.",
+				)
 			}
 		}
 		rows = append(rows, Row{[]byte(key), value})
@@ -67,7 +69,9 @@ func (o *deferredRows) sortedRows() ([]Row, error) {
 
 // deferEditRow buffers the database row of a saved edit. The caller holds writing.
 func (s *Store) deferEditRow(e *record.Edit) {
-	s.deferred.put(editKey(famTentative, e.Space, e.ID), deferredRow{edit: e, bytes: len(e.Sealed.Header) + len(e.Sealed.Payload) + len(e.Sealed.Signature)})
+	s.deferred.put(editKey(famTentative, e.Space, e.ID), deferredRow{
+		edit: e, bytes: len(e.Sealed.Header) + len(e.Sealed.Payload) + len(e.Sealed.Signature),
+	})
 }
 
 // flushDeferred writes the buffered rows in as many transactions as needed. If the disk is full it keeps them and returns nil. The

@@ -62,12 +62,16 @@ func checkDiskForClose(files FileSystem, dir string) error {
 		return fault.New(
 			fault.DiskFull,
 			"store.Close",
-			"The disk that holds "+dir+" is full, so the database was left as it is. Nothing that was saved is lost. Free some space, then start Holdfast again.",
+			"The disk that holds "+dir+
+				" is full, so the database was left as it is. Nothing that was saved is lost. Free some space, then start Holdfast again.",
 		)
 	}
 	return nil
 }
 
 func errDiskFull(dir string) error {
-	return fault.New(fault.DiskFull, "store", "The disk that holds "+dir+" is nearly full. Free some space, then try again; nothing that was saved is lost.")
+	return fault.New(
+		fault.DiskFull, "store",
+		"The disk that holds "+dir+" is nearly full. Free some space, then try again; nothing that was saved is lost.",
+	)
 }

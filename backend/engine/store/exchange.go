@@ -110,7 +110,10 @@ func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, inclu
 }
 
 func errLogTrimmed(op string, from uint64, space record.Space) error {
-	return fault.Newf(Trimmed, op, "The agreed changes from number %d of %q are no longer kept one by one. Take a snapshot of the space instead.", from, space)
+	return fault.Newf(
+		Trimmed, op, "The agreed changes from number %d of %q are no longer kept one by one. Take a snapshot of the space instead.", from,
+		space,
+	)
 }
 
 // LogStart returns the number of the first commit of a space that Commits can return, or the frontier's number plus one if there is

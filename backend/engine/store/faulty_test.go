@@ -28,7 +28,9 @@ type faultyDisk struct {
 var errStopped = errors.New("the computer has stopped")
 
 func newFaultyDisk(seed uint64, stopAt int) *faultyDisk {
-	return &faultyDisk{random: rand.New(rand.NewPCG(seed, 1)), stopAt: stopAt, stopped: make(chan struct{}), files: map[string]*faultyFile{}}
+	return &faultyDisk{
+		random: rand.New(rand.NewPCG(seed, 1)), stopAt: stopAt, stopped: make(chan struct{}), files: map[string]*faultyFile{},
+	}
 }
 
 // step counts a write operation. cut means that it is the last one and happens only in part.

@@ -102,7 +102,9 @@ func decide(t testing.TB, s *Store, edits []*record.Edit) record.Entry {
 func entryOf(frontier record.Frontier, edits []*record.Edit) (record.Entry, error) {
 	entry := record.Entry{Format: record.FormatVersion, Space: lyon, Generation: max(frontier.Generation, 1), EvaluatedAt: frontier.Commit}
 	for i, e := range edits {
-		o := record.Outcome{Edit: e.ID, Hash: e.Sealed.Hash(), Commit: frontier.Commit + uint64(i) + 1, Result: record.Applied, Effective: e.Time}
+		o := record.Outcome{
+			Edit: e.ID, Hash: e.Sealed.Hash(), Commit: frontier.Commit + uint64(i) + 1, Result: record.Applied, Effective: e.Time,
+		}
 		for m := range e.Mutations {
 			o.Writes = append(o.Writes, writeOf(e, &e.Mutations[m])...)
 		}
@@ -123,7 +125,10 @@ func writeOf(e *record.Edit, m *record.Mutation) []record.Write {
 		return []record.Write{{Record: m.Record, Kind: m.Kind, Space: e.Space, Changed: &origin}}
 	case record.OpSet:
 		return []record.Write{
-			{Record: m.Record, Field: m.Field, State: &record.Field{Rule: record.RuleRegister, Values: []record.Held{{Origin: origin, Value: m.Value}}}},
+			{
+				Record: m.Record, Field: m.Field,
+				State: &record.Field{Rule: record.RuleRegister, Values: []record.Held{{Origin: origin, Value: m.Value}}},
+			},
 		}
 	}
 	return nil
@@ -170,7 +175,9 @@ func copyCommits(t testing.TB, from, to *Store) {
 		if len(commits) == 0 {
 			return
 		}
-		entry := record.Entry{Format: record.FormatVersion, Space: lyon, Generation: commits[0].Generation, EvaluatedAt: at.Commit, Time: commits[0].Time}
+		entry := record.Entry{
+			Format: record.FormatVersion, Space: lyon, Generation: commits[0].Generation, EvaluatedAt: at.Commit, Time: commits[0].Time,
+		}
 		for _, c := range commits {
 			entry.Edits, entry.Outcomes = append(entry.Edits, c.Sealed), append(entry.Outcomes, c.Outcome)
 			entry.Time = max(entry.Time, c.Time)

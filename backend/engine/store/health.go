@@ -84,7 +84,8 @@ func (s *Store) Health() Health {
 		ClockSuspicion: clockWarning(s.cfg.Wall(), s.newestCommitTime()), FolderWarning: s.health.folderWarning, Damage: s.health.damage,
 		Forks: int(
 			s.health.forks.Load(),
-		), JournalBytes: s.health.journalBytes.Load(), Decayed: s.health.tablesDamaged.Load(), DiskFull: s.diskGuard.full.Load() || s.journalDiskGuard.full.Load(),
+		), JournalBytes: s.health.journalBytes.Load(), Decayed: s.health.tablesDamaged.Load(),
+		DiskFull: s.diskGuard.full.Load() || s.journalDiskGuard.full.Load(),
 	}
 	if !s.health.completed.Load() {
 		h.Rebuilt = s.health.rebuilt
@@ -158,7 +159,8 @@ func (s *Store) Verify(ctx context.Context) ([]Finding, error) {
 	var found []Finding
 	report := func(space record.Space, what string) { found = append(found, Finding{space, what}) }
 	if !s.tablesIntact(r.db) {
-		report("", "The database in "+r.db.folder+" fails its checksums. Start Holdfast again: it sets that part aside and brings back what is missing. "+
+		report("", "The database in "+r.db.folder+
+			" fails its checksums. Start Holdfast again: it sets that part aside and brings back what is missing. "+
 			"One of several nodes does so by itself.")
 	}
 	for _, what := range s.health.damage {

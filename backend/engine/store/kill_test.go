@@ -101,7 +101,9 @@ func TestAKilledProcessLosesNoAcknowledgedSave(t *testing.T) {
 				}
 			}
 			if answered[save] && there != recordsPerSave || there != 0 && there != recordsPerSave {
-				t.Errorf("round %d: of save %d (answered: %v) %d of %d records are there", round, save, answered[save], there, recordsPerSave)
+				t.Errorf(
+					"round %d: of save %d (answered: %v) %d of %d records are there", round, save, answered[save], there, recordsPerSave,
+				)
 			}
 		}
 		wantNoFindings(t, s)

@@ -61,7 +61,9 @@ func (s *Store) leave(ctx context.Context, spaces []record.Space) error {
 	for key := range s.pending.tails {
 		if key.Device == s.device && slices.Contains(spaces, key.space) {
 			s.mu.RUnlock()
-			return fault.Newf(fault.Conflict, op, "Changes of this device in %q are not decided yet, so it stays there until they are.", key.space)
+			return fault.Newf(
+				fault.Conflict, op, "Changes of this device in %q are not decided yet, so it stays there until they are.", key.space,
+			)
 		}
 	}
 	s.mu.RUnlock()

@@ -67,7 +67,9 @@ func commitIn(t *testing.T, s *Store, space record.Space) {
 	at := s.Frontier(space)
 	entry := record.Entry{Format: record.FormatVersion, Space: space, Generation: at.Generation, EvaluatedAt: at.Commit, Time: 1}
 	for i, e := range s.Pending(space) {
-		raw, err := record.Encode(&record.Outcome{Edit: e.ID, Hash: e.Sealed.Hash(), Commit: at.Commit + uint64(i) + 1, Result: record.Applied})
+		raw, err := record.Encode(&record.Outcome{
+			Edit: e.ID, Hash: e.Sealed.Hash(), Commit: at.Commit + uint64(i) + 1, Result: record.Applied,
+		})
 		must(t, err)
 		entry.Edits, entry.Outcomes = append(entry.Edits, e.Sealed), append(entry.Outcomes, raw)
 	}

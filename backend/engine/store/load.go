@@ -275,7 +275,8 @@ func (s *Store) dropStaleOwnTails() {
 		s.ownTails = map[record.Space]ownTail{}
 	}
 	for space, tail := range s.ownTails {
-		if held, hash := s.lastHeld(space, tail.Incarnation); held != tail.Sequence || hash != tail.Hash || tail.Incarnation.Device != s.device {
+		if held, hash := s.lastHeld(space, tail.Incarnation); held != tail.Sequence || hash != tail.Hash ||
+			tail.Incarnation.Device != s.device {
 			delete(s.ownTails, space)
 		}
 	}

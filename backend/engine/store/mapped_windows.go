@@ -20,7 +20,8 @@ func flushMapped(folder string) error {
 	// Windows reports a mapped file's path by device, not by drive letter.
 	inside := strings.ToLower(strings.TrimPrefix(folder, filepath.VolumeName(folder))) + `\`
 	var region windows.MemoryBasicInformation
-	for address := uintptr(0); windows.VirtualQuery(address, &region, unsafe.Sizeof(region)) == nil; address = region.BaseAddress + region.RegionSize {
+	for address := uintptr(0); windows.VirtualQuery(address, &region, unsafe.Sizeof(region)) == nil; address = region.BaseAddress +
+		region.RegionSize {
 		if region.Type != memMapped || region.State != windows.MEM_COMMIT || region.Protect != windows.PAGE_READWRITE ||
 			!strings.Contains(strings.ToLower(mappedName(region.BaseAddress)), inside) {
 			continue

@@ -275,7 +275,8 @@ func TestADamagedKeyRegistryIsNoWrongKey(t *testing.T) {
 			must(t, s.Close())
 			corruptRegistry(t, cfg.Dir, spoil)
 			s = openStore(t, cfg)
-			if h := s.Health(); s.Frontier(lyon) != want || h.Rebuilt != "" || len(h.Damage) != 1 || !strings.Contains(h.Damage[0], "KEYREGISTRY") {
+			if h := s.Health(); s.Frontier(lyon) != want || h.Rebuilt != "" || len(h.Damage) != 1 ||
+				!strings.Contains(h.Damage[0], "KEYREGISTRY") {
 				t.Errorf("at %v, want %v; %+v", s.Frontier(lyon), want, h)
 			}
 			if found, err := s.Verify(ctx); err != nil || len(found) != 1 { // the notice itself

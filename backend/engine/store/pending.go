@@ -69,7 +69,9 @@ const linearSearchMax = 8
 func (p *pendingSet) add(e *record.Edit) {
 	key := spaceIncarnation{e.Space, e.ID.Incarnation}
 	tail := p.tails[key]
-	at, _ := slices.BinarySearchFunc(tail, e.ID.Sequence, func(held *record.Edit, sequence uint64) int { return cmp.Compare(held.ID.Sequence, sequence) })
+	at, _ := slices.BinarySearchFunc(tail, e.ID.Sequence, func(held *record.Edit, sequence uint64) int {
+		return cmp.Compare(held.ID.Sequence, sequence)
+	})
 	if at == len(tail) {
 		p.tails[key] = append(tail, e)
 	} else {

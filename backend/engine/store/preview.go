@@ -39,7 +39,9 @@ func (i *SpaceImport) Preview(states [][]byte) error {
 			err = errors.New("a record is of another space")
 		}
 		if err != nil {
-			return fault.Wrap(err, fault.Invalid, "store.ImportSpace", "The first records of the other device cannot be read. They were refused.")
+			return fault.Wrap(
+				err, fault.Invalid, "store.ImportSpace", "The first records of the other device cannot be read. They were refused.",
+			)
 		}
 		c.previews[state.ID] = state
 		c.records = append(c.records, state.ID)

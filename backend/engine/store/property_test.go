@@ -193,8 +193,9 @@ func TestEverySaveAppearsExactlyOnce(t *testing.T) {
 			}
 		}()
 		r.Repeat(map[string]func(*rapid.T){
-			"save": w.save, "send": w.send, "decide": w.decideSome, "learn": w.receiveCommits, "reopen": w.reopen, "replace": w.restoreFromNode,
-			"": func(*rapid.T) { w.check() },
+			"save": w.save, "send": w.send, "decide": w.decideSome, "learn": w.receiveCommits, "reopen": w.reopen,
+			"replace": w.restoreFromNode,
+			"":        func(*rapid.T) { w.check() },
 		})
 		w.syncAll()
 		w.checkConverged()

@@ -56,7 +56,10 @@ func (s *Store) failSaves(saves []*appendRequest, shown bool, err error) {
 	err = folderFault(err, "store.Append", s.journal.folder)
 	if uncertain {
 		s.ownTails = map[record.Space]ownTail{}
-		err = fault.Wrap(err, fault.CodeOf(err), "store.Append", fault.SentenceOf(err)+" Before you save this again, look whether it is there after all.")
+		err = fault.Wrap(
+			err, fault.CodeOf(err), "store.Append",
+			fault.SentenceOf(err)+" Before you save this again, look whether it is there after all.",
+		)
 	}
 	if shown {
 		s.retractSaves(saves)

@@ -171,7 +171,9 @@ func TestPowerFailureAfterTheLeaderReceivedASave(t *testing.T) {
 	copyCommits(t, node, s)
 	for _, each := range []*Store{s, node} {
 		if titleOf(t, each, id) != "Written after the restart" || each.PendingCount() != 0 || each.QuarantineCount() != 0 {
-			t.Errorf("it is called %q, %d edits are pending, %d set aside", titleOf(t, each, id), each.PendingCount(), each.QuarantineCount())
+			t.Errorf(
+				"it is called %q, %d edits are pending, %d set aside", titleOf(t, each, id), each.PendingCount(), each.QuarantineCount(),
+			)
 		}
 		wantNoFindings(t, each)
 	}

@@ -12,7 +12,9 @@ import (
 // signed with the key that keys returns for its device; a nil key means an unknown device, which is forbidden. An edit whose id already
 // belongs to other content is quarantined with all its successors. A run that does not follow the stored edits fails with Gap, and
 // Received.Held then says where to resume.
-func (s *Store) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed) (Received, error) {
+func (s *Store) Receive(
+	ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed,
+) (Received, error) {
 	const op = "store.Receive"
 	if len(run) == 0 {
 		return Received{}, nil
@@ -23,7 +25,9 @@ func (s *Store) Receive(ctx context.Context, keys func(record.DeviceID) ed25519.
 	}
 	key := keys(edits[0].ID.Device)
 	if key == nil {
-		return Received{}, fault.Newf(fault.Forbidden, op, "The device %s is not known here. Its changes wait until it is.", edits[0].ID.Device)
+		return Received{}, fault.Newf(
+			fault.Forbidden, op, "The device %s is not known here. Its changes wait until it is.", edits[0].ID.Device,
+		)
 	}
 	if err := record.VerifyBatch(key, run); err != nil {
 		return Received{}, err
@@ -60,7 +64,9 @@ func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	held, last := s.lastContiguous(space, incarnation)
 	got.Held = held
 	if edits[0].ID.Sequence > held+1 {
-		return got, fault.Newf(Gap, "store.Receive", "Changes are missing before number %d of device %s.", edits[0].ID.Sequence, incarnation.Device)
+		return got, fault.Newf(
+			Gap, "store.Receive", "Changes are missing before number %d of device %s.", edits[0].ID.Sequence, incarnation.Device,
+		)
 	}
 	behind := s.editsAfterGap(space, incarnation, held)
 	if len(behind) > 0 && !fillsGap(edits, behind[0], held, last) {
@@ -151,7 +157,10 @@ func (s *Store) commitReceived(c *storeUpdate, from record.Incarnation, forked b
 	}
 	if forked {
 		s.health.forks.Add(1)
-		s.cfg.Log.Warn("Two changes have one id: a device was copied or restored. Both are kept.", "incarnation", from.Number, "device", from.Device.String())
+		s.cfg.Log.Warn(
+			"Two changes have one id: a device was copied or restored. Both are kept.", "incarnation", from.Number, "device",
+			from.Device.String(),
+		)
 	}
 	for _, e := range c.added {
 		s.hybrid.Load().Observe(e.Time)

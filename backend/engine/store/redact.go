@@ -92,7 +92,9 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 		return err
 	})
 	if err == nil && len(found) > redactedCommitsMax {
-		return fault.Newf(fault.Invalid, op, "This was changed more than %d times, too often to be removed in one step.", redactedCommitsMax)
+		return fault.Newf(
+			fault.Invalid, op, "This was changed more than %d times, too often to be removed in one step.", redactedCommitsMax,
+		)
 	}
 	if err == nil && len(found) > 0 {
 		err = at.fillChainHashes(ctx, space, found, &s.chainCheckpoints)

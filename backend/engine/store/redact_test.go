@@ -46,8 +46,8 @@ func evaluateAndApply(t *testing.T, s *Store, others ...*Store) {
 		raw, err := record.Encode(o)
 		must(t, err)
 		entry := record.Entry{
-			Format: record.FormatVersion, Space: lyon, Generation: max(at.Generation, 1), EvaluatedAt: at.Commit, Time: e.Time, Before: at.Chain,
-			Edits: []record.Sealed{e.Sealed}, Outcomes: [][]byte{raw},
+			Format: record.FormatVersion, Space: lyon, Generation: max(at.Generation, 1), EvaluatedAt: at.Commit, Time: e.Time,
+			Before: at.Chain, Edits: []record.Sealed{e.Sealed}, Outcomes: [][]byte{raw},
 		}
 		for _, replica := range append([]*Store{s}, others...) {
 			applied, err := replica.Apply(ctx, entry, RaftPosition{})
@@ -117,7 +117,10 @@ func TestErasedDataLeavesEveryDisk(t *testing.T) {
 	digest := a.Frontier(lyon)
 	why := record.Text("A password was pasted.")
 	save(
-		record.Draft{Space: lyon, Action: record.ActionRedact, Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: why}}},
+		record.Draft{
+			Space: lyon, Action: record.ActionRedact,
+			Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: why}},
+		},
 		record.Draft{
 			Space:     lyon,
 			Action:    record.ActionRedact,
@@ -205,7 +208,10 @@ func TestARedactionInOneRunWithItsTarget(t *testing.T) {
 	var run []record.Entry
 	for _, d := range []record.Draft{
 		draftOf(id, true, pastedPassword),
-		{Space: lyon, Action: record.ActionRedact, Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: record.Text("why")}}},
+		{
+			Space: lyon, Action: record.ActionRedact,
+			Mutations: []record.Mutation{{Op: record.OpRedact, Record: id, Field: "title", Value: record.Text("why")}},
+		},
 		draftOf(id, false, "A new title"),
 	} {
 		_, err := a.Append(ctx, d)
@@ -232,7 +238,8 @@ func TestARedactionInOneRunWithItsTarget(t *testing.T) {
 	if !applied || err != nil || b.Frontier(lyon) != a.Frontier(lyon) || b.RaftPosition().Index != 9 {
 		t.Fatalf("%v, %v: %+v, want %+v", applied, err, b.Frontier(lyon), a.Frontier(lyon))
 	}
-	if steps, err := b.CommitsWithRedacted(lyon, 1, 1<<20); err != nil || len(steps) != 3 || !steps[0].Redacted || steps[1].Redacted || len(steps[0].Sealed.Payload) > 0 {
+	if steps, err := b.CommitsWithRedacted(lyon, 1, 1<<20); err != nil || len(steps) != 3 || !steps[0].Redacted || steps[1].Redacted ||
+		len(steps[0].Sealed.Payload) > 0 {
 		t.Errorf("%+v, %v", steps, err)
 	}
 	wantNoFindings(t, b)

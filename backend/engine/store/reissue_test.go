@@ -82,7 +82,9 @@ func TestAnEntryOfAnotherHistoryIsRefused(t *testing.T) {
 	must(t, err)
 	commitAll(t, s)
 	f := s.Frontier(lyon)
-	entry := record.Entry{Format: record.FormatVersion, Space: lyon, Generation: f.Generation + 1, EvaluatedAt: f.Commit, Before: record.Hash{1}}
+	entry := record.Entry{
+		Format: record.FormatVersion, Space: lyon, Generation: f.Generation + 1, EvaluatedAt: f.Commit, Before: record.Hash{1},
+	}
 	if applied, err := s.Apply(ctx, entry, RaftPosition{}); applied || err != nil {
 		t.Fatal(applied, err)
 	}

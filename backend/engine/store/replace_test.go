@@ -13,7 +13,9 @@ import (
 
 // setUpLongAbsence creates a device that synced once and a node whose log no longer has the commits that the device lacks. The device
 // has saved pending edits, and the node holds the first.
-func setUpLongAbsence(t *testing.T, dir string, device, other signer, pending int) (away, node *Store, first record.ID, saved []record.EditID) {
+func setUpLongAbsence(
+	t *testing.T, dir string, device, other signer, pending int,
+) (away, node *Store, first record.ID, saved []record.EditID) {
 	t.Helper()
 	ctx := context.Background()
 	away, err := Open(ctx, configIn(dir, device))
@@ -39,7 +41,8 @@ func setUpLongAbsence(t *testing.T, dir string, device, other signer, pending in
 	return away, node, first, saved
 }
 
-// TestALongAbsenceEndsWithASnapshot is scenario 14 in the store: the log that the device lacks is gone, and it has commits and 300 edits of its own.
+// TestALongAbsenceEndsWithASnapshot is scenario 14 in the store: the log that the device lacks is gone, and it has commits and 300
+// edits of its own.
 func TestALongAbsenceEndsWithASnapshot(t *testing.T) {
 	ctx := context.Background()
 	device, other, dir := newSigner("A"), newSigner("N"), t.TempDir()
@@ -86,7 +89,8 @@ func TestALongAbsenceEndsWithASnapshot(t *testing.T) {
 			t.Fatalf("the edit %s has no outcome", id)
 		}
 	}
-	if away.CommittedSequence(lyon, saved[0].Incarnation) < saved[0].Sequence || away.PendingCount() != 0 || away.Frontier(lyon) != node.Frontier(lyon) {
+	if away.CommittedSequence(lyon, saved[0].Incarnation) < saved[0].Sequence || away.PendingCount() != 0 ||
+		away.Frontier(lyon) != node.Frontier(lyon) {
 		t.Errorf("%d pending at %v", away.PendingCount(), away.Frontier(lyon))
 	}
 	wantNoFindings(t, away)

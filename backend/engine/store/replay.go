@@ -212,7 +212,9 @@ func errWrongJournalKey(err error) error {
 
 // recoverSegment passes a segment's edits to each and registers the segment, or moves it aside if it is damaged. ends is the size that
 // it is known to have had, or zero.
-func (j *journal) recoverSegment(c segmentContents, ends int64, last bool, each func(journalEdit, *record.Header) error) (damaged bool, err error) {
+func (j *journal) recoverSegment(
+	c segmentContents, ends int64, last bool, each func(journalEdit, *record.Header) error,
+) (damaged bool, err error) {
 	for _, s := range c.saves {
 		for i, e := range s.edits {
 			if err := each(e, &s.headers[i]); err != nil {
@@ -267,7 +269,10 @@ func (j *journal) moveSegmentAside(number int) error {
 	aside := j.path(number) + damagedMark + "0"
 	j.damage = append(
 		j.damage,
-		fmt.Sprintf("The file %s was damaged. It was set aside as %s; what could be read of it was kept.", filepath.Base(j.path(number)), filepath.Base(aside)),
+		fmt.Sprintf(
+			"The file %s was damaged. It was set aside as %s; what could be read of it was kept.", filepath.Base(j.path(number)),
+			filepath.Base(aside),
+		),
 	)
 	if err := j.files.Rename(j.path(number), aside); err != nil {
 		return err

@@ -45,7 +45,10 @@ func (s *Store) noteMissingOwnEdit(set *writeSet, at clock.Stamp) {
 		return
 	}
 	s.rollbackRecorded = true
-	s.cfg.Log.Warn("This device's data is an earlier copy: others know of later work of it. What was shared comes back.", "copy", s.newestAtOpen.Time())
+	s.cfg.Log.Warn(
+		"This device's data is an earlier copy: others know of later work of it. What was shared comes back.", "copy",
+		s.newestAtOpen.Time(),
+	)
 	if err := set.putEncoded(metaKey(rollbackMetaName), Rollback{Noticed: clock.At(s.cfg.Wall()), Stood: s.newestAtOpen}); err != nil {
 		s.cfg.Log.Error("That this is an earlier copy could not be noted.", "code", fault.CodeOf(err))
 	}

@@ -17,7 +17,10 @@ func TestARollbackIsDetectedFromASnapshot(t *testing.T) {
 	}{
 		{"of one space", []time.Duration{time.Hour, 2 * time.Hour}, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, true},
 		{"of a node", []time.Duration{time.Hour, 2 * time.Hour}, func(from, to *Store) { restoreFrom(t, from, to) }, true},
-		{"after a power cut took the last save", []time.Duration{time.Hour}, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, false},
+		{
+			"after a power cut took the last save", []time.Duration{time.Hour}, func(from, to *Store) { transferSpace(t, from, to, 1<<20) },
+			false,
+		},
 		{"without work of its own", nil, func(from, to *Store) { transferSpace(t, from, to, 1<<20) }, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

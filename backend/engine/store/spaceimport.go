@@ -232,7 +232,10 @@ func (i *SpaceImport) revealRecords(ctx context.Context) error {
 }
 
 func (i *SpaceImport) dropAsCorrupt(ctx context.Context) error {
-	return errors.Join(fault.New(fault.Corrupt, "store.ImportSpace", "The copy of the data arrived damaged. It was dropped and is taken again."), i.drop(ctx))
+	return errors.Join(
+		fault.New(fault.Corrupt, "store.ImportSpace", "The copy of the data arrived damaged. It was dropped and is taken again."),
+		i.drop(ctx),
+	)
 }
 
 // isSpaceRow reports whether a key is part of the imported space's committed state.

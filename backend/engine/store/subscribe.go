@@ -147,7 +147,9 @@ func newSubscriberList() *subscriberList {
 // Subscribe starts a subscription whose channel buffers up to buffer change sets. Further ones are merged until there is room, so a
 // slow subscriber misses no record and never blocks a writer.
 func (s *Store) Subscribe(buffer int) *Subscription {
-	sub := &Subscription{list: s.subscribers, out: make(chan ChangeSet, max(buffer, 0)), wake: make(chan struct{}, 1), end: make(chan struct{})}
+	sub := &Subscription{
+		list: s.subscribers, out: make(chan ChangeSet, max(buffer, 0)), wake: make(chan struct{}, 1), end: make(chan struct{}),
+	}
 	s.subscribers.mu.Lock()
 	defer s.subscribers.mu.Unlock()
 	if s.subscribers.closed {

@@ -91,7 +91,9 @@ func newIndexCache(o badger.Options) (*tableIndexCache, error) {
 }
 
 // checkTable opens one table and returns the version of its newest row.
-func checkTable(path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *tableIndexCache) (newest uint64, err error) {
+func checkTable(
+	path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *tableIndexCache,
+) (newest uint64, err error) {
 	if info, err := os.Stat(path); err == nil && info.Size() == 0 {
 		return 0, fmt.Errorf("%s is empty", path) // mapping it would fail with what looks like a disk error
 	}

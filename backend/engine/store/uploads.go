@@ -145,7 +145,9 @@ func (b *Blobs) FinishUpload(ctx context.Context, id record.ID, size int64, want
 		return hash, err
 	}
 	if d.size > size || want != (record.Hash{}) && want != hash {
-		return hash, errors.Join(fault.New(fault.Corrupt, op, "The file did not arrive as it was sent. Attach it again."), b.removeUpload(id))
+		return hash, errors.Join(
+			fault.New(fault.Corrupt, op, "The file did not arrive as it was sent. Attach it again."), b.removeUpload(id),
+		)
 	}
 	if b.isRedacted(hash) {
 		return hash, errors.Join(errBlobErased(op), b.removeUpload(id))
@@ -204,5 +206,7 @@ func (b *Blobs) removeUpload(id record.ID) error {
 }
 
 func errBlobTooLarge(op string) error {
-	return fault.Newf(fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20)
+	return fault.Newf(
+		fault.Invalid, op, "The file is larger than %d MiB. Split it, or keep it elsewhere and attach a link.", limit.BlobBytesMax>>20,
+	)
 }

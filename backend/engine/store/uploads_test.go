@@ -107,7 +107,8 @@ func uploadOfOtherContent(t *testing.T, key []byte) {
 	id := newID()
 	_, err := b.AppendUpload(ctx, id, 0, []byte("wrong"))
 	must(t, err)
-	if _, err := b.FinishUpload(ctx, id, 5, sha256.Sum256([]byte("right"))); !fault.Is(err, fault.Corrupt) || !isSentence(fault.SentenceOf(err)) {
+	if _, err := b.FinishUpload(ctx, id, 5, sha256.Sum256([]byte("right"))); !fault.Is(err, fault.Corrupt) ||
+		!isSentence(fault.SentenceOf(err)) {
 		t.Errorf("other content: %v", err)
 	}
 	_, err = b.AppendUpload(ctx, id, 0, []byte("longer than it said"))

@@ -65,7 +65,8 @@ func readVerifiedTables(folder string) *verifiedTables {
 	p := &verifiedTables{folder: folder, current: map[uint64]fileChecksum{}}
 	raw, err := os.ReadFile(filepath.Join(folder, verifiedTablesName))
 	end := len(raw) - 4
-	if err != nil || end < 0 || binary.BigEndian.Uint32(raw[end:]) != crc32.Checksum(raw[:end], castagnoli) || record.Decode(raw[:end], &p.previous) != nil {
+	if err != nil || end < 0 || binary.BigEndian.Uint32(raw[end:]) != crc32.Checksum(raw[:end], castagnoli) ||
+		record.Decode(raw[:end], &p.previous) != nil {
 		p.previous = nil
 	}
 	return p
@@ -108,7 +109,9 @@ func (p *verifiedTables) save() error {
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(filepath.Join(p.folder, verifiedTablesName), binary.BigEndian.AppendUint32(raw, crc32.Checksum(raw, castagnoli)), fileMode)
+	return diskfile.Replace(
+		filepath.Join(p.folder, verifiedTablesName), binary.BigEndian.AppendUint32(raw, crc32.Checksum(raw, castagnoli)), fileMode,
+	)
 }
 
 // VerifyNewTables verifies the tables written since the last start, so that the next start can skip them. It is meant for idle moments.

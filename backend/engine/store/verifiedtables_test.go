@@ -15,7 +15,8 @@ func TestAChangedTableIsVerifiedAgain(t *testing.T) {
 		name, content string
 		read          bool
 	}{
-		{"a new one", "rows", true}, {"the same", "rows", false}, {"a changed byte", "r0ws", true}, {"the same again", "r0ws", false}, {"a longer one", "r0ws ", true},
+		{"a new one", "rows", true}, {"the same", "rows", false}, {"a changed byte", "r0ws", true}, {"the same again", "r0ws", false},
+		{"a longer one", "r0ws ", true},
 	} {
 		if err := os.WriteFile(path, []byte(step.content), fileMode); err != nil {
 			t.Fatal(err)

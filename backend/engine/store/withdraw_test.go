@@ -40,7 +40,8 @@ func commitWithNumber(t testing.TB, s *Store, number string) {
 		var o record.Outcome
 		must(t, record.Decode(entry.Outcomes[i], &o))
 		o.Writes = append(o.Writes, record.Write{Record: o.Writes[0].Record, Field: record.FieldNumber, State: &record.Field{
-			Rule: record.RuleNumber, Values: []record.Held{{Origin: record.Origin{Edit: o.Edit, At: o.Effective}, Value: record.Text(number)}},
+			Rule:   record.RuleNumber,
+			Values: []record.Held{{Origin: record.Origin{Edit: o.Edit, At: o.Effective}, Value: record.Text(number)}},
 		}})
 		raw, err := record.Encode(o)
 		must(t, err)

@@ -8,7 +8,9 @@ const ItemRetracts = "takes_back"
 
 // Retraction returns the entry that retracts an earlier one. Releases that do not know retractions show its text.
 func Retraction(item record.ID) record.Value {
-	return record.Named(map[string]record.Value{ItemText: record.Text("Taken back: what was said last here does not count."), ItemRetracts: record.Ref(item)})
+	return record.Named(map[string]record.Value{
+		ItemText: record.Text("Taken back: what was said last here does not count."), ItemRetracts: record.Ref(item),
+	})
 }
 
 // Retracted returns the entries of a list that do not count: true for those that their authors retracted, and false for the retractions

@@ -165,7 +165,9 @@ func fieldsOf(trait record.Trait) []record.Definition {
 
 // watchersField defines the people who follow a record's progress and comments.
 func watchersField() record.Definition {
-	return record.Definition{Name: FieldWatchers, Label: "Watchers", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true}
+	return record.Definition{
+		Name: FieldWatchers, Label: "Watchers", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true,
+	}
 }
 
 // Links returns the field of the trait Linked.

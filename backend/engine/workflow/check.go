@@ -130,7 +130,10 @@ func (c *checker) checkReachable() {
 	reached := c.reachableFrom(starts, func(t Transition) (from, to string) { return t.From, t.To })
 	for i, s := range c.definition.States {
 		if !reached[s.Key] {
-			c.add(fmt.Sprintf("states[%d].key", i), nil, "No record can reach the state %q: no step leads there from the initial state.", s.Key)
+			c.add(
+				fmt.Sprintf("states[%d].key", i), nil, "No record can reach the state %q: no step leads there from the initial state.",
+				s.Key,
+			)
 		}
 	}
 }
@@ -145,7 +148,10 @@ func (c *checker) checkClosable() {
 	reaching := c.reachableFrom(ends, func(t Transition) (from, to string) { return t.To, t.From })
 	for i, s := range c.definition.States {
 		if !reaching[s.Key] {
-			c.add(fmt.Sprintf("states[%d].key", i), nil, "There is no way out of the state %q: no steps lead from it to a closed state.", s.Key)
+			c.add(
+				fmt.Sprintf("states[%d].key", i), nil, "There is no way out of the state %q: no steps lead from it to a closed state.",
+				s.Key,
+			)
 		}
 	}
 }

@@ -68,7 +68,9 @@ func (m *Machine) For(value func(field string) string) *Machine {
 	}
 	variant := &Machine{initial: m.initial, states: m.states, byKey: m.byKey, transitions: map[string][]Transition{}}
 	for from, steps := range m.transitions {
-		variant.transitions[from] = slices.DeleteFunc(slices.Clone(steps), func(t Transition) bool { return excluded[[2]string{t.From, t.To}] })
+		variant.transitions[from] = slices.DeleteFunc(slices.Clone(steps), func(t Transition) bool {
+			return excluded[[2]string{t.From, t.To}]
+		})
 	}
 	known, _ := m.variants.LoadOrStore(string(met), variant)
 	return known.(*Machine)

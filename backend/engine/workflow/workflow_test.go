@@ -51,7 +51,8 @@ func TestAllowed(t *testing.T) {
 	}
 	for _, c := range cases {
 		err := m.Allowed(c.from, c.to)
-		if (err == nil) != (c.refusal == "") || (err != nil && (fault.SentenceOf(err) != c.refusal || !fault.Is(err, workflow.NotAllowed))) {
+		if (err == nil) != (c.refusal == "") ||
+			(err != nil && (fault.SentenceOf(err) != c.refusal || !fault.Is(err, workflow.NotAllowed))) {
 			t.Errorf("%s to %s: %v", c.from, c.to, err)
 		}
 	}
@@ -60,7 +61,8 @@ func TestAllowed(t *testing.T) {
 func TestShortestPath(t *testing.T) {
 	m := machine(t, definition())
 	for _, c := range []struct{ from, to, want string }{
-		{"new", "done", "done"}, {"hold", "done", "new done"}, {"hold", "closed", ""}, {"new", "new", ""}, {"closed", "new", ""}, {"new", "nonsense", ""},
+		{"new", "done", "done"}, {"hold", "done", "new done"}, {"hold", "closed", ""}, {"new", "new", ""}, {"closed", "new", ""},
+		{"new", "nonsense", ""},
 	} {
 		var states []string
 		for _, step := range m.ShortestPath(c.from, c.to, nil) {
@@ -80,7 +82,10 @@ func TestRequiredJoinsStateAndStep(t *testing.T) {
 	for _, c := range []struct {
 		from, to string
 		want     []string
-	}{{"new", "done", []string{"code", "text", "minutes"}}, {"", "new", []string{"title"}}, {"new", "hold", []string{"reason"}}, {"done", "closed", nil}} {
+	}{
+		{"new", "done", []string{"code", "text", "minutes"}}, {"", "new", []string{"title"}}, {"new", "hold", []string{"reason"}},
+		{"done", "closed", nil},
+	} {
 		if got := m.Required(c.from, c.to); !slices.Equal(got, c.want) {
 			t.Errorf("%q to %q needs %v", c.from, c.to, got)
 		}
@@ -141,7 +146,10 @@ func TestFindings(t *testing.T) {
 		allowed bool
 	}{
 		{"no initial", func(d *workflow.Definition) { d.States[0].Initial = false }, "states", "No state is initial", false},
-		{"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial", "A second state is initial", false},
+		{
+			"two initial", func(d *workflow.Definition) { d.States[1].Initial = true }, "states[1].initial", "A second state is initial",
+			false,
+		},
 		{"state twice", func(d *workflow.Definition) { d.States[1].Key = "new" }, "states[1].key", `"new" is defined twice`, false},
 		{"no key", func(d *workflow.Definition) { d.States[1].Key = "" }, "states[1]", "has no key", false},
 		{"phase", func(d *workflow.Definition) { d.States[1].Phase = "asleep" }, "states[1].phase", "no known phase", true},
@@ -149,7 +157,10 @@ func TestFindings(t *testing.T) {
 		{"unknown to", func(d *workflow.Definition) { d.Transitions[0].To = "x" }, "transitions[0].to", `no state "x"`, true},
 		{"to itself", func(d *workflow.Definition) { d.Transitions[0].To = "new" }, "transitions[0].to", "to itself", false},
 		{"step twice", func(d *workflow.Definition) { d.Transitions[1] = d.Transitions[0] }, "transitions[1]", "defined twice", false},
-		{"unreachable", func(d *workflow.Definition) { d.Transitions[0].To = "closed" }, "states[1].key", `No record can reach the state "hold"`, false},
+		{
+			"unreachable", func(d *workflow.Definition) { d.Transitions[0].To = "closed" }, "states[1].key",
+			`No record can reach the state "hold"`, false,
+		},
 		{
 			"no way out",
 			func(d *workflow.Definition) { d.Transitions = slices.Delete(d.Transitions, 2, 3) },
@@ -164,7 +175,8 @@ func TestFindings(t *testing.T) {
 			d := definition()
 			c.spoil(&d)
 			findings := workflow.Check(d)
-			if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What, c.what) || (len(findings[0].Allowed) > 0) != c.allowed {
+			if len(findings) == 0 || findings[0].Path != c.path || !strings.Contains(findings[0].What, c.what) ||
+				(len(findings[0].Allowed) > 0) != c.allowed {
 				t.Errorf("got %+v", findings)
 			}
 			if m, err := workflow.New(d); m != nil || err == nil {
@@ -180,10 +192,14 @@ func TestEveryValidMachineLeadsFromTheStartToAnEnd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := workflow.Definition{Kind: "x"}
 		for i, key := range keys {
-			d.States = append(d.States, workflow.State{Key: key, Phase: rapid.SampledFrom(workflow.Phases()).Draw(t, "phase"), Initial: i == 0})
+			d.States = append(d.States, workflow.State{
+				Key: key, Phase: rapid.SampledFrom(workflow.Phases()).Draw(t, "phase"), Initial: i == 0,
+			})
 		}
 		for range rapid.IntRange(0, 14).Draw(t, "steps") {
-			d.Transitions = append(d.Transitions, workflow.Transition{From: rapid.SampledFrom(keys).Draw(t, "from"), To: rapid.SampledFrom(keys).Draw(t, "to")})
+			d.Transitions = append(d.Transitions, workflow.Transition{
+				From: rapid.SampledFrom(keys).Draw(t, "from"), To: rapid.SampledFrom(keys).Draw(t, "to"),
+			})
 		}
 		m, err := workflow.New(d)
 		if err != nil {

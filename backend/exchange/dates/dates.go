@@ -75,8 +75,10 @@ var (
 	yearLast  = regexp.MustCompile(`^(\d{1,2})([-/.]) ?(\d{1,2})[-/.] ?(\d{4}|\d{2})(?:$|[T ,])`)
 	dayName   = regexp.MustCompile(`^(\d{1,2})(?:\.|st|nd|rd|th|er)?[-/ ]+(\pL{3,})\.?[-/, ]+(\d{4}|\d{2})(?:$|[T ,])`)
 	nameDay   = regexp.MustCompile(`^(\pL{3,})\.? (\d{1,2})(?:st|nd|rd|th)?,? (\d{4})(?:$|[T ,])`)
-	dayClock  = regexp.MustCompile(`^(\d{1,2})[:hH](\d{2})(?::(\d{2})(?:[.,]\d+)?)? ?([aApP]\.?[mM]\.?)?(?: ?(Z|UTC|GMT|[+-]\d{2}:?\d{2}))?(?: Uhr)?$`)
-	weekday   = regexp.MustCompile(`^\pL{2,}\.?, `)
+	dayClock  = regexp.MustCompile(
+		`^(\d{1,2})[:hH](\d{2})(?::(\d{2})(?:[.,]\d+)?)? ?([aApP]\.?[mM]\.?)?(?: ?(Z|UTC|GMT|[+-]\d{2}:?\d{2}))?(?: Uhr)?$`,
+	)
+	weekday = regexp.MustCompile(`^\pL{2,}\.?, `)
 )
 
 // serialDate matches a date as spreadsheets store it and export it from cells without a date format: days since the end of 1899, with
@@ -204,8 +206,10 @@ var monthNames = []struct {
 	{
 		"juil",
 		7,
-	}, {"juin", 6}, {"jän", 1}, {"jan", 1}, {"feb", 2}, {"fév", 2}, {"fev", 2}, {"mar", 3}, {"mär", 3}, {"mrz", 3}, {"apr", 4}, {"avr", 4}, {"may", 5}, {"mai", 5},
-	{"jun", 6}, {"jul", 7}, {"aug", 8}, {"aoû", 8}, {"aou", 8}, {"sep", 9}, {"oct", 10}, {"okt", 10}, {"nov", 11}, {"dec", 12}, {"dez", 12}, {"déc", 12},
+	}, {"juin", 6}, {"jän", 1}, {"jan", 1}, {"feb", 2}, {"fév", 2}, {"fev", 2}, {"mar", 3}, {"mär", 3}, {"mrz", 3}, {"apr", 4}, {"avr", 4},
+	{"may", 5}, {"mai", 5},
+	{"jun", 6}, {"jul", 7}, {"aug", 8}, {"aoû", 8}, {"aou", 8}, {"sep", 9}, {"oct", 10}, {"okt", 10}, {"nov", 11}, {"dec", 12}, {"dez", 12},
+	{"déc", 12},
 }
 
 func monthNumber(name string) int {

@@ -7,7 +7,9 @@ import (
 
 // Dates as they are written in China, Japan and Korea: 2026年4月3日 下午2:05, 2026年4月3日（金）14時05分, 2026. 4. 3. 오후 2:05.
 var (
-	eastAsianDay   = regexp.MustCompile(`^(\d{4}) ?(?:[年년]|\. ) ?(\d{1,2}) ?(?:[月월]|\. ) ?(\d{1,2}) ?[日日일.]?(?: ?[(（]\pL+[)）])?(?: ?(.+))?$`)
+	eastAsianDay = regexp.MustCompile(
+		`^(\d{4}) ?(?:[年년]|\. ) ?(\d{1,2}) ?(?:[月월]|\. ) ?(\d{1,2}) ?[日日일.]?(?: ?[(（]\pL+[)）])?(?: ?(.+))?$`,
+	)
 	eastAsianClock = regexp.MustCompile(`^(\pL{2})? ?(\d{1,2}) ?[:：時时点點시] ?(?:(\d{1,2}) ?[分분]?)?(?: ?:?(\d{1,2}) ?[秒초]?)?$`)
 )
 

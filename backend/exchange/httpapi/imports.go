@@ -37,8 +37,12 @@ type planInput struct {
 
 func (s routes) registerImports(router huma.API) {
 	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
-	api.HandleChunk(router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk)
-	api.Handle(router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport)
+	api.HandleChunk(
+		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk,
+	)
+	api.Handle(
+		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Say what the import would do, and change nothing", s.planImport,
+	)
 	api.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Import", s.runImport)
 	api.Handle(router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Stop; what is imported stays", s.cancelImport)
 	api.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Progress of an import", s.getImport)
@@ -73,7 +77,9 @@ func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.
 }
 
 func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
-	return s.withImport("api.planImport", in.ID, func(x api.Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
+	return s.withImport("api.planImport", in.ID, func(x api.Exchange) error {
+		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
+	})
 }
 
 func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
@@ -97,5 +103,7 @@ func (s routes) export(_ context.Context, in *exportInput) (*huma.StreamResponse
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	return api.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error { return v.Exchange.Export(ctx, w, in.Files) }), nil
+	return api.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error {
+		return v.Exchange.Export(ctx, w, in.Files)
+	}), nil
 }

@@ -155,9 +155,12 @@ func TestALogIsKnownHoweverItsHeadingsAreWritten(t *testing.T) {
 
 func TestOnHoldStatesGetAHoldReason(t *testing.T) {
 	row := func(count, state string) string {
-		return "INC1," + state + "," + count + ",Caller 1,Ann,29-02-2016 01:16,Bob,29-02-2016 01:23,Phone,Lyon,Mail,Box,Slow,2 - Medium,2 - Medium,3 - Moderate,Desk,?,?"
+		return "INC1," + state + "," + count +
+			",Caller 1,Ann,29-02-2016 01:16,Bob,29-02-2016 01:23,Phone,Lyon,Mail,Box,Slow,2 - Medium,2 - Medium,3 - Moderate,Desk,?,?"
 	}
-	rows := []string{heading, row("0", "New"), row("1", "Awaiting Vendor"), row("2", "Awaiting User Info"), row("3", "Active"), row("4", "Resolved")}
+	rows := []string{
+		heading, row("0", "New"), row("1", "Awaiting Vendor"), row("2", "Awaiting User Info"), row("3", "Active"), row("4", "Resolved"),
+	}
 	to := &recordingAppender{}
 	if _, err := exchange.Run(t.Context(), readLog(t, strings.Join(rows, "\n")), to, space, record.ID{}, func(int) {}); err != nil {
 		t.Fatal(err)

@@ -91,13 +91,14 @@ func TestNamesResolveToExistingRecords(t *testing.T) {
 		"One,ana@example.org,BEN  low,service desk,E-mail,ana;Ben Low,Phone,High",
 		"Two,ana,Nobody Known,,,,,",
 	}, "\n"))
-	if summary.ProblemCount != 0 || summary.Create[identity.Person] != 1 || summary.Create[identity.Team]+summary.Create[catalog.Service] != 0 || len(drafts) != 3 {
+	if summary.ProblemCount != 0 || summary.Create[identity.Person] != 1 ||
+		summary.Create[identity.Team]+summary.Create[catalog.Service] != 0 || len(drafts) != 3 {
 		t.Fatalf("the import did %+v", summary)
 	}
 	one, two := drafts[0], drafts[2]
 	for field, want := range map[string]record.Value{
-		"caller": record.Ref(ana), "assignee": record.Ref(ben), "team": record.Ref(desk), "service": record.Ref(mail), "watchers": record.Ref(ana),
-		"channel": record.Text("phone"), "impact": record.Text("1"),
+		"caller": record.Ref(ana), "assignee": record.Ref(ben), "team": record.Ref(desk), "service": record.Ref(mail),
+		"watchers": record.Ref(ana), "channel": record.Text("phone"), "impact": record.Text("1"),
 	} {
 		if !valueIn(one, field).Equal(want) {
 			t.Errorf("%s became %v, want %v", field, valueIn(one, field), want)
@@ -110,7 +111,9 @@ func TestNamesResolveToExistingRecords(t *testing.T) {
 	for _, match := range summary.Matches {
 		told = append(told, match.Name+" is "+match.Title)
 	}
-	want := []string{"ana@example.org is Ana Petrović", "BEN  low is Ben Low", "service desk is Service desk", "E-mail is E-mail", "ana is Ana Petrović"}
+	want := []string{
+		"ana@example.org is Ana Petrović", "BEN  low is Ben Low", "service desk is Service desk", "E-mail is E-mail", "ana is Ana Petrović",
+	}
 	if !slices.Equal(told, want) {
 		t.Errorf("told of %q, want %q", told, want)
 	}

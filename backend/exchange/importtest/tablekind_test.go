@@ -17,13 +17,15 @@ import (
 func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {
 	table := strings.Join([]string{
 		"Issue key,Issue id,Summary,Issue Type,Status",
-		"H-1,1,Printer,[System] Incident,In Progress", "H-2,2,Badge,[System] Service request,In Progress", "H-3,3,Mouse,Service Request,", "H-4,4,Screen,Question,Resolved",
-		"H-5,5,Toner runs dry,Problem,In Progress", "H-6,6,New toner,[System] Change,Pending", "H-7,7,Old toner,Änderung,Done",
+		"H-1,1,Printer,[System] Incident,In Progress", "H-2,2,Badge,[System] Service request,In Progress", "H-3,3,Mouse,Service Request,",
+		"H-4,4,Screen,Question,Resolved", "H-5,5,Toner runs dry,Problem,In Progress", "H-6,6,New toner,[System] Change,Pending",
+		"H-7,7,Old toner,Änderung,Done",
 	}, "\n")
 	tables := newTableFixture(t, nil)
 	items, _ := tables.read(t, table, exchange.TableMapping{})
 	want := []string{
-		"incident in_progress", "request in_fulfilment", "request new", "incident resolved", "problem analysis", "change assess", "change closed",
+		"incident in_progress", "request in_fulfilment", "request new", "incident resolved", "problem analysis", "change assess",
+		"change closed",
 	}
 	for i, item := range items {
 		state := ""
@@ -36,7 +38,9 @@ func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {
 			t.Errorf("%s is a %s, want %s", item.Title, got, want[i])
 		}
 	}
-	items, layout := tables.read(t, table, exchange.TableMapping{Words: map[string]exchange.Words{"ticket_kind": {"question": ticket.Request}}})
+	items, layout := tables.read(t, table, exchange.TableMapping{
+		Words: map[string]exchange.Words{"ticket_kind": {"question": ticket.Request}},
+	})
 	if items[3].Kind != ticket.Request {
 		t.Errorf("what people call a request became a %s", items[3].Kind)
 	}
@@ -124,7 +128,9 @@ func TestTicketEndsNoEarlierThanItsLastComment(t *testing.T) {
 	} {
 		items, _ := newTableFixture(t, nil).read(t, fmt.Sprintf(row, more), exchange.TableMapping{})
 		draft := items[0].Draft(space, record.ID{})
-		state := record.Fold(items[0].Record, nil, []*record.Edit{editOf(1, time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), draft.Mutations...)})
+		state := record.Fold(items[0].Record, nil, []*record.Edit{
+			editOf(1, time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), draft.Mutations...),
+		})
 		if got := state.Shown(trait.FieldClosedAt).AsInstant().Time().UTC().Format("2006-01-02 15:04"); got != want {
 			t.Errorf("with %q it was closed at %s, want %s", more, got, want)
 		}

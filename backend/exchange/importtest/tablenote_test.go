@@ -39,7 +39,8 @@ func TestFormulaErrorsAreTreatedAsEmpty(t *testing.T) {
 
 func TestSpreadsheetNumberFormats(t *testing.T) {
 	for written, want := range map[string]string{
-		"3421": "3421", "3 421": "3421", "3421.0": "3421", `"3421,00"`: "3421", "3.421E+03": "3421", "３４２１": "3421", "4.10": "4.10", "1E5": "1E5", "HELP-1": "HELP-1",
+		"3421": "3421", "3 421": "3421", "3421.0": "3421", `"3421,00"`: "3421", "3.421E+03": "3421", "３４２１": "3421", "4.10": "4.10",
+		"1E5": "1E5", "HELP-1": "HELP-1",
 	} {
 		items, _ := newTableFixture(t, nil).read(t, "Number,Title\n"+written+",Printer\n", exchange.TableMapping{})
 		if got := formatItems(items); !strings.Contains(got, `source_number: "`+want+`"`) {
@@ -57,13 +58,16 @@ func TestNamesAndTitlesOfWebPagesAreReadAsShown(t *testing.T) {
 		t,
 		nil,
 	).read(t, "Number,Title,Caller\n1,AT&T &amp; scanner &gt; 2,Siobh&aacute;n O&#39;Connor\n2,Screen,Ana Lima\n", exchange.TableMapping{})
-	if got := formatItems(items); !strings.Contains(got, "person Siobhán O'Connor\n") || !strings.Contains(got, "incident AT&T & scanner > 2\n") {
+	if got := formatItems(items); !strings.Contains(got, "person Siobhán O'Connor\n") ||
+		!strings.Contains(got, "incident AT&T & scanner > 2\n") {
 		t.Errorf("it became\n%s", got)
 	}
 }
 
 func TestAccountsAreKnownHoweverTheHeadingIsWritten(t *testing.T) {
-	for _, head := range []string{"Summary,Issue key,Issue id,Assignee,Assignee Id,Comment", "SUMMARY,ISSUE KEY,ISSUE ID,ASSIGNEE,ASSIGNEE ID,COMMENT"} {
+	for _, head := range []string{
+		"Summary,Issue key,Issue id,Assignee,Assignee Id,Comment", "SUMMARY,ISSUE KEY,ISSUE ID,ASSIGNEE,ASSIGNEE ID,COMMENT",
+	} {
 		table := head + "\nPrinter,HELP-1,1,Ana Lima,712020:aa,03/Feb/26 1:40 PM;712020:aa;Done\n"
 		items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 		if got := formatItems(items); !strings.Contains(got, `replies: "Done" by Ana Lima`) || strings.Contains(got, "712020") {

@@ -45,7 +45,9 @@ func TestPersonKnownByLoginGetsFullName(t *testing.T) {
 	var here existingRecords
 	maren := here.add(identity.Person, "mokafor", identity.FieldLogin, "mokafor", identity.FieldEmail, "maren@example.org")
 	lin := here.add(identity.Person, "Lin", identity.FieldLogin, "mlin", identity.FieldEmail, "lin@example.org")
-	_, drafts := here.importTable(t, ticket.Incident, "Subject,From,From Email\nA,Maren Okafor,maren@example.org\nB,Mei Lin,lin@example.org\n")
+	_, drafts := here.importTable(
+		t, ticket.Incident, "Subject,From,From Email\nA,Maren Okafor,maren@example.org\nB,Mei Lin,lin@example.org\n",
+	)
 	if got := importedFields(drafts, maren); len(got) != 1 || got[identity.FieldTitle] != "Maren Okafor" {
 		t.Errorf("of Maren it learned %v", got)
 	}
@@ -61,7 +63,8 @@ func TestPeopleListFillsMissingFields(t *testing.T) {
 	summary, drafts := here.importTable(t, identity.Person, strings.Join([]string{
 		"Name,E-mail,Phone,Login,Active", "Ana Ribeiro,ana@example.org,99,ana,no", "Ben Low,,34,ben2,", "Ana Ribeiro,other@example.org,,,",
 	}, "\n"))
-	if got := importedFields(drafts, ana); len(got) != 2 || got[identity.FieldEmail] != "ana@example.org" || got[identity.FieldLogin] != "ana" {
+	if got := importedFields(drafts, ana); len(got) != 2 || got[identity.FieldEmail] != "ana@example.org" ||
+		got[identity.FieldLogin] != "ana" {
 		t.Errorf("of Ana it learned %v", got)
 	}
 	if got := importedFields(drafts, ben); len(got) > 0 || summary.Create[identity.Person] != 2 {
@@ -74,7 +77,8 @@ func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
 	zoe := here.add(identity.Person, "Zoë Müller")
 	here.add(identity.Person, "François Lefèvre")
 	summary, drafts := here.importTable(t, ticket.Incident, strings.Join([]string{
-		"Subject,Caller", "A,Lukasz Zak", "B,Łukasz Żak", "C,Zoe Muller", "D,Jose Gil <jose@example.org>", "E,José Gil <gil@example.org>", `F,"Ribeiro, Ana"`, "G,Fran?ois Lef?vre",
+		"Subject,Caller", "A,Lukasz Zak", "B,Łukasz Żak", "C,Zoe Muller", "D,Jose Gil <jose@example.org>", "E,José Gil <gil@example.org>",
+		`F,"Ribeiro, Ana"`, "G,Fran?ois Lef?vre",
 	}, "\n"))
 	var names, told []string
 	for _, draft := range drafts {
@@ -91,7 +95,9 @@ func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
 	for _, match := range summary.Matches {
 		told = append(told, match.Name+" is "+match.Title)
 	}
-	if want := []string{"Lukasz Zak is Łukasz Żak", "Zoe Muller is Zoë Müller", "Fran?ois Lef?vre is François Lefèvre"}; !slices.Equal(told, want) {
+	if want := []string{
+		"Lukasz Zak is Łukasz Żak", "Zoe Muller is Zoë Müller", "Fran?ois Lef?vre is François Lefèvre",
+	}; !slices.Equal(told, want) {
 		t.Errorf("it says %q, want %q", told, want)
 	}
 }

@@ -35,7 +35,9 @@ func (l *fakeSite) View(id record.ID) (*record.State, error) {
 func (l *fakeSite) edit(mutations ...record.Mutation) {
 	l.now += clock.Stamp(1 << 30)
 	edit := &record.Edit{
-		Header: record.Header{ID: record.EditID{Incarnation: record.Incarnation{Number: 1}, Sequence: uint64(l.now)}, Time: l.now, Space: space},
+		Header: record.Header{
+			ID: record.EditID{Incarnation: record.Incarnation{Number: 1}, Sequence: uint64(l.now)}, Time: l.now, Space: space,
+		},
 	}
 	edit.Mutations = mutations
 	id := mutations[0].Record
@@ -71,7 +73,8 @@ func (l *fakeSite) shown(t *testing.T, id record.ID, field string) string {
 
 const (
 	listHeadings = "Ticket ID,Subject,Status,Agent,Group,Tags,Created time,Last update time,Resolved time,Location,Agent interactions\n"
-	listBefore   = listHeadings + `7,VPN drops,Open,Ben Low,Network,vpn,2026-05-01 09:00,2026-05-01 09:00,,Lyon,` + "\n" + `8,Mouse,Open,Ben Low,Network,,2026-05-01 10:00,2026-05-01 10:00,,Lyon,` + "\n"
+	listBefore   = listHeadings + `7,VPN drops,Open,Ben Low,Network,vpn,2026-05-01 09:00,2026-05-01 09:00,,Lyon,` + "\n" +
+		`8,Mouse,Open,Ben Low,Network,,2026-05-01 10:00,2026-05-01 10:00,,Lyon,` + "\n"
 )
 
 func TestReimportAppliesChangedValues(t *testing.T) {
@@ -98,7 +101,9 @@ func TestReimportAppliesChangedValues(t *testing.T) {
 		t.Errorf("the next list changes %q", changed)
 	}
 	state, _ := l.View(vpn.Record)
-	if got := l.shown(t, vpn.Record, trait.FieldTitle) + "/" + l.shown(t, vpn.Record, trait.FieldStatus); got != "VPN drops every hour/resolved" {
+	if got := l.shown(t, vpn.Record, trait.FieldTitle) + "/" + l.shown(
+		t, vpn.Record, trait.FieldStatus,
+	); got != "VPN drops every hour/resolved" {
 		t.Errorf("the ticket is %s now", got)
 	}
 	if len(state.Shown(trait.FieldAssignee)) > 0 || len(state.Fields[trait.FieldTags].Elements) != 2 ||
@@ -113,14 +118,19 @@ func TestReimportAppliesChangedValues(t *testing.T) {
 	if phases := state.Fields[trait.FieldPhases].Items; len(phases) != 1 || !phases[0].When().Time().Equal(at(t, "2026-05-03 12:00")) {
 		t.Errorf("its phases are %v", phases)
 	}
-	again := strings.NewReplacer("VPN drops every hour", "VPN is back", "Resolved,No Agent", "Open,Ben Low", "05-03 12:00,2026-05-03 12:00", "05-04 07:00,").
+	again := strings.NewReplacer(
+		"VPN drops every hour", "VPN is back", "Resolved,No Agent", "Open,Ben Low", "05-03 12:00,2026-05-03 12:00", "05-04 07:00,",
+	).
 		Replace(later)
 	l.importTable(t, again)
 	if got := l.shown(t, vpn.Record, trait.FieldTitle) + "/" + l.shown(t, vpn.Record, trait.FieldStatus); got != "VPN is back/new" {
 		t.Errorf("after the third list the ticket is %s", got)
 	}
 	if state, _ := l.View(vpn.Record); len(state.Shown(trait.FieldResolvedAt)) > 0 || len(state.Fields[trait.FieldPhases].Items) != 2 {
-		t.Errorf("a reopened ticket is resolved at %v, with phases %v", state.Shown(trait.FieldResolvedAt), state.Fields[trait.FieldPhases].Items)
+		t.Errorf(
+			"a reopened ticket is resolved at %v, with phases %v", state.Shown(trait.FieldResolvedAt),
+			state.Fields[trait.FieldPhases].Items,
+		)
 	}
 }
 
@@ -129,7 +139,9 @@ func TestReimportKeepsLocalEdits(t *testing.T) {
 	vpn := l.importTable(t, listBefore)[2].Record
 	state, _ := l.View(vpn)
 	l.edit(
-		record.Mutation{Op: record.OpSet, Record: vpn, Field: trait.FieldTitle, Value: record.Text("VPN of Ana"), Seen: state.SeenIn(trait.FieldTitle)},
+		record.Mutation{
+			Op: record.OpSet, Record: vpn, Field: trait.FieldTitle, Value: record.Text("VPN of Ana"), Seen: state.SeenIn(trait.FieldTitle),
+		},
 		record.Mutation{
 			Op:     record.OpTransition,
 			Record: vpn,
@@ -161,7 +173,8 @@ func TestReimportKeepsLocalEdits(t *testing.T) {
 	if strings.Join(got.Kept, "|") != "status|title|tags" || got.Skip != "" {
 		t.Errorf("%q are told to stay, skipped: %q", got.Kept, got.Skip)
 	}
-	if got := l.shown(t, vpn, trait.FieldTitle) + "/" + l.shown(t, vpn, trait.FieldStatus) + "/" + l.shown(t, vpn, ticket.FieldLocation); got != "VPN of Ana/in_progress/Graz" {
+	if got := l.shown(t, vpn, trait.FieldTitle) + "/" + l.shown(t, vpn, trait.FieldStatus) + "/" +
+		l.shown(t, vpn, ticket.FieldLocation); got != "VPN of Ana/in_progress/Graz" {
 		t.Errorf("the ticket is %s", got)
 	}
 }

@@ -36,7 +36,8 @@ incident B
 	}
 	said := map[string]exchange.Words{"status": {"Parked": "on_hold"}, "priority": {"whenever": "5"}, "category": {"Coffee": ""}}
 	items, _ = s.read(t, table, exchange.TableMapping{Words: said})
-	if got := formatItems(items); !strings.Contains(got, `status: "on_hold"`) || !strings.Contains(got, `priority: "5"`) || strings.Contains(got, "Coffee") {
+	if got := formatItems(items); !strings.Contains(got, `status: "on_hold"`) || !strings.Contains(got, `priority: "5"`) ||
+		strings.Contains(got, "Coffee") {
 		t.Errorf("with what people said it became\n%s", got)
 	}
 }
@@ -46,10 +47,13 @@ func TestPeopleAreFoundHoweverTheyAreWritten(t *testing.T) {
 	bjorn := here.add(identity.Person, "Björn Strößner", identity.FieldEmail, "bjoern@example.org")
 	siobhan := here.add(identity.Person, "Siobhán O'Connor")
 	for written, want := range map[string]record.ID{
-		"bjoern@EXAMPLE.org": bjorn, "Björn  Strößner": bjorn, `"Strößner, Björn"`: bjorn, "Björn Strößner <bjoern@example.org>": bjorn, `"Strößner, Björn <bjoern@example.org>"`: bjorn,
-		"Siobhán O’Connor": siobhan, "No Agent": {}, "Unassigned": {}, "nicht zugewiesen": {}, "-": {},
+		"bjoern@EXAMPLE.org": bjorn, "Björn  Strößner": bjorn, `"Strößner, Björn"`: bjorn, "Björn Strößner <bjoern@example.org>": bjorn,
+		`"Strößner, Björn <bjoern@example.org>"`: bjorn, "Siobhán O’Connor": siobhan, "No Agent": {}, "Unassigned": {},
+		"nicht zugewiesen": {}, "-": {},
 	} {
-		items, _ := newTableFixture(t, here).read(t, "Title,Caller,Agent,Watchers\nA,"+written+","+written+","+written+"\n", exchange.TableMapping{})
+		items, _ := newTableFixture(t, here).read(
+			t, "Title,Caller,Agent,Watchers\nA,"+written+","+written+","+written+"\n", exchange.TableMapping{},
+		)
 		if len(items) != 1 {
 			t.Errorf("%s makes somebody:\n%s", written, formatItems(items))
 			continue
@@ -122,7 +126,8 @@ func TestTwoListsThatCountFromOneAreTwoLists(t *testing.T) {
 		fresh int
 	}{
 		{"Nr;Titel;Datum\n1;Drucker;3.4.2026\n2;Maus;4.4.2026\n", 2},
-		{"Nr;Titel;Datum\n1;Drucker, 2. Stock;3.4.2026\n2;Maus;4.4.2026\n3;VPN;5.4.2026\n", 1}, // the same list, a title was changed and a line added
+		// the same list, a title was changed and a line added
+		{"Nr;Titel;Datum\n1;Drucker, 2. Stock;3.4.2026\n2;Maus;4.4.2026\n3;VPN;5.4.2026\n", 1},
 		{"Nr;Titel;Datum\n1;Scanner;7.7.2026\n2;Maus;8.7.2026\n", 2},
 		{"No,Title\n1,Keyboard\n", 1},
 		{"No,Title\n1,Keyboard\n2,Screen\n", 1},
@@ -153,7 +158,8 @@ func TestMappingOfPreviousReleaseStillWorks(t *testing.T) {
 
 func TestKindIsDetectedFromHeadings(t *testing.T) {
 	for headings, want := range map[string]string{
-		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident, "Subject": ticket.Incident,
+		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident,
+		"Subject": ticket.Incident,
 	} {
 		if _, layout := newTableFixture(t, nil).read(t, headings+"\n", exchange.TableMapping{}); layout.Mapping.Kind != want {
 			t.Errorf("%s lists records of kind %s, want %s", headings, layout.Mapping.Kind, want)

@@ -108,7 +108,8 @@ func Read(raw []byte) (*Inventory, error) {
 		err = json.Unmarshal(raw, &report)
 	}
 	// Agents on different systems write some values as numbers or as strings. A type mismatch skips only that value.
-	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || collapseSpaces(report.DeviceID) == "" || report.Content == nil {
+	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || collapseSpaces(report.DeviceID) == "" ||
+		report.Content == nil {
 		return nil, errors.Join(ErrNotInventory, err)
 	}
 	c := report.Content
@@ -173,7 +174,9 @@ func Read(raw []byte) (*Inventory, error) {
 		rows = append(rows, row)
 	}
 	read := &Inventory{Rows: rows, Programs: slices.Compact(programs), defaultClass: "computer"}
-	read.defaultName = cmp.Or(collapseSpaces(agentStart.ReplaceAllString(collapseSpaces(report.DeviceID), "")), collapseSpaces(report.DeviceID))
+	read.defaultName = cmp.Or(
+		collapseSpaces(agentStart.ReplaceAllString(collapseSpaces(report.DeviceID), "")), collapseSpaces(report.DeviceID),
+	)
 	return read, nil
 }
 
@@ -217,8 +220,10 @@ func gigabytes(megabytes, of float64) string {
 
 // chassis maps words in a chassis type to asset classes.
 var chassis = []struct{ word, class string }{
-	{"laptop", "laptop"}, {"notebook", "laptop"}, {"portable", "laptop"}, {"convertible", "laptop"}, {"detachable", "laptop"}, {"tablet", "tablet"},
-	{"server", "server"}, {"rack", "server"}, {"blade", "server"}, {"desktop", "desktop"}, {"tower", "desktop"}, {"all in one", "desktop"}, {"mini pc", "desktop"},
+	{"laptop", "laptop"}, {"notebook", "laptop"}, {"portable", "laptop"}, {"convertible", "laptop"}, {"detachable", "laptop"},
+	{"tablet", "tablet"},
+	{"server", "server"}, {"rack", "server"}, {"blade", "server"}, {"desktop", "desktop"}, {"tower", "desktop"}, {"all in one", "desktop"},
+	{"mini pc", "desktop"},
 }
 
 // classOf returns the asset class of a device, or "" if the inventory does not reveal it.

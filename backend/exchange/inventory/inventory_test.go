@@ -34,7 +34,9 @@ func TestInventoryHasDeviceAndMonitors(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	programs := []string{"Billing Client|8.4.1||Northlake Water", "Sketchline Pro|2024.2||Sketchline", "Zip Tool 24.08 (x64)|24.08||Ziptool"}
+	programs := []string{
+		"Billing Client|8.4.1||Northlake Water", "Sketchline Pro|2024.2||Sketchline", "Zip Tool 24.08 (x64)|24.08||Ziptool",
+	}
 	if !slices.Equal(told.Programs, programs) {
 		t.Errorf("its programs are %q", told.Programs)
 	}
@@ -43,9 +45,9 @@ func TestInventoryHasDeviceAndMonitors(t *testing.T) {
 		t.Errorf("in UTF-16 it reads %v, %v", again, err)
 	}
 	for field, want := range map[string]string{
-		"name": "lyo-nb-014", "class": "laptop", "serial": "HF7K2M1", "asset_tag": "000217", "manufacturer": "Fenwick", "model": "Book 14", "user": "mokafor",
-		"own_operating_system": "Microsoft Windows 11 Pro 24H2", "own_memory": "16", "own_disk": "512", "own_ip_address": "192.0.2.114",
-		"own_disk_encrypted": "true", "own_virus_guard_current": "false",
+		"name": "lyo-nb-014", "class": "laptop", "serial": "HF7K2M1", "asset_tag": "000217", "manufacturer": "Fenwick", "model": "Book 14",
+		"user": "mokafor", "own_operating_system": "Microsoft Windows 11 Pro 24H2", "own_memory": "16", "own_disk": "512",
+		"own_ip_address": "192.0.2.114", "own_disk_encrypted": "true", "own_virus_guard_current": "false",
 	} {
 		if rows[0][field] != want {
 			t.Errorf("%s is %q, want %q", field, rows[0][field], want)

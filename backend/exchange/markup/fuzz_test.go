@@ -8,7 +8,10 @@ import (
 )
 
 func FuzzMarkup(f *testing.F) {
-	for _, seed := range []string{"<p>a<br>b</p>", "<ul><li>x<ul><li>y</ul></ul>", "*b* _i_ {code}x{code}", "||a||b||\n|1|2|", "!shot.png|thumbnail!", "h1. T\n# a\n## b", "<table><tr><td>a"} {
+	for _, seed := range []string{
+		"<p>a<br>b</p>", "<ul><li>x<ul><li>y</ul></ul>", "*b* _i_ {code}x{code}", "||a||b||\n|1|2|", "!shot.png|thumbnail!",
+		"h1. T\n# a\n## b", "<table><tr><td>a",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -27,7 +27,8 @@ func TestHTMLBecomesReadable(t *testing.T) {
 func TestNamesAndTitlesHaveNoTags(t *testing.T) {
 	for from, want := range map[string]string{
 		"<b>Björn Strößner</b>": "Björn Strößner", `<p style="x">Printer &amp; scanner<br>jam</p>`: "Printer & scanner jam",
-		"<b> is not bold in replies": "<b> is not bold in replies", "ping <host> fails": "ping <host> fails", "Ana <ana@example.org>": "Ana <ana@example.org>",
+		"<b> is not bold in replies": "<b> is not bold in replies", "ping <host> fails": "ping <host> fails",
+		"Ana <ana@example.org>": "Ana <ana@example.org>",
 	} {
 		if got := markup.PlainLine(from); got != want {
 			t.Errorf("%q became %q, want %q", from, got, want)

@@ -19,12 +19,15 @@ var contractWords = map[string]map[string]string{
 		"by_months": `tacit, automatic, auto, yes, er verlängert sich, automatisch, stillschweigend, ja, tacite, oui`,
 	}),
 	"price_period": indexSynonyms(map[string]string{
-		"month": `monthly, per month, monatlich, einen monat, pro monat, mensuel`, "quarter": `quarterly, per quarter, vierteljährlich, ein quartal, trimestriel`,
-		"half_year": `half-yearly, semi-annual, halbjährlich, ein halbes jahr, semestriel`, "year": `yearly, annual, annually, per year, jährlich, ein jahr, annuel`,
-		"once": `once, one-off, einmalig, die ganze laufzeit, unique`,
+		"month":     `monthly, per month, monatlich, einen monat, pro monat, mensuel`,
+		"quarter":   `quarterly, per quarter, vierteljährlich, ein quartal, trimestriel`,
+		"half_year": `half-yearly, semi-annual, halbjährlich, ein halbes jahr, semestriel`,
+		"year":      `yearly, annual, annually, per year, jährlich, ein jahr, annuel`,
+		"once":      `once, one-off, einmalig, die ganze laufzeit, unique`,
 	}),
 	"metric": indexSynonyms(map[string]string{
-		"device": `per device, devices, gerät, geräte, je gerät`, "person": `per user, user, users, named user, je person, personen, benutzer`,
-		"core": `per core, cores, kern, kerne, je kern`,
+		"device": `per device, devices, gerät, geräte, je gerät`,
+		"person": `per user, user, users, named user, je person, personen, benutzer`,
+		"core":   `per core, cores, kern, kerne, je kern`,
 	}),
 }

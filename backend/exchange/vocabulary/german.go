@@ -417,9 +417,10 @@ var otherFields = indexAmbiguousSynonyms(map[string]string{
 
 // germanKinds holds the user interface's German labels for record kinds.
 var germanKinds = map[string]string{
-	"incident": "Störung", "request": "Anfrage", "problem": "Problem", "change": "Änderung", "task": "Aufgabe", "visit": "Einsatz", "service": "Service",
-	"article": "Artikel", "asset": "Asset", "contract": "Vertrag", "licence": "Lizenz", "supplier": "Lieferant", "supply": "Verbrauchsmaterial",
-	"person": "Person", "team": "Team", "site": "Standort", "location": "Ort", "category": "Kategorie",
+	"incident": "Störung", "request": "Anfrage", "problem": "Problem", "change": "Änderung", "task": "Aufgabe", "visit": "Einsatz",
+	"service": "Service",
+	"article": "Artikel", "asset": "Asset", "contract": "Vertrag", "licence": "Lizenz", "supplier": "Lieferant",
+	"supply": "Verbrauchsmaterial", "person": "Person", "team": "Team", "site": "Standort", "location": "Ort", "category": "Kategorie",
 }
 
 // GermanKind returns the user interface's German label for a kind, or "".

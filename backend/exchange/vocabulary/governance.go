@@ -5,12 +5,15 @@ import "strings"
 // governanceHeadings maps the headings of risk registers and access lists to fields, by kind.
 var governanceHeadings = map[string]map[string]string{
 	"risk": indexSynonyms(map[string]string{
-		Number: `risk id, risk no, risiko id, risiko nr`, "title": `risk, risk name, risk title, risiko`, "description": `risk description, risikobeschreibung`,
-		"owner": `risk owner, risikoeigner`, "likelihood": `probability`, "risk_impact": `severity, auswirkung`, "review_on": `review date, next review, wiedervorlage`,
+		Number: `risk id, risk no, risiko id, risiko nr`, "title": `risk, risk name, risk title, risiko`,
+		"description": `risk description, risikobeschreibung`,
+		"owner":       `risk owner, risikoeigner`, "likelihood": `probability`, "risk_impact": `severity, auswirkung`,
+		"review_on": `review date, next review, wiedervorlage`,
 	}),
 	"access": indexSynonyms(map[string]string{
-		"access_holder": `name, user, employee, email, e-mail, benutzer, mitarbeiter`, "of_right": `permission, entitlement, access right, berechtigung`,
-		"valid_until": `expires, expiry date, befristet bis`,
+		"access_holder": `name, user, employee, email, e-mail, benutzer, mitarbeiter`,
+		"of_right":      `permission, entitlement, access right, berechtigung`,
+		"valid_until":   `expires, expiry date, befristet bis`,
 	}),
 }
 

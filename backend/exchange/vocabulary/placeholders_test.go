@@ -9,7 +9,9 @@ func TestPlaceholdersAreToldFromRealValues(t *testing.T) {
 			[]string{"1", "1234", "12345", "000001", "111111", "Asset-17", "資産1"},
 		},
 		"serial": {
-			[]string{"SYS-1234567890", "(null string)", "1111111", "Serial Number xxxxxx", "FFFFFFFF-FFFF-FFFF-FFFF-FFFFFFFFFFFF", "123456"},
+			[]string{
+				"SYS-1234567890", "(null string)", "1111111", "Serial Number xxxxxx", "FFFFFFFF-FFFF-FFFF-FFFF-FFFFFFFFFFFF", "123456",
+			},
 			[]string{"640HP72", "001", "SN111A", "4c4c4544-0034-3010-8048-b6c04f503732"},
 		},
 		"model":        {[]string{"All Series", "*", "System Product Name", "Unknow"}, []string{"X1", "M1", "2530-48G"}},

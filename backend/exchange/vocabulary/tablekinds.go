@@ -10,10 +10,12 @@ func KindsOf(headings []string) []string {
 		return nil
 	}
 	var (
-		named    = namesField(plain, assetHeadings, "name")
-		titled   = namesField(plain, ticketHeadings, "title")
-		serial   = namesField(plain, assetHeadings, "serial")
-		tagged   = slices.ContainsFunc(plain, func(heading string) bool { return assetHeadings[heading] == "asset_tag" && heading != "tag" })
+		named  = namesField(plain, assetHeadings, "name")
+		titled = namesField(plain, ticketHeadings, "title")
+		serial = namesField(plain, assetHeadings, "serial")
+		tagged = slices.ContainsFunc(plain, func(heading string) bool {
+			return assetHeadings[heading] == "asset_tag" && heading != "tag"
+		})
 		counted  = namesField(plain, supplyHeadings, "quantity")
 		minimum  = namesField(plain, supplyHeadings, "minimum")
 		describe = namesField(plain, ticketHeadings, "description") || slices.ContainsFunc(headings, IsBody)

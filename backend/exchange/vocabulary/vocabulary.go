@@ -54,7 +54,9 @@ func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
 }
 
 // booleans are the words for yes and no.
-var booleans = indexSynonyms(map[string]string{"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`})
+var booleans = indexSynonyms(map[string]string{
+	"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`,
+})
 
 // ParseBool parses a word for yes or no; known is false for any other word.
 func ParseBool(word string) (yes, known bool) {
@@ -76,7 +78,9 @@ func IsNobody(cell string) bool {
 }
 
 // totals lists the labels of a row of totals.
-var totals = indexSynonyms(map[string]string{"total": `total, totals, grand total, sum, summe, gesamt, insgesamt, gesamtsumme, total général, somme`})
+var totals = indexSynonyms(map[string]string{
+	"total": `total, totals, grand total, sum, summe, gesamt, insgesamt, gesamtsumme, total général, somme`,
+})
 
 // IsTotal reports whether a cell begins a row of sums.
 func IsTotal(cell string) bool { return totals[Normalise(cell)] != "" }

@@ -43,7 +43,9 @@ func parse(text string, zone *time.Location) (*file, error) {
 		ics.WithUnknownPropertyHandler(ics.AcceptUnknownPropertyHandler),
 	)
 	if malformed, is := errors.AsType[*ics.MalformedError](err); is && malformed.Line > 1 {
-		return nil, fault.Newf(fault.Invalid, opRead, "Line %d of this calendar file is not valid. Export the calendar again.", malformed.Line)
+		return nil, fault.Newf(
+			fault.Invalid, opRead, "Line %d of this calendar file is not valid. Export the calendar again.", malformed.Line,
+		)
 	}
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, opRead, "This is not a valid calendar file. Choose an iCalendar (.ics) file.")

@@ -118,7 +118,8 @@ func (s series) repeatsOnItsDate(today sla.Date) bool {
 	}
 	o := r.options
 	sameMonth := slices.Equal(o.Bymonth, []int{int(first.Month)})
-	sameDate := len(o.Bymonth)+len(o.Bymonthday) == 0 || sameMonth && (len(o.Bymonthday) == 0 || slices.Equal(o.Bymonthday, []int{first.Day}))
+	sameDate := len(o.Bymonth)+len(o.Bymonthday) == 0 ||
+		sameMonth && (len(o.Bymonthday) == 0 || slices.Equal(o.Bymonthday, []int{first.Day}))
 	otherParts := len(o.Byweekday) + len(o.Byyearday) + len(o.Byweekno) + len(o.Bysetpos) + len(o.Byeaster)
 	return o.Freq == rrule.YEARLY && o.Interval <= 1 && sameDate && otherParts == 0
 }

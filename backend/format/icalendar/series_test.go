@@ -134,7 +134,9 @@ func TestAnUnreadableEventIsNamed(t *testing.T) {
 
 func TestTheNearestOccurrencesAreKept(t *testing.T) {
 	now := time.Date(2025, time.June, 1, 12, 0, 0, 0, time.UTC)
-	times, _, err := icalendar.ReadTimes(fileOf("DTSTART:20200101T060000Z", "DURATION:PT1H", "RRULE:FREQ=DAILY;BYHOUR=6,18"), time.UTC, nextYear)
+	times, _, err := icalendar.ReadTimes(
+		fileOf("DTSTART:20200101T060000Z", "DURATION:PT1H", "RRULE:FREQ=DAILY;BYHOUR=6,18"), time.UTC, nextYear,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}

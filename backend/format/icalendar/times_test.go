@@ -28,11 +28,13 @@ func TestTheTimesOfACalendarFile(t *testing.T) {
 	}
 	for file, want := range map[string]string{
 		string(windows): "03-01 00:00 3h, 03-08 00:00 3h, 03-15 00:00 3h, 03-22 00:00 3h, 03-29 00:00 2h, 04-11 21:00 4h, 04-18 23:00 3h, ",
-		fileOf("DTSTART;VALUE=DATE:20261225", "RRULE:FREQ=YEARLY"):                             "12-25 00:00 24h, ",
-		fileOf("DTSTART:20261013T200000Z", "DURATION:PT1H30M", "RRULE:FREQ=MONTHLY;BYDAY=2TU"): "10-13 20:00 1.5h, 11-10 20:00 1.5h, 12-08 20:00 1.5h, ",
-		fileOf("DTSTART;TZID=W. Europe Standard Time:20261221T140000", "DURATION:PT1H"):        "12-21 13:00 1h, ",
-		fileOf(`DTSTART;TZID="Pacific Standard Time":20260701T140000`, "DURATION:PT1H"):        "07-01 21:00 1h, ",
-		fileOf("DTSTART;TZID=Customized Time Zone:20261221T140000", "DURATION:PT1H"):           "12-21 14:00 1h, Customized Time Zone",
+		fileOf("DTSTART;VALUE=DATE:20261225", "RRULE:FREQ=YEARLY"): "12-25 00:00 24h, ",
+		fileOf(
+			"DTSTART:20261013T200000Z", "DURATION:PT1H30M", "RRULE:FREQ=MONTHLY;BYDAY=2TU",
+		): "10-13 20:00 1.5h, 11-10 20:00 1.5h, 12-08 20:00 1.5h, ",
+		fileOf("DTSTART;TZID=W. Europe Standard Time:20261221T140000", "DURATION:PT1H"): "12-21 13:00 1h, ",
+		fileOf(`DTSTART;TZID="Pacific Standard Time":20260701T140000`, "DURATION:PT1H"): "07-01 21:00 1h, ",
+		fileOf("DTSTART;TZID=Customized Time Zone:20261221T140000", "DURATION:PT1H"):    "12-21 14:00 1h, Customized Time Zone",
 	} {
 		times, foreign, err := icalendar.ReadTimes(file, time.UTC, nextYear)
 		got := ""
@@ -43,7 +45,9 @@ func TestTheTimesOfACalendarFile(t *testing.T) {
 			t.Errorf("got %s %v\nwant %s", got, err, want)
 		}
 	}
-	if _, _, err := icalendar.ReadTimes(fileOf("DTSTART:20260101T000000Z", "DURATION:PT1S", "RRULE:FREQ=SECONDLY"), time.UTC, nextYear); !fault.Is(err, fault.Invalid) {
+	if _, _, err := icalendar.ReadTimes(
+		fileOf("DTSTART:20260101T000000Z", "DURATION:PT1S", "RRULE:FREQ=SECONDLY"), time.UTC, nextYear,
+	); !fault.Is(err, fault.Invalid) {
 		t.Errorf("an event for each second: %v", err)
 	}
 }
@@ -60,13 +64,17 @@ func TestATitleStaysTextInACalendar(t *testing.T) {
 			t.Errorf("no calendar reads the line %q", line)
 		}
 	}
-	if times, _, err := icalendar.ReadTimes(file.String(), time.UTC, nextYear); err != nil || len(times) != 1 || !times[0].To.Equal(nextYear) {
+	if times, _, err := icalendar.ReadTimes(file.String(), time.UTC, nextYear); err != nil || len(times) != 1 ||
+		!times[0].To.Equal(nextYear) {
 		t.Errorf("it is read as %v, %v", times, err)
 	}
 }
 
 func FuzzReadTimes(f *testing.F) {
-	f.Add(fileOf("DTSTART;TZID=Europe/Berlin:20260301T010000", "DURATION:P1DT2H", "RRULE:FREQ=MONTHLY;INTERVAL=2;BYDAY=-1SU;BYSETPOS=1", "EXDATE:20260329"))
+	f.Add(fileOf(
+		"DTSTART;TZID=Europe/Berlin:20260301T010000", "DURATION:P1DT2H", "RRULE:FREQ=MONTHLY;INTERVAL=2;BYDAY=-1SU;BYSETPOS=1",
+		"EXDATE:20260329",
+	))
 	f.Add(fileOf("DTSTART:20260301", "RRULE:FREQ=MONTHLY;BYDAY=53SU"))
 	f.Add(fileOf("DTSTART:20260301", "RRULE:FREQ=WEEKLY", nextEvent, "RECURRENCE-ID;RANGE=THISANDFUTURE:20260308", "DTSTART:20260307"))
 	f.Add(withZone(fileOf(`DTSTART;TZID="(UTC+01:00) Amsterdam, Berlin":20260301T010000`, "RDATE;VALUE=PERIOD:20260401T120000Z/PT2H")))

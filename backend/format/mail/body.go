@@ -29,7 +29,8 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 			m.Automatic, m.Reaction, m.NoReceipt = true, true, true
 			continue
 		case strings.HasSuffix(part.ContentType, "ms-tnef"), strings.EqualFold(part.FileName, "winmail.dat"):
-			if inner, complete := readWinmail(part.Content); complete && (len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
+			if inner, complete := readWinmail(part.Content); complete &&
+				(len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
 				m.Files = append(m.Files, inner.files...)
 				packed = inner
 				continue

@@ -85,7 +85,9 @@ func TestNoLineOfAMailIsLost(t *testing.T) {
 	}
 	for name, raw := range mails {
 		m := Read([]byte(raw))
-		envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(strings.NewReader(mboxLine.ReplaceAllString(raw, "")))
+		envelope, err := enmime.NewParser(enmime.DisableTextConversion(true)).ReadEnvelope(
+			strings.NewReader(mboxLine.ReplaceAllString(raw, "")),
+		)
 		if err != nil {
 			t.Fatal(name, err)
 		}
@@ -136,7 +138,8 @@ func TestForwardsOfEveryClientSplitIntoRemarkAndOriginal(t *testing.T) {
 		}
 		original := displayed(forward.Original)
 		if forward.From != (Address{"John Doe", "john.doe@acme.com"}) || forward.Subject != "Integer consequat non purus" ||
-			displayed(forward.Remark) != remark || !strings.HasPrefix(original, "Aenean quis") || !strings.HasSuffix(original, "sagittis eget.") ||
+			displayed(forward.Remark) != remark || !strings.HasPrefix(original, "Aenean quis") ||
+			!strings.HasSuffix(original, "sagittis eget.") ||
 			strings.Contains(original, ">") {
 			t.Errorf("%s: %+v", name, forward)
 		}

@@ -11,8 +11,10 @@ import (
 
 var (
 	// A gateway may have put a tag such as [EXTERNAL] before the prefix.
-	forwardPrefix = regexp.MustCompile(`(?i)^(\[[\pL ]+\] *)?(fwd?|wg|tr|rv|enc|i|vb|vl|pd|doorst|továbbítás|[iİ]lt|пересл|转发|轉寄|転送) ?[:：]\s*`)
-	replyPrefix   = regexp.MustCompile(`(?i)^(\[[\pL ]+\] *)?(re|aw|sv|r|res|odp|antw|ynt|vá|отв|回复|答复) ?[:：]`)
+	forwardPrefix = regexp.MustCompile(
+		`(?i)^(\[[\pL ]+\] *)?(fwd?|wg|tr|rv|enc|i|vb|vl|pd|doorst|továbbítás|[iİ]lt|пересл|转发|轉寄|転送) ?[:：]\s*`,
+	)
+	replyPrefix = regexp.MustCompile(`(?i)^(\[[\pL ]+\] *)?(re|aw|sv|r|res|odp|antw|ynt|vá|отв|回复|答复) ?[:：]`)
 )
 
 // Forward is a forwarded mail, split from the text of whoever forwarded it. All texts are Markdown.

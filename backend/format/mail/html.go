@@ -247,7 +247,8 @@ func renderSpans(spans []span) string {
 			markup(markdown.Link(words, current.link))
 		case words != "" && current.mark == "`" && opens && !strings.Contains(words, "`"):
 			markup("`" + words + "`")
-		case words != "" && current.mark != "" && current.mark != "`" && opens && closes && !strings.Contains(words, "~") && !openAddress.MatchString(words):
+		case words != "" && current.mark != "" && current.mark != "`" && opens && closes && !strings.Contains(words, "~") &&
+			!openAddress.MatchString(words):
 			markup(current.mark + markdown.Escape(words) + current.mark)
 		default:
 			plain.WriteString(words)

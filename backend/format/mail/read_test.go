@@ -29,13 +29,15 @@ func describe(m *Mail) string {
 		files = append(files, fmt.Sprint(f.Name, ":", len(f.Content)))
 	}
 	from := cmp.Or(m.Forwarded(), &Forward{}).From
-	return fmt.Sprintf("%v %s |%s| %v refers %v automatic %v partial %v %v others %d for %v at %s", m.From, m.Subject, said, files, m.References, m.Automatic, m.Partial,
-		m.Bounces, len(m.Others), from, m.Invitation.From.UTC().Format(time.DateTime))
+	return fmt.Sprintf("%v %s |%s| %v refers %v automatic %v partial %v %v others %d for %v at %s", m.From, m.Subject, said, files,
+		m.References, m.Automatic, m.Partial, m.Bounces, len(m.Others), from, m.Invitation.From.UTC().Format(time.DateTime))
 }
 
 func TestTheSamples(t *testing.T) {
 	for number, wanted := range map[string][]string{
-		"01": {"{Maren Okaför ", "pages – invoices", "blank. I swapped", "Thank you\nMaren\n", "5550 0142|", "[Zählerstände Dezember.txt:32]"},
+		"01": {
+			"{Maren Okaför ", "pages – invoices", "blank. I swapped", "Thank you\nMaren\n", "5550 0142|", "[Zählerstände Dezember.txt:32]",
+		},
 		"02": {"{Okafor, Maren maren.okafor@", "|It prints again", "although it is full.|", "refers [LYO-00042.3@"},
 		"03": {"|The part is in stock, it leaves today.|", "automatic false"},
 		"04": {"automatic true"},
@@ -44,7 +46,10 @@ func TestTheSamples(t *testing.T) {
 		"07": {"**Save**:\n\n![](cid:", ")\n\nIt happens every time.|", "image002.png"},
 		"08": {"森 はるか", "会議室のプロジェクターが映りません", "①", "②"},
 		"09": {"|The café terminal shows “Error 12” – it costs us €40 an hour.|"},
-		"10": {"|# Door open", "Room Server room & archive\n", "- Close the door\n- Confirm", "temperature < 5 °C.\n\n[Confirm](https://alarmbox.example/c/18)| []"},
+		"10": {
+			"|# Door open", "Room Server room & archive\n", "- Close the door\n- Confirm",
+			"temperature < 5 °C.\n\n[Confirm](https://alarmbox.example/c/18)| []",
+		},
 		"11": {"Zones 1 to 3 are fine.", "for {Jonas Weiß jonas.weiss@valleytown.example}"},
 		"12": {"| [invite.ics:", "at 2026-12-21 13:00:00"},
 		"13": {"others 120"},
@@ -72,12 +77,16 @@ func TestMailAsProgramsSendIt(t *testing.T) {
 		head + "\nOpen \\\\files\\team and press <Enter>":                                          `|Open \\\\files\team and press \<Enter>|`,
 		"From: M\xfcller <M@b.example>\nSubject: Gr\xfc\xdfe\n\nx":                                 "{Müller m@b.example} Grüße",
 		head + "X-Auto-Response-Suppress: All\n\nx":                                                "automatic false",
-		head + "Subject: Big\n\n" + strings.Repeat("ä", BytesMax/2):                                "Big || [] refers [] automatic false partial true",
-		head + "\n" + strings.Repeat("ä", 2*textBytesMax):                                          "ää…| [] refers [] automatic false partial true",
-		head + "Content-Type: multipart/mixed\n\nno boundary":                                      "partial true",
-		head + "\nGrüße ohne Zeichensatz":                                                          "|Grüße ohne Zeichensatz|",
-		"From: MAILER-DAEMON <>\n\nNo such user":                                                   "|No such user| [] refers [] automatic true",
-		"\x00\x01 no mail":                                                                         "partial true",
+		head + "Subject: Big\n\n" + strings.Repeat(
+			"ä", BytesMax/2,
+		): "Big || [] refers [] automatic false partial true",
+		head + "\n" + strings.Repeat(
+			"ä", 2*textBytesMax,
+		): "ää…| [] refers [] automatic false partial true",
+		head + "Content-Type: multipart/mixed\n\nno boundary": "partial true",
+		head + "\nGrüße ohne Zeichensatz":                     "|Grüße ohne Zeichensatz|",
+		"From: MAILER-DAEMON <>\n\nNo such user":              "|No such user| [] refers [] automatic true",
+		"\x00\x01 no mail":                                    "partial true",
 	} {
 		if got := describe(Read([]byte(raw))); !strings.Contains(got, want) {
 			t.Errorf("%.200q lacks %q: %.300s", raw, want, got)
@@ -87,9 +96,13 @@ func TestMailAsProgramsSendIt(t *testing.T) {
 
 func TestUserInputCannotInjectHeaders(t *testing.T) {
 	evil := "Grüße\r\nBcc: all@b.example"
-	letter := Outgoing{ID: "1@a.example", From: Address{evil, "a@a.example"}, To: Address{evil, "b@b.example"}, Subject: evil, Date: time.Unix(1e9, 0), Text: "x"}
+	letter := Outgoing{
+		ID: "1@a.example", From: Address{evil, "a@a.example"}, To: Address{evil, "b@b.example"}, Subject: evil, Date: time.Unix(1e9, 0),
+		Text: "x",
+	}
 	raw, err := letter.Bytes()
-	if back := Read(raw); err != nil || bytes.Contains(raw, []byte("\nBcc")) || back.Subject != "Grüße Bcc: all@b.example" || back.ID != letter.ID {
+	if back := Read(raw); err != nil || bytes.Contains(raw, []byte("\nBcc")) || back.Subject != "Grüße Bcc: all@b.example" ||
+		back.ID != letter.ID {
 		t.Errorf("%v: %s", err, raw)
 	}
 }

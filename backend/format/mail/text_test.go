@@ -12,7 +12,10 @@ func TestAnswersAreNotCollapsed(t *testing.T) {
 	for _, c := range []struct{ media, body, visible, collapsed string }{
 		{"text/html", `<div class=gmail_quote>` + html.EscapeString(intro) + `<blockquote class=gmail_quote>Floor?</blockquote>Second` +
 			`<blockquote class=gmail_quote>Room?</blockquote>214<blockquote>Regards</blockquote></div>`, "Second Room? 214", "Regards"},
-		{"text/html", `See below<div class=moz-cite-prefix>IT wrote:</div><blockquote type=cite>Floor?</blockquote><p>Second`, "Floor? Second", ""},
+		{
+			"text/html", `See below<div class=moz-cite-prefix>IT wrote:</div><blockquote type=cite>Floor?</blockquote><p>Second`,
+			"Floor? Second", "",
+		},
 		{"text/plain", "See below\n-- \nEva\n\n" + intro + "\n> Floor?\nSecond\n> Regards", "Floor? Second", "> Regards"},
 		{"text/plain", "Hi\n-----Original Message-----\n> Floor?\nSecond", "Floor? Second", ""},
 		{"text/plain", "Hi\n\n" + intro + "\n\n    Floor?\nSecond", "Floor? Second", ""},
@@ -54,7 +57,8 @@ func FuzzHTMLTextIsDisplayedAsWritten(f *testing.F) {
 			return
 		}
 		for _, tag := range []string{"b", "i", "s", "h1", "code", "div", "span", "blockquote", "pre", "a href=https://k.example"} {
-			page := html.EscapeString(a) + "<" + tag + ">" + html.EscapeString(b) + "</" + strings.Fields(tag)[0] + ">" + html.EscapeString(c)
+			page := html.EscapeString(a) + "<" + tag + ">" + html.EscapeString(b) + "</" + strings.Fields(tag)[0] + ">" +
+				html.EscapeString(c)
 			if source := fromHTML(page, nil); compact(displayed(source)) != compact(a+b+c) {
 				t.Errorf("%q, stored as %q, is displayed as %q", page, source, displayed(source))
 			}
@@ -68,7 +72,10 @@ func TestAllTextPartsAreRead(t *testing.T) {
 		{"multipart/mixed; boundary=b", plain + "Above\n" + plain + "Below\n--b--", "Above\n\nBelow"},
 		{"multipart/mixed; boundary=b", page + "<p>Above\n" + page + "<p>Below\n" + plain + "Footer\n--b--", "Above\n\nBelow\n\nFooter"},
 		{"multipart/alternative; boundary=b", plain + "Use HTML\n" + page + "<p>The disk of db1 is full\n--b--", "The disk of db1 is full"},
-		{"text/plain; format=flowed; delsp=yes", "Donau \ndampfer  \nist da\n From here\n> a  \n> b\nc", "Donaudampfer ist da\nFrom here\n\\> a b\nc"},
+		{
+			"text/plain; format=flowed; delsp=yes", "Donau \ndampfer  \nist da\n From here\n> a  \n> b\nc",
+			"Donaudampfer ist da\nFrom here\n\\> a b\nc",
+		},
 	} {
 		m := mailWith("x", c.media, c.body)
 		if said, _ := m.SplitReply(true); said != c.want || len(m.Files) > 0 {
@@ -81,15 +88,22 @@ func TestForwardsInOtherShapes(t *testing.T) {
 	const header, attached = "From: Doe, Eva <eva@k.example>\nSent: Monday\nSubject: VPN\n\n", "--b\nContent-Type: message/rfc822\n\n"
 	for _, c := range []struct{ subject, media, body, remark string }{
 		{"A subject of my own", "text/plain", "Secret\n\n" + header + "It is down", "Secret"},
-		{"[EXT] RV: VPN", "text/plain", "Secret\n\nBegin forwarded message:\n\n> From: <eva@k.example>\n> Date: Monday\n>\n> It is down\nBen", "Secret\n\nBen"},
+		{
+			"[EXT] RV: VPN", "text/plain",
+			"Secret\n\nBegin forwarded message:\n\n> From: <eva@k.example>\n> Date: Monday\n>\n> It is down\nBen", "Secret\n\nBen",
+		},
 		{"FW: VPN", "text/html", `<p>Secret<hr><div><b>From:</b> Eva &lt;<a href="mailto:eva@k.example">eva@k.example</a>&gt;<br>` +
 			`<b>Sent:</b> Monday<br><b>Subject:</b> VPN</div><p>It is down`, "Secret"},
 		{"Fwd: VPN", "text/html", `Secret<blockquote type=cite><div>Begin forwarded message:</div><br><div><b>From: </b>eva@k.example</div>` +
 			`<div><b>Subject: </b>VPN</div><br><div>It is down</div></blockquote>`, "Secret"},
-		{"Fwd: VPN", "multipart/mixed; boundary=b", "--b\nContent-Type: text/plain\n\nSecret\n" + attached + header + "It is down\n--b--", "Secret"},
+		{
+			"Fwd: VPN", "multipart/mixed; boundary=b",
+			"--b\nContent-Type: text/plain\n\nSecret\n" + attached + header + "It is down\n--b--", "Secret",
+		},
 	} {
 		got := mailWith(c.subject, c.media, c.body).Forwarded()
-		if got == nil || got.From.Email != "eva@k.example" || got.Subject != "VPN" || got.Remark != c.remark || got.Original != "It is down" {
+		if got == nil || got.From.Email != "eva@k.example" || got.Subject != "VPN" || got.Remark != c.remark ||
+			got.Original != "It is down" {
 			t.Errorf("%q is split into %+v", c.body, got)
 		}
 	}

@@ -32,13 +32,17 @@ type Outgoing struct {
 // Bytes encodes the mail as a MIME message.
 func (l *Outgoing) Bytes() ([]byte, error) {
 	text, html, contentIDs := l.withEmbeddedPictures()
-	b := enmime.Builder().From(singleLine(l.From.Name), l.From.Email).To(singleLine(l.To.Name), l.To.Email).Subject(singleLine(l.Subject)).Date(l.Date)
+	b := enmime.Builder().From(
+		singleLine(l.From.Name), l.From.Email,
+	).To(singleLine(l.To.Name), l.To.Email).Subject(singleLine(l.Subject)).Date(l.Date)
 	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
 	if html != "" {
 		b = b.HTML([]byte(html))
 	}
 	if len(l.References) > 0 {
-		b = b.Header("In-Reply-To", "<"+l.References[len(l.References)-1]+">").Header("References", "<"+strings.Join(l.References, "> <")+">")
+		b = b.Header("In-Reply-To", "<"+l.References[len(l.References)-1]+">").Header(
+			"References", "<"+strings.Join(l.References, "> <")+">",
+		)
 	}
 	if l.Submitted != "" {
 		b = b.Header("Auto-Submitted", l.Submitted)

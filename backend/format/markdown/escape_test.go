@@ -12,9 +12,11 @@ import (
 
 var plainTexts = []string{
 	"__init__.py prints 2*3*4", "1) one\n5. five", "# not a heading\n## nor this", "Title\n=====\nand\n--\n---", "* * *\n- a\n+ b\n* c",
-	"> Which floor?\nSecond\n>>> import os", "a | b\n--|--\n1 | 2", "~~old~~ ~/bin `ls` ```\n```\ncode", "[x](y) ![a](b)\n[ref]: /url\n[ref]",
-	`\\files\team\_new\ C:\Temp\*.log ends\`, "<Enter> <b>x</b> <!-- y --> <eva@k.example> a < b", "&amp; &#65; &copy; R&D",
-	"if x:\n    indented\n\n\ttab", "https://k.example/_a_/*b*?x=1&copy;=2 and<https://k.example/c> (https://k.example/d_(e))", "- [ ] task",
+	"> Which floor?\nSecond\n>>> import os", "a | b\n--|--\n1 | 2", "~~old~~ ~/bin `ls` ```\n```\ncode",
+	"[x](y) ![a](b)\n[ref]: /url\n[ref]", `\\files\team\_new\ C:\Temp\*.log ends\`, "<Enter> <b>x</b> <!-- y --> <eva@k.example> a < b",
+	"&amp; &#65; &copy; R&D",
+	"if x:\n    indented\n\n\ttab", "https://k.example/_a_/*b*?x=1&copy;=2 and<https://k.example/c> (https://k.example/d_(e))",
+	"- [ ] task",
 }
 
 var (

@@ -12,7 +12,9 @@ import (
 	rendered "github.com/yuin/goldmark/renderer/html"
 )
 
-var localImagePath = regexp.MustCompile(`^/api/v1/(manual/pictures/[a-z-]+\.png|blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`)
+var localImagePath = regexp.MustCompile(
+	`^/api/v1/(manual/pictures/[a-z-]+\.png|blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`,
+)
 
 // Renderer converts Markdown to sanitised HTML. It is safe for concurrent use.
 type Renderer struct {

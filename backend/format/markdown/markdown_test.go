@@ -9,7 +9,9 @@ import (
 
 func TestRendersWhatPeopleWrite(t *testing.T) {
 	got := markdown.New().HTML("# Steps\n\n1. Close **it**\n2. [x](https://example.org)\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n- [x] done\n")
-	for _, want := range []string{"<h1", "<ol>", "<strong>it</strong>", `href="https://example.org"`, "noreferrer", "<table>", `type="checkbox"`} {
+	for _, want := range []string{
+		"<h1", "<ol>", "<strong>it</strong>", `href="https://example.org"`, "noreferrer", "<table>", `type="checkbox"`,
+	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in %s", want, got)
 		}
@@ -18,7 +20,8 @@ func TestRendersWhatPeopleWrite(t *testing.T) {
 
 func TestTypedLineBreaksAreKept(t *testing.T) {
 	const address = "Hello Ana,\nthe printer works.\n\n- tray 1\n- tray 2\n"
-	if got := markdown.NewForRecords().HTML(address); !strings.Contains(got, "<p>Hello Ana,<br>\nthe printer works.</p>") || strings.Count(got, "<br") != 1 {
+	if got := markdown.NewForRecords().HTML(address); !strings.Contains(got, "<p>Hello Ana,<br>\nthe printer works.</p>") ||
+		strings.Count(got, "<br") != 1 {
 		t.Errorf("the lines of a reply became %s", got)
 	}
 	if got := markdown.New().HTML(address); strings.Contains(got, "<br") {

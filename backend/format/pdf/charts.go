@@ -19,7 +19,8 @@ func (p *Document) Tiles(tiles []Tile) {
 			x := p.left + float64(i)*(width+blockGap)
 			p.fillRect(shade, x, top, width, height)
 			for k, r := range []run{
-				{text: tile.Label, size: p.smallSize, colour: muted}, {text: tile.Value, size: 15, style: bold}, {text: tile.Below, size: p.smallSize, colour: muted},
+				{text: tile.Label, size: p.smallSize, colour: muted}, {text: tile.Value, size: 15, style: bold},
+				{text: tile.Below, size: p.smallSize, colour: muted},
 			} {
 				r.text = p.truncate(r, width-2*inset)
 				p.draw(x+inset, top+1.5+6*float64(k), 6, []run{r})

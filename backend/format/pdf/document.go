@@ -77,7 +77,10 @@ func New(letter Options) *Document {
 		orientation = "L"
 	}
 	pdf := fpdf.New(orientation, "mm", "A4", "")
-	p := &Document{pdf: pdf, options: letter, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{}, glyphs: map[[2]rune]glyphChoice{}}
+	p := &Document{
+		pdf: pdf, options: letter, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{},
+		glyphs: map[[2]rune]glyphChoice{},
+	}
 	p.textSize, p.smallSize = defaultTextSize, defaultSmallSize
 	if letter.Large {
 		p.textSize, p.smallSize = 12, 11
@@ -126,7 +129,8 @@ func (p *Document) drawFooter() {
 	x := width - margin - p.width(number)
 	number.text = pageLabel
 	p.draw(x, top, line, []run{number})
-	printed := FormatTime(p.options.Printed, p.options.German) + " " + p.options.Printed.Location().String() // the zone of all times on the page
+	// the zone of all times on the page
+	printed := FormatTime(p.options.Printed, p.options.German) + " " + p.options.Printed.Location().String()
 	title := run{text: printed + "  ·  " + p.options.Title, size: p.smallSize, colour: muted}
 	title.text = p.truncate(title, x-margin-10)
 	p.draw(margin, top, line, []run{title})
@@ -254,7 +258,9 @@ func (p *Document) Fields(fields []Field) {
 		}
 		for at, field := range pair {
 			x := p.left + float64(at)*(half+6)
-			p.draw(x, top, height, []run{{text: p.truncate(run{text: field.Name, size: p.smallSize}, nameWidth-1), size: p.smallSize, colour: muted}})
+			p.draw(x, top, height, []run{{
+				text: p.truncate(run{text: field.Name, size: p.smallSize}, nameWidth-1), size: p.smallSize, colour: muted,
+			}})
 			for n, line := range columns[at] {
 				p.draw(x+nameWidth, top+float64(n)*height, height, line)
 			}

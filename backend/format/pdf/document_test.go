@@ -89,7 +89,8 @@ func TestADocumentWithEverythingIsWritten(t *testing.T) {
 		{
 			"Status",
 			"In progress",
-		}, {"Priority", "High"}, {"Caller", "Małgorzata Wiśniewska-Brzęczyszczykiewicz of the night shift"}, {"Service", "VPN"}, {"Created", "2026-12-14 08:12"},
+		}, {"Priority", "High"}, {"Caller", "Małgorzata Wiśniewska-Brzęczyszczykiewicz of the night shift"}, {"Service", "VPN"},
+		{"Created", "2026-12-14 08:12"},
 	})
 	p.Markdown(everything, true)
 	p.Heading("Photos")
@@ -98,7 +99,10 @@ func TestADocumentWithEverythingIsWritten(t *testing.T) {
 	file := render(t, p)
 	saveForReview(t, "everything", file)
 	text := pdftest.Text(file)
-	for _, want := range []string{"Harbour Logistics GmbH", "Łódź, Ελλάδα, Київ, Việt Nam", "sudo systemctl restart strongswan", "4500", "Maria Keller, 2026-12-14 16:28", "done ✓"} {
+	for _, want := range []string{
+		"Harbour Logistics GmbH", "Łódź, Ελλάδα, Київ, Việt Nam", "sudo systemctl restart strongswan", "4500",
+		"Maria Keller, 2026-12-14 16:28", "done ✓",
+	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing in\n%s", want, text)
 		}
@@ -114,7 +118,10 @@ func TestALongTableGoesOverManyPages(t *testing.T) {
 	for range 200 {
 		table.Rows = append(
 			table.Rows,
-			[]string{"INC-HAM-00042", strings.Repeat("Drucker im Lager druckt nur noch leere Seiten ", 4), "In Bearbeitung", "Ana", "14.12.2026 17:00"},
+			[]string{
+				"INC-HAM-00042", strings.Repeat("Drucker im Lager druckt nur noch leere Seiten ", 4), "In Bearbeitung", "Ana",
+				"14.12.2026 17:00",
+			},
 		)
 	}
 	p.Table(table)
@@ -136,7 +143,8 @@ func TestALongTextIsQuick(t *testing.T) {
 func TestLabelsContinueOnAPartlyUsedSheet(t *testing.T) {
 	for _, sheet := range pdf.Sheets() {
 		places := sheet.Across * sheet.Down
-		if right := sheet.Left + float64(sheet.Across-1)*sheet.Step + sheet.Width; right > 210.1 || sheet.Top+float64(sheet.Down)*sheet.Height > 297 {
+		if right := sheet.Left + float64(sheet.Across-1)*sheet.Step + sheet.Width; right > 210.1 ||
+			sheet.Top+float64(sheet.Down)*sheet.Height > 297 {
 			t.Errorf("%s is larger than its page", sheet.Key)
 		}
 		var labels []pdf.Label

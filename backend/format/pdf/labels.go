@@ -122,7 +122,9 @@ func (p *Document) drawQRCode(x, y, side float64, text string) error {
 				to++
 			}
 			if to > from {
-				p.pdf.Rect(x+float64(from+quietModules)*module, y+float64(row+quietModules)*module, float64(to-from)*module, module*1.02, "F")
+				p.pdf.Rect(
+					x+float64(from+quietModules)*module, y+float64(row+quietModules)*module, float64(to-from)*module, module*1.02, "F",
+				)
 				from = to
 			}
 		}

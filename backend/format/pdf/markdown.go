@@ -99,7 +99,9 @@ func (m *markdownWriter) writeCode(node ast.Node) {
 	}
 	height := m.textSize * pointMM * lineFactor
 	m.left += 2
-	lines := m.wrap([]run{{text: strings.TrimRight(strings.ReplaceAll(code.String(), "\t", "    "), "\n"), style: mono}}, m.availableWidth()-2)
+	lines := m.wrap(
+		[]run{{text: strings.TrimRight(strings.ReplaceAll(code.String(), "\t", "    "), "\n"), style: mono}}, m.availableWidth()-2,
+	)
 	for _, line := range lines {
 		m.ensureSpace(height)
 		m.pdf.SetFillColor(shade.r, shade.g, shade.b)

@@ -38,7 +38,9 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {
-			return invalidFileError("The encoding "+t.Encoding+" is not known. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", nil)
+			return invalidFileError(
+				"The encoding "+t.Encoding+" is not known. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", nil,
+			)
 		}
 		return nil
 	}
@@ -103,7 +105,9 @@ func (s *delimitedReader) next() (Row, error) {
 		r, size, err := s.from.ReadRune()
 		if errors.Is(err, io.EOF) {
 			if state == quoted {
-				return Row{Line: row.Line, Problem: "A quote that is opened here is never closed, so the rest of the file cannot be told apart."}, nil
+				return Row{
+					Line: row.Line, Problem: "A quote that is opened here is never closed, so the rest of the file cannot be told apart.",
+				}, nil
 			}
 			if bytes == 0 {
 				return Row{}, io.EOF
@@ -115,7 +119,9 @@ func (s *delimitedReader) next() (Row, error) {
 			return Row{}, err
 		}
 		if bytes += size; bytes > RowBytesMax {
-			return Row{}, invalidFileError("A row is longer than 1 MB: probably a quote is opened in line "+itoa(row.Line)+" and never closed. Mend that line.", nil)
+			return Row{}, invalidFileError(
+				"A row is longer than 1 MB: probably a quote is opened in line "+itoa(row.Line)+" and never closed. Mend that line.", nil,
+			)
 		}
 		if r == '\n' {
 			s.line++

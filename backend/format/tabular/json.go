@@ -12,7 +12,9 @@ import (
 )
 
 // listMemberNames are the names under which tools put the list of records inside a wrapper object.
-var listMemberNames = []string{"result", "results", "records", "data", "items", "rows", "value", "issues", "tickets", "incidents", "requests", "assets", "users"}
+var listMemberNames = []string{
+	"result", "results", "records", "data", "items", "rows", "value", "issues", "tickets", "incidents", "requests", "assets", "users",
+}
 
 // looksLikeJSONObjects reports whether a text starts with a JSON object or a list of objects.
 func looksLikeJSONObjects(from io.Reader) bool {
@@ -177,7 +179,12 @@ func (o *objectReader) enterList() (bool, error) {
 }
 
 func (o *objectReader) syntaxError(err error) error {
-	return invalidFileError(fmt.Sprintf("The file is no JSON any more behind line %d. Save it again, or mend that line.", o.text.lineAt(o.decoder.InputOffset())), err)
+	return invalidFileError(
+		fmt.Sprintf(
+			"The file is no JSON any more behind line %d. Save it again, or mend that line.", o.text.lineAt(o.decoder.InputOffset()),
+		),
+		err,
+	)
 }
 
 // readObject returns the members of the next object in their written order, or io.EOF at the end of the list.
@@ -194,7 +201,9 @@ func (o *objectReader) readObject() (members []member, line int, err error) {
 	}
 	line = o.text.lineAt(o.decoder.InputOffset())
 	if token != json.Delim('{') {
-		return nil, line, invalidFileError(fmt.Sprintf("In line %d stands no record. Save the list as CSV or XLSX, and choose that file.", line), nil)
+		return nil, line, invalidFileError(
+			fmt.Sprintf("In line %d stands no record. Save the list as CSV or XLSX, and choose that file.", line), nil,
+		)
 	}
 	if members, err = o.readMembers(); err != nil {
 		return nil, line, o.syntaxError(err)

@@ -24,8 +24,9 @@ func TestJSONIsATableHoweverItIsWrapped(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, content := range map[string]string{
-		"lines": first + "\n" + second + "\n", "a list": "\ufeff[\n" + first + ",\n" + second + "]", "a list in an answer": `{"count":2,"result":[` + first + "," + second + "]}",
-		"UTF-16": wide,
+		"lines": first + "\n" + second + "\n", "a list": "\ufeff[\n" + first + ",\n" + second + "]",
+		"a list in an answer": `{"count":2,"result":[` + first + "," + second + "]}",
+		"UTF-16":              wide,
 	} {
 		if got := read(t, content); !reflect.DeepEqual(got, want) {
 			t.Errorf("%s is read as\n%q, want\n%q", name, got, want)

@@ -172,7 +172,9 @@ func invalidFileError(sentence string, err error) error {
 
 func tooLargeError(what string, bytesMax int64) error {
 	return invalidFileError(
-		fmt.Sprintf("%s is larger than the %d MB that an import reads. Split it into several files, each with the headings.", what, bytesMax>>20),
+		fmt.Sprintf(
+			"%s is larger than the %d MB that an import reads. Split it into several files, each with the headings.", what, bytesMax>>20,
+		),
 		nil,
 	)
 }

@@ -117,7 +117,9 @@ func TestWhatIsAmbiguousIsAsked(t *testing.T) {
 			t.Errorf("the sample says %q", choice.Sample)
 		}
 	}
-	if table, err = tabular.Open(strings.NewReader(polish), tabular.Options{Encoding: "windows-1250"}); err != nil || table.Headings[0] != "Tytuł" {
+	if table, err = tabular.Open(
+		strings.NewReader(polish), tabular.Options{Encoding: "windows-1250"},
+	); err != nil || table.Headings[0] != "Tytuł" {
 		t.Errorf("with the answer the headings are %q, %v", table.Headings, err)
 	}
 	if table, err = tabular.Open(strings.NewReader("a;b,c;d\n1;2,3;4\n"), tabular.Options{}); err != nil || table.Separator != ";" {
@@ -150,12 +152,14 @@ func TestTablesOfEastAsiaAreOfferedTheirEncodings(t *testing.T) {
 		if of < 0 || of > 2 || !strings.HasPrefix(table.Question.Choices[of].Sample, first) {
 			t.Errorf("%s is offered at place %d of %+v", key, of, table.Question.Choices)
 		}
-		if table, err = tabular.Open(strings.NewReader(content), tabular.Options{Encoding: key}); err != nil || strings.Join(table.Headings, ",") != first {
+		if table, err = tabular.Open(strings.NewReader(content), tabular.Options{Encoding: key}); err != nil ||
+			strings.Join(table.Headings, ",") != first {
 			t.Errorf("%s: with the answer the headings are %q, %v", key, table.Headings, err)
 		}
 	}
 	for name, western := range map[string]string{
-		"Polish": encoded(t, "Tytuł,Kto\nBłąd drukarki,Łukasz\n", charmap.Windows1250), "Russian": encoded(t, "Тема,Кто\nПринтер не печатает,Анна\n", charmap.Windows1251),
+		"Polish":  encoded(t, "Tytuł,Kto\nBłąd drukarki,Łukasz\n", charmap.Windows1250),
+		"Russian": encoded(t, "Тема,Кто\nПринтер не печатает,Анна\n", charmap.Windows1251),
 	} {
 		if table, err := tabular.Open(strings.NewReader(western), tabular.Options{}); err != nil || table.Question == nil ||
 			table.Question.Choices[0].Key != "windows-1252" {
@@ -182,11 +186,13 @@ func TestUnreadableRowsAreReportedWithTheirLine(t *testing.T) {
 			problems = append(problems, strings.Repeat("|", row.Line)+row.Problem)
 		}
 	}
-	if len(problems) != 2 || !strings.HasPrefix(problems[0], "|||The line has 2 columns") || !strings.HasPrefix(problems[1], "|||||A quote") {
+	if len(problems) != 2 || !strings.HasPrefix(problems[0], "|||The line has 2 columns") ||
+		!strings.HasPrefix(problems[1], "|||||A quote") {
 		t.Errorf("the problems are %q", problems)
 	}
 	for _, content := range []string{"", "\n\n", "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1 old", "PK\x03\x04 damaged"} {
-		if _, err := tabular.Open(strings.NewReader(content), tabular.Options{}); fault.CodeOf(err) != fault.Invalid || fault.SentenceOf(err) == "" {
+		if _, err := tabular.Open(strings.NewReader(content), tabular.Options{}); fault.CodeOf(err) != fault.Invalid ||
+			fault.SentenceOf(err) == "" {
 			t.Errorf("%q gives %v", content, err)
 		}
 	}
@@ -227,7 +233,10 @@ func TestDatesInAWorkbookAreDates(t *testing.T) {
 			}
 		}
 	})
-	want := [][]string{{"Nr", "Title", "When", "Cost"}, {"104", "Scanner", "2026-04-03 14:05:00", "1299.5"}, {"000105", "Printer", "2026-04-03 14:05:00", ""}}
+	want := [][]string{
+		{"Nr", "Title", "When", "Cost"}, {"104", "Scanner", "2026-04-03 14:05:00", "1299.5"},
+		{"000105", "Printer", "2026-04-03 14:05:00", ""},
+	}
 	if got := read(t, content); !reflect.DeepEqual(got, want) {
 		t.Errorf("read %q, want %q", got, want)
 	}
@@ -253,7 +262,9 @@ func TestAWorkbookOfSeveralTablesAsksWhichOne(t *testing.T) {
 
 // Whatever a file holds, it is read to its end or refused, and every row is as wide as the headings.
 func FuzzOpen(f *testing.F) {
-	for _, seed := range []string{plain, "sep=;\na;b\n1;2\n", "\xff\xfea\x00,\x00b\x00\n\x00", "a,\"b\nc", "a\tb\r1\t2", "PK\x03\x04", "\xe4;\xb3\n"} {
+	for _, seed := range []string{
+		plain, "sep=;\na;b\n1;2\n", "\xff\xfea\x00,\x00b\x00\n\x00", "a,\"b\nc", "a\tb\r1\t2", "PK\x03\x04", "\xe4;\xb3\n",
+	} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, content []byte) {

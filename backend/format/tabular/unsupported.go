@@ -14,7 +14,10 @@ var unsupportedFormats = []struct {
 	begins []string
 	is     string
 }{
-	{[]string{"%PDF-"}, "The file is a PDF, which holds no table that can be read. Save the list as CSV or XLSX in the tool that it comes from."},
+	{
+		[]string{"%PDF-"},
+		"The file is a PDF, which holds no table that can be read. Save the list as CSV or XLSX in the tool that it comes from.",
+	},
 	{
 		[]string{"\x89PNG", "\xff\xd8\xff", "GIF8", "BM", "II*\x00", "MM\x00*", "RIFF"},
 		"The file is a picture. Save the list as CSV or XLSX in the tool that it comes from.",
@@ -40,7 +43,9 @@ func rejectUnsupported(start []byte) error {
 	}
 	text := strings.ToLower(strings.TrimLeft(strings.TrimPrefix(string(start), "\ufeff"), " \t\r\n"))
 	if slices.ContainsFunc(markupPrefixes, func(magic string) bool { return strings.HasPrefix(text, magic) }) {
-		return invalidFileError("The file is a web page or XML, whatever its name says. Open it in a spreadsheet and save it as XLSX or CSV.", nil)
+		return invalidFileError(
+			"The file is a web page or XML, whatever its name says. Open it in a spreadsheet and save it as XLSX or CSV.", nil,
+		)
 	}
 	return nil
 }
@@ -64,7 +69,9 @@ func rejectCompoundFile(from io.Reader) error {
 	if bytes.Contains(raw, encryptedPart) {
 		return invalidFileError("The workbook has a password. Open it, save it without one, and choose that file.", nil)
 	}
-	return invalidFileError("The file is a workbook of Excel before 2007 (.xls). Open it, save it as .xlsx or CSV, and choose that file.", nil)
+	return invalidFileError(
+		"The file is a workbook of Excel before 2007 (.xls). Open it, save it as .xlsx or CSV, and choose that file.", nil,
+	)
 }
 
 // rejectOtherArchive returns an error for a ZIP file that is not a workbook. A corrupt one is left for the workbook reader to report.

@@ -175,7 +175,9 @@ func (w *workbookWriter) Write(cells []Cell) error {
 	for _, cell := range cells {
 		switch {
 		case !cell.At.IsZero():
-			shown := time.Date(cell.At.Year(), cell.At.Month(), cell.At.Day(), cell.At.Hour(), cell.At.Minute(), cell.At.Second(), 0, time.UTC)
+			shown := time.Date(
+				cell.At.Year(), cell.At.Month(), cell.At.Day(), cell.At.Hour(), cell.At.Minute(), cell.At.Second(), 0, time.UTC,
+			)
 			format := 3
 			if isMidnight(shown) {
 				format = 2
@@ -192,7 +194,8 @@ func (w *workbookWriter) Write(cells []Cell) error {
 			}
 			runes := []rune(cell.Text)
 			w.sheet.WriteString(
-				`<c t="inlineStr"` + format + `><is><t xml:space="preserve">` + escapeXML(string(runes[:min(len(runes), cellRunesMax)])) + "</t></is></c>",
+				`<c t="inlineStr"` + format + `><is><t xml:space="preserve">` + escapeXML(string(runes[:min(len(runes), cellRunesMax)])) +
+					"</t></is></c>",
 			)
 		}
 	}

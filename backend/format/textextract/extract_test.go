@@ -29,7 +29,8 @@ func zipped(t testing.TB, name, content string) string {
 
 func mailWith(name, content string) string {
 	return "Received: by a\r\n\tfor b\r\nFrom: a@n.example\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nSee there\r\n--b\r\n" +
-		"Content-Disposition: attachment; filename=" + name + "\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
+		"Content-Disposition: attachment; filename=" + name +
+		"\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
 		base64.StdEncoding.EncodeToString([]byte(content)) + "\r\n--b--\r\n"
 }
 
@@ -130,7 +131,9 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 }
 
 func TestOldOfficeFilesYieldPartialText(t *testing.T) {
-	for _, content := range []string{"\x00Eva L\xfcnd\x00", "E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00", "\x01E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00"} {
+	for _, content := range []string{
+		"\x00Eva L\xfcnd\x00", "E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00", "\x01E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00",
+	} {
 		words, whole := new(Reader).Words(t.Context(), []byte(string(compoundFileMagic)+content))
 		if whole || !strings.Contains(words, "Eva Lünd") {
 			t.Errorf("whole is %v of %q", whole, words)
@@ -139,7 +142,9 @@ func TestOldOfficeFilesYieldPartialText(t *testing.T) {
 }
 
 func FuzzWords(f *testing.F) {
-	for _, seed := range []string{`{\rtf1 \u-3?\'fc}`, "<a b='c'>&#1;", mailWith("a.zip", zipped(f, "a.xml", word)), string(compoundFileMagic)} {
+	for _, seed := range []string{
+		`{\rtf1 \u-3?\'fc}`, "<a b='c'>&#1;", mailWith("a.zip", zipped(f, "a.xml", word)), string(compoundFileMagic),
+	} {
 		f.Add([]byte(seed))
 	}
 	reader := &Reader{}

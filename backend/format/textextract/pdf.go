@@ -152,7 +152,9 @@ func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) e
 			return err
 		}
 		for _, key := range []string{"Contents", "T"} {
-			if value, err := reader.FPDFAnnot_GetStringValue(&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key}); err == nil {
+			if value, err := reader.FPDFAnnot_GetStringValue(
+				&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key},
+			); err == nil {
 				c.addText(value.Value)
 			}
 		}

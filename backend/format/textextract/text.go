@@ -28,10 +28,12 @@ func decodeText(content []byte) (text string, plain bool) {
 
 var (
 	// Word splits a paragraph into runs wherever typing paused, and other formats wherever the style changes.
-	withinParagraph = regexp.MustCompile(`</?(?:(?:w|a):(?:r|t|rPr|rFonts|b|i|sz|szCs|lang|color|proofErr)|text:span|span|b|i|em|strong)\b[^>]*>`)
-	tag             = regexp.MustCompile(`<[^>]*>`)
-	markupBegins    = regexp.MustCompile(`\A\s*<[?!a-zA-Z]`)
-	markdownEscape  = regexp.MustCompile(`\\([[:punct:]])`)
+	withinParagraph = regexp.MustCompile(
+		`</?(?:(?:w|a):(?:r|t|rPr|rFonts|b|i|sz|szCs|lang|color|proofErr)|text:span|span|b|i|em|strong)\b[^>]*>`,
+	)
+	tag            = regexp.MustCompile(`<[^>]*>`)
+	markupBegins   = regexp.MustCompile(`\A\s*<[?!a-zA-Z]`)
+	markdownEscape = regexp.MustCompile(`\\([[:punct:]])`)
 )
 
 // textVariants returns a text as written and, for markup, as displayed. Both matter, because an author's name may be in an attribute.
@@ -41,7 +43,9 @@ func textVariants(name, text string) []string {
 	case strings.HasPrefix(text, `{\rtf`):
 		return []string{stripRTF(text)}
 	case markupBegins.MatchString(text), strings.HasSuffix(name, ".xml"):
-		return []string{html.UnescapeString(text), html.UnescapeString(tag.ReplaceAllString(withinParagraph.ReplaceAllString(text, ""), " "))}
+		return []string{
+			html.UnescapeString(text), html.UnescapeString(tag.ReplaceAllString(withinParagraph.ReplaceAllString(text, ""), " ")),
+		}
 	}
 	return []string{text}
 }

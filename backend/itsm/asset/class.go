@@ -17,8 +17,8 @@ type Class struct {
 // Icons returns the names of the icons that a class can have.
 func Icons() []string {
 	return []string{
-		"access-point", "application", "certificate", "cluster", "computer", "database", "desktop", "device", "domain", "internet", "laptop", "network", "phone",
-		"printer", "rack", "screen", "server", "software", "storage", "tablet", "ups", "virtual-machine",
+		"access-point", "application", "certificate", "cluster", "computer", "database", "desktop", "device", "domain", "internet",
+		"laptop", "network", "phone", "printer", "rack", "screen", "server", "software", "storage", "tablet", "ups", "virtual-machine",
 	}
 }
 

@@ -73,7 +73,10 @@ func Kinds() []record.Kind {
 			{Name: FieldManufacturer, Label: "Manufacturer", Rule: register, Type: record.TypeText, Facet: true, Searchable: true},
 			{Name: FieldModel, Label: "Model", Rule: register, Type: record.TypeText, Filter: true, Searchable: true},
 			{Name: FieldParent, Label: "Part of", Rule: register, Type: record.TypeRef, Target: Asset, Filter: true, As: link.PartOf},
-			{Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeText, Target: "supplier", Filter: true, Searchable: true},
+			{
+				Name: FieldSupplier, Label: "Supplier", Rule: register, Type: record.TypeText, Target: "supplier", Filter: true,
+				Searchable: true,
+			},
 			{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldExpectedOn, Label: "Expected on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldPurchasedAt, Label: "Bought on", Rule: register, Type: record.TypeInstant, Day: true},
@@ -86,12 +89,17 @@ func Kinds() []record.Kind {
 			{Name: FieldSoftware, Label: "Installed software", Rule: record.RuleSet, Type: record.TypeText, Filter: true, Searchable: true},
 			{Name: FieldLentUntil, Label: "Back on", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
-			{Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake", Filter: true},
+			{
+				Name: FieldSeenIn, Label: "Seen in stock-takes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake",
+				Filter: true,
+			},
 			{Name: FieldReportedAt, Label: "Seen again on", Rule: register, Type: record.TypeInstant},
 			{Name: FieldPatchedOn, Label: "Patched on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		},
 	}, trait.Numbered)
-	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasDependencies)}
+	return []record.Kind{
+		trait.Extend(kind, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasDependencies),
+	}
 }
 
 // Workflows returns the workflow of an asset.

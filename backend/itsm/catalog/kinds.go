@@ -65,12 +65,15 @@ func Kinds() []record.Kind {
 			{Name: "currency", Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldHours, Label: "Service hours", Rule: record.RuleRegister, Type: record.TypeChoice},
 			{Name: FieldSLA, Label: "Service level", Rule: record.RuleRegister, Type: record.TypeChoice},
-			{Name: FieldContinuityClass, Label: "Continuity class", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-				{Key: "critical", Label: "Critical", Hint: "back within an hour"},
-				{Key: "essential", Label: "Essential", Hint: "back within a working day"},
-				{Key: "important", Label: "Important", Hint: "back within three working days"},
-				{Key: "deferrable", Label: "Deferrable", Hint: "back when all else runs"},
-			}},
+			{
+				Name: FieldContinuityClass, Label: "Continuity class", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Choices: []record.Choice{
+					{Key: "critical", Label: "Critical", Hint: "back within an hour"},
+					{Key: "essential", Label: "Essential", Hint: "back within a working day"},
+					{Key: "important", Label: "Important", Hint: "back within three working days"},
+					{Key: "deferrable", Label: "Deferrable", Hint: "back when all else runs"},
+				},
+			},
 			{Name: "provider", Label: "Provider", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldStage, Label: "Stage", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
 			{Name: "depends_on", Label: "Depends on", Rule: record.RuleSet, Type: record.TypeRef, Target: Service, As: link.DependsOn},

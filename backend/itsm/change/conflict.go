@@ -106,7 +106,9 @@ func (s *Schedule) AllConflicts(wanted func(*Planned) bool) iter.Seq2[*Planned, 
 				continue
 			}
 			later := all[i+1:]
-			during, _ := slices.BinarySearchFunc(later, current.End, func(other Planned, end time.Time) int { return other.Start.Compare(end) })
+			during, _ := slices.BinarySearchFunc(later, current.End, func(other Planned, end time.Time) int {
+				return other.Start.Compare(end)
+			})
 			then := Schedule{Others: slices.Concat(running, later[:during]), Windows: s.Windows, RelatedAssets: s.RelatedAssets}
 			if conflicts := then.Conflicts(current); len(conflicts) > 0 && !yield(current, conflicts) {
 				return
@@ -132,11 +134,15 @@ func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, dur
 	var conflicts []Conflict
 	same := slices.IndexFunc(planned.Assets, func(asset record.ID) bool { return slices.Contains(other.Assets, asset) })
 	if same >= 0 {
-		conflicts = append(conflicts, Conflict{Reason: SameAsset, Other: other.ID, Asset: planned.Assets[same], OtherAsset: planned.Assets[same], Time: duration})
+		conflicts = append(conflicts, Conflict{
+			Reason: SameAsset, Other: other.ID, Asset: planned.Assets[same], OtherAsset: planned.Assets[same], Time: duration,
+		})
 	} else {
 		for _, asset := range other.Assets {
 			if own, related := near[asset]; related {
-				conflicts = append(conflicts, Conflict{Reason: RelatedAsset, Other: other.ID, Asset: own, OtherAsset: asset, Time: duration})
+				conflicts = append(conflicts, Conflict{
+					Reason: RelatedAsset, Other: other.ID, Asset: own, OtherAsset: asset, Time: duration,
+				})
 				break
 			}
 		}
@@ -181,7 +187,9 @@ func (s *Schedule) windowConflicts(planned *Planned) []Conflict {
 		label := strings.Join(labels, ", ")
 		outside := planned.End.Sub(planned.Start) - MergeSpans(within).Length()
 		if len(labels) > 0 && outside > 0 && !slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.Label == label }) {
-			conflicts = append(conflicts, Conflict{Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overridable: planned.Emergency})
+			conflicts = append(conflicts, Conflict{
+				Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overridable: planned.Emergency,
+			})
 		}
 	}
 	return conflicts

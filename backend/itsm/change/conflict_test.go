@@ -104,7 +104,9 @@ func TestOverlappingChangesConflictOnRelatedAssets(t *testing.T) {
 }
 
 func TestAChangeOutsideOfTheWindowOfItsAssets(t *testing.T) {
-	saturday := change.Window{Label: "Servers", Times: weekly(t, time.Saturday, 22, 26), AssetFilter: func(asset record.ID) bool { return asset == id(server) }}
+	saturday := change.Window{
+		Label: "Servers", Times: weekly(t, time.Saturday, 22, 26), AssetFilter: func(asset record.ID) bool { return asset == id(server) },
+	}
 	schedule := change.Schedule{Windows: []change.Window{saturday}}
 	early := planned(t, 1, "2026-03-14 21:30", "2026-03-14 23:00", server)
 	if got := formatConflicts(schedule.Conflicts(&early)); got != "window 30m" {
@@ -183,7 +185,9 @@ func TestAllConflictsMatchesIndividualChecks(t *testing.T) {
 	for n := range 200 {
 		start := time.Unix(0, 0).Add(time.Duration(n*n%211) * time.Hour)
 		end := start.Add(time.Duration(n%5) * time.Hour)
-		schedule.Others = append(schedule.Others, change.Planned{ID: record.ID{1, byte(n)}, Start: start, End: end, Assets: []record.ID{{2, byte(n % 7)}}})
+		schedule.Others = append(schedule.Others, change.Planned{
+			ID: record.ID{1, byte(n)}, Start: start, End: end, Assets: []record.ID{{2, byte(n % 7)}},
+		})
 	}
 	found := map[record.ID]int{}
 	for current, conflicts := range schedule.AllConflicts(func(*change.Planned) bool { return true }) {

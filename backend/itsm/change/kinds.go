@@ -91,11 +91,16 @@ func Kinds() []record.Kind {
 			},
 			{
 				Name: FieldRecorded, Label: "Written down", Rule: register, Type: record.TypeChoice, Judged: true,
-				Choices:   []record.Choice{{Key: Beforehand, Label: "Beforehand"}, {Key: Afterwards, Label: "Afterwards", Hint: "it is done already"}},
+				Choices: []record.Choice{
+					{Key: Beforehand, Label: "Beforehand"}, {Key: Afterwards, Label: "Afterwards", Hint: "it is done already"},
+				},
 				ShownWhen: []record.Condition{{Field: FieldType, Values: []string{Emergency}}},
 			},
 			plan(FieldReason, "Reason"),
-			{Name: FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true, Judged: true},
+			{
+				Name: FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true,
+				Judged: true,
+			},
 			{Name: FieldAssets, Label: "Affected assets", Rule: set, Type: record.TypeRef, Target: "asset", Filter: true, Judged: true},
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Judged: true},
 			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true},
@@ -113,7 +118,8 @@ func Kinds() []record.Kind {
 			ClosureCodeField(),
 			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasApprovals),
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked,
+		trait.HasApprovals),
 		trait.FieldTitle, trait.FieldDescription, FieldReason, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan)}
 }
 
@@ -124,12 +130,15 @@ func IncidentCount() record.Counted {
 
 // ClosureCodeField defines the closure code field, which changes and releases share.
 func ClosureCodeField() record.Definition {
-	return record.Definition{Name: FieldClosureCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-		{Key: Successful, Label: "Successful"},
-		{Key: WithIssues, Label: "Successful with issues"},
-		{Key: Unsuccessful, Label: "Unsuccessful"},
-		{Key: BackedOut, Label: "Backed out"},
-	}}
+	return record.Definition{
+		Name: FieldClosureCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+		Choices: []record.Choice{
+			{Key: Successful, Label: "Successful"},
+			{Key: WithIssues, Label: "Successful with issues"},
+			{Key: Unsuccessful, Label: "Unsuccessful"},
+			{Key: BackedOut, Label: "Backed out"},
+		},
+	}
 }
 
 // ManagerRole is the role responsible for change management.
@@ -174,8 +183,14 @@ func Workflows() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: New, To: Assess, Label: "Assess", When: only(Normal)},
-			{From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency), Required: []string{FieldImplementer, FieldBackoutPlan}},
-			{From: New, To: Scheduled, Label: "Schedule", When: only(Standard), Required: []string{FieldProcedure, FieldPlan, FieldBackoutPlan}},
+			{
+				From: New, To: Authorize, Label: "Ask for approval", When: only(Emergency),
+				Required: []string{FieldImplementer, FieldBackoutPlan},
+			},
+			{
+				From: New, To: Scheduled, Label: "Schedule", When: only(Standard),
+				Required: []string{FieldProcedure, FieldPlan, FieldBackoutPlan},
+			},
 			{From: New, To: Cancelled, Label: "Cancel"},
 			{
 				From: Assess, To: Authorize, Label: "Ask for approval",
@@ -183,7 +198,10 @@ func Workflows() []workflow.Definition {
 			},
 			{From: Assess, To: New, Label: "Back to whoever asked"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
-			{From: Authorize, To: Scheduled, Label: "Approve", Roles: approvers, When: map[string][]string{FieldRecorded: {"", Beforehand}}},
+			{
+				From: Authorize, To: Scheduled, Label: "Approve", Roles: approvers,
+				When: map[string][]string{FieldRecorded: {"", Beforehand}},
+			},
 			{From: Authorize, To: Review, Label: "Approve", Roles: approvers, When: map[string][]string{FieldRecorded: {Afterwards}}},
 			{From: Authorize, To: New, Label: "Reject", Roles: approvers},
 			{From: Authorize, To: Cancelled, Label: "Cancel"},

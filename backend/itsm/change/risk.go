@@ -146,16 +146,28 @@ func ParseAnswers(value record.Value) map[string]int {
 func DefaultRiskModel() RiskModel {
 	return RiskModel{
 		Questions: []Question{
-			{"criticality", "How much hangs on the services?", 4, []string{"Hardly anything", "Some people notice", "A department stands still", "The organisation stands still"}},
+			{
+				"criticality", "How much hangs on the services?", 4,
+				[]string{"Hardly anything", "Some people notice", "A department stands still", "The organisation stands still"},
+			},
 			{"reach", "How many assets does it touch?", 3, []string{"One", "A few of a kind", "Many", "Nearly all"}},
 			{"reversibility", "How does one get back?", 3, []string{"At once", "Within minutes", "Within hours", "Not at all"}},
 			{"testing", "How was it tested?", 2, []string{"On a copy of the real thing", "On something similar", "In part", "Not at all"}},
-			{"history", "How did it go before?", 2, []string{"Always well", "Mostly well", "Now and then badly", "Badly, or nobody has done it"}},
+			{
+				"history", "How did it go before?", 2,
+				[]string{"Always well", "Mostly well", "Now and then badly", "Badly, or nobody has done it"},
+			},
 			{"timing", "When is it done?", 2, []string{"When nobody works", "At a quiet time", "While people work", "At the busiest time"}},
-			{"novelty", "How new is it to those who do it?", 2, []string{"They do it every week", "They have done it", "They know how", "Nobody knows it yet"}},
+			{
+				"novelty", "How new is it to those who do it?", 2,
+				[]string{"They do it every week", "They have done it", "They know how", "Nobody knows it yet"},
+			},
 		},
 		Conditions: []Condition{
-			{Label: "It affects a service that has to be back within an hour", If: map[string][]string{"service_class": {"critical"}, FieldOutage: {"yes"}}, Risk: High},
+			{
+				Label: "It affects a service that has to be back within an hour",
+				If:    map[string][]string{"service_class": {"critical"}, FieldOutage: {"yes"}}, Risk: High,
+			},
 			{Label: "It begins within a day", Notice: 24, If: map[string][]string{FieldType: {Normal}}, Risk: Moderate},
 		},
 	}
@@ -167,7 +179,8 @@ const factServiceClass = "service_class"
 // FactsOf collects the facts of a change. value returns a field of the change, elements the members of one of its sets, and fieldOf a
 // field of another record. created is when the change was created; if it is zero, the lead time is unknown.
 func FactsOf(
-	value func(field string) record.Value, elements func(field string) []record.Value, fieldOf func(id record.ID, field string) record.Value, created time.Time,
+	value func(field string) record.Value, elements func(field string) []record.Value,
+	fieldOf func(id record.ID, field string) record.Value, created time.Time,
 ) Facts {
 	facts := Facts{Values: map[string][]string{}, LeadHours: -1}
 	for _, field := range []string{FieldType, FieldProcedure} {

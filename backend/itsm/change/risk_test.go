@@ -43,7 +43,9 @@ func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
 
 func TestHigherRiskOfAnswersAndConditionsApplies(t *testing.T) {
 	scale := change.DefaultRiskModel()
-	critical := change.Facts{LeadHours: 200, Values: map[string][]string{"service_class": {"deferrable", "critical"}, "outage": {"yes"}, "type": {"normal"}}}
+	critical := change.Facts{
+		LeadHours: 200, Values: map[string][]string{"service_class": {"deferrable", "critical"}, "outage": {"yes"}, "type": {"normal"}},
+	}
 	if got := scale.Assess(answered(0, 0, 0, 0, 0, 0, 0), critical); got.Risk != change.High || got.Condition == "" {
 		t.Errorf("an outage of a critical service is %s because of %q", got.Risk, got.Condition)
 	}

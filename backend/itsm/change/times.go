@@ -70,7 +70,9 @@ type Recurring struct {
 func (r Recurring) SpansBetween(from, to time.Time) []sla.Span {
 	var spans Spans
 	for _, start := range r.Starts(from.AddDate(0, 0, -2), to) {
-		spans = append(spans, sla.Span{From: start, To: time.Date(start.Year(), start.Month(), start.Day(), 0, 0, r.Until, 0, start.Location())})
+		spans = append(spans, sla.Span{
+			From: start, To: time.Date(start.Year(), start.Month(), start.Day(), 0, 0, r.Until, 0, start.Location()),
+		})
 	}
 	return MergeSpans(spans).SpansBetween(from, to)
 }

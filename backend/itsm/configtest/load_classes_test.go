@@ -46,7 +46,10 @@ func TestClassInheritsAttributes(t *testing.T) {
 	made := load(t, tree)
 	if got := shownAttributes(t, made, "drone"); !slices.Equal(
 		got,
-		[]string{"disk", "disk_encrypted", "ip_address", "mac_address", "memory", "operating_system", "processor", "range", "virus_guard_current"},
+		[]string{
+			"disk", "disk_encrypted", "ip_address", "mac_address", "memory", "operating_system", "processor", "range",
+			"virus_guard_current",
+		},
 	) {
 		t.Errorf("a drone has %v", got)
 	}

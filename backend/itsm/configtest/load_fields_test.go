@@ -19,7 +19,9 @@ func TestCustomFieldsAreReferencedByKey(t *testing.T) {
 	tree["fields/b.yaml"] = in + "  - {key: floor, label: Floor, type: choice, choices: [{key: cellar, label: Cellar}, {key: roof, label: Roof}]}\n"
 	tree["templates/kinds/damp.yaml"] = "label: Damp\nkind: problem\nfields: {title: Damp, floor: cellar}\n"
 	tree["replies/damp.yaml"] = "label: Damp\ntext: We dry it.\nkind: problem\nfields: {floor: roof}\n"
-	tree["workflows/incident.yaml"] = strings.Replace(tree["workflows/incident.yaml"], "required: [hold_reason]", "required: [hold_reason, floor]", 1)
+	tree["workflows/incident.yaml"] = strings.Replace(
+		tree["workflows/incident.yaml"], "required: [hold_reason]", "required: [hold_reason, floor]", 1,
+	)
 	made := load(t, tree)
 	if len(made.Notices) > 0 {
 		t.Errorf("notices %+v", made.Notices)
@@ -58,7 +60,8 @@ func TestFieldThatIsNeverShownIsANotice(t *testing.T) {
 	tree := starter(t)
 	tree["fields/a.yaml"] = "kinds: [incident, asset]\nfields:\n  - {key: shelf, label: Shelf, type: text, shown_when: {category: [hardware]}}\n"
 	made := load(t, tree)
-	if len(made.Notices) != 1 || made.Notices[0].Line != 3 || made.Notices[0].What != `Asset has no field "category"; it never asks for Shelf there.` {
+	if len(made.Notices) != 1 || made.Notices[0].Line != 3 ||
+		made.Notices[0].What != `Asset has no field "category"; it never asks for Shelf there.` {
 		t.Errorf("notices %+v", made.Notices)
 	}
 }

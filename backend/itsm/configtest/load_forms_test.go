@@ -22,12 +22,15 @@ func TestInvalidFormsAreReported(t *testing.T) {
 		wrong := maps.Clone(tree)
 		become := map[string]string{
 			"over: \"1000\"": "over: a lot", "after: [order]": "after: [buy]", "[replacement]}\ndone": "[broken]}\ndone",
-			"owner: true": "advisory: true", `price: "900"`: `price: "9,00"`, "model: [strong]": "model: [heavy]", "label: Finance": "label: Finance\n      quorum: most",
+			"owner: true": "advisory: true", `price: "900"`: `price: "9,00"`, "model: [strong]": "model: [heavy]",
+			"label: Finance": "label: Finance\n      quorum: most",
 		}[written]
 		content := strings.Replace(tree["forms/laptop.yaml"], written, become, 1)
 		wrong["forms/laptop.yaml"] = content
 		_, problems := itsm.ConfigSchema().Load(wrong)
-		if !slices.ContainsFunc(problems, func(m config.Problem) bool { return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml" }) {
+		if !slices.ContainsFunc(problems, func(m config.Problem) bool {
+			return strings.Contains(m.What, said) && m.File == "forms/laptop.yaml"
+		}) {
 			t.Errorf("%s: %v", written, problems)
 		}
 	}

@@ -58,7 +58,8 @@ func TestStarterWorkflows(t *testing.T) {
 	if got := incident.Required("", incident.Initial()); !slices.Equal(got, []string{"title", "caller", "channel"}) {
 		t.Errorf("a new incident needs %v", got)
 	}
-	if incident.Phase("on_hold") != workflow.Paused || incident.Allowed("closed", "in_progress") == nil || incident.Allowed("new", "resolved") == nil {
+	if incident.Phase("on_hold") != workflow.Paused || incident.Allowed("closed", "in_progress") == nil ||
+		incident.Allowed("new", "resolved") == nil {
 		t.Error("the life cycle of incidents is not the agreed one")
 	}
 	if made.Workflows["request"].MayTake("awaiting_approval", "approved", []string{"technician"}) == nil {
@@ -124,7 +125,8 @@ func TestTheGermanStarterHasTheSameRules(t *testing.T) {
 		t.Errorf("%d files in German, %d in English", len(tree), len(english))
 	}
 	alike := []string{
-		"calendars/always.yaml", "sla/standard.yaml", "classes/laptop.yaml", "classes/tablet.yaml", "classes/server.yaml", "classes/cluster.yaml",
+		"calendars/always.yaml", "sla/standard.yaml", "classes/laptop.yaml", "classes/tablet.yaml", "classes/server.yaml",
+		"classes/cluster.yaml",
 	}
 	for file, text := range english {
 		if tree[file] == text && !strings.HasPrefix(file, "mappings/") && !slices.Contains(alike, file) {
@@ -153,8 +155,8 @@ func withoutTexts(value any) any {
 	case map[string]any:
 		for key, inner := range value {
 			switch key {
-			case "label", "means", "description", "done", "name", "title", "subcategory", "text", "body", "hold_reason", "hint", "once", "monthly", "reply",
-				"part", "reason", "plan", "test_plan", "backout_plan":
+			case "label", "means", "description", "done", "name", "title", "subcategory", "text", "body", "hold_reason", "hint", "once",
+				"monthly", "reply", "part", "reason", "plan", "test_plan", "backout_plan":
 				value[key] = "text"
 			case "note": // a text in an action, but a flag in a canned response
 				if _, isText := inner.(string); isText {
@@ -179,20 +181,25 @@ func TestStarterValues(t *testing.T) {
 	if key, ok := made.Priorities.Priority("1", "3"); !ok || key != "3" || made.Priorities.Label("1") != "Critical" {
 		t.Errorf("priority %q", key)
 	}
-	if made.Policy.May([]string{"technician"}, "config.publish").Allowed || !made.Policy.May([]string{"technician"}, "ticket.import").Allowed {
+	if made.Policy.May([]string{"technician"}, "config.publish").Allowed ||
+		!made.Policy.May([]string{"technician"}, "ticket.import").Allowed {
 		t.Error("a technician may publish, or may not import")
 	}
 	policy, promise, ok := made.SLA.Choose("incident", "", "1")
-	if !ok || policy.Key != "standard" || promise.Resolution != (sla.Target{Amount: 4, Unit: sla.Hours}) || promise.Calendar.Key() != "always" {
+	if !ok || policy.Key != "standard" || promise.Resolution != (sla.Target{Amount: 4, Unit: sla.Hours}) ||
+		promise.Calendar.Key() != "always" {
 		t.Errorf("promise %+v", promise)
 	}
 	office := made.Calendars["office"]
-	if due, err := sla.Due(office, time.Date(2026, 12, 23, 17, 0, 0, 0, office.Zone()), sla.Target{Amount: 5, Unit: sla.Hours}, nil); err != nil ||
+	if due, err := sla.Due(
+		office, time.Date(2026, 12, 23, 17, 0, 0, 0, office.Zone()), sla.Target{Amount: 5, Unit: sla.Hours}, nil,
+	); err != nil ||
 		!due.Due.Equal(time.Date(2026, 12, 24, 12, 0, 0, 0, office.Zone())) {
 		t.Errorf("due %v, %v", due.Due, err)
 	}
 	mapping := made.Mappings["servicenow-log"]
-	if mapping.DateLayout != "02-01-2006 15:04" || mapping.Missing != "?" || mapping.States["Awaiting Evidence"] != "on_hold" || mapping.Zone != time.UTC {
+	if mapping.DateLayout != "02-01-2006 15:04" || mapping.Missing != "?" || mapping.States["Awaiting Evidence"] != "on_hold" ||
+		mapping.Zone != time.UTC {
 		t.Errorf("mapping %+v", mapping)
 	}
 	for _, r := range made.Runbooks {
@@ -200,7 +207,9 @@ func TestStarterValues(t *testing.T) {
 			t.Errorf("runbook %+v", r)
 		}
 	}
-	for field, want := range map[string]int{"status": 7, "impact": 3, "priority": 5, "category": 11, "channel": 6, "roles": 6, "hours": 2, "sla": 3, "title": 0} {
+	for field, want := range map[string]int{
+		"status": 7, "impact": 3, "priority": 5, "category": 11, "channel": 6, "roles": 6, "hours": 2, "sla": 3, "title": 0,
+	} {
 		if got := made.Choices("incident", field); len(got) != want {
 			t.Errorf("%s: %d choices, want %d: %v", field, len(got), want, got)
 		}
@@ -231,8 +240,14 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			`There is no state "assignd".`,
 			"new assigned",
 		},
-		{"workflows/incident.yaml", "  - from: resolved\n    to: closed\n    label: Close\n", "", "", `No record can reach the state "closed"`, ""},
-		{"workflows/request.yaml", "roles: [service-owner,", "roles: [service-ower,", "", `There is no role "service-ower".`, "requester technician"},
+		{
+			"workflows/incident.yaml", "  - from: resolved\n    to: closed\n    label: Close\n", "", "",
+			`No record can reach the state "closed"`, "",
+		},
+		{
+			"workflows/request.yaml", "roles: [service-owner,", "roles: [service-ower,", "", `There is no role "service-ower".`,
+			"requester technician",
+		},
 		{"workflows/request.yaml", "    initial: true\n", "", "3:3", "No state is initial", ""},
 		{"priorities.yaml", `  - ["2", "3", "4"]`, `  - ["2", "1", "4"]`, "", "would lower the priority here.", ""},
 		{"priorities.yaml", `  - ["3", "4", "5"]`, `  - ["3", "4", "6"]`, "", `There is no priority "6".`, "1 2 3 4 5"},
@@ -246,7 +261,10 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 		{"calendars/office.yaml", "to: 12-26", "to: 26-12", "", `"26-12" is not a month and a day`, ""},
 		{"sla/standard.yaml", "calendar: office", "calendar: offce", "4:11", `There is no calendar "offce".`, "always none office"},
 		{"sla/standard.yaml", "resolution: 4 hours", "resolution: 4", "", `The target "4" has no unit.`, "minutes hours"},
-		{"sla/standard.yaml", "resolution: 3 working days", "resolution: 3 days", "", `The target "3 days" has an unknown unit.`, "minutes hours"},
+		{
+			"sla/standard.yaml", "resolution: 3 working days", "resolution: 3 days", "", `The target "3 days" has an unknown unit.`,
+			"minutes hours",
+		},
 		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "7"`, "", `There is no priority "7".`, "1 2 3 4 5"},
 		{"sla/standard.yaml", `  - priority: "2"`, `  - priority: "1"`, "", `The priority "1" is promised twice.`, ""},
 		{"sla/standard.yaml", "default: true", "default: perhaps", "3:10", "default needs true or false.", ""},
@@ -294,9 +312,18 @@ func positionOf(content, word string) string {
 // An unknown name may come from a newer release. It is ignored with a notice, and the configuration stays valid.
 func TestUnknownNamesAreNotices(t *testing.T) {
 	for _, c := range []struct{ file, old, new, what, allowed string }{
-		{"workflows/incident.yaml", "    label: On hold", "    label: On hold\n    colour: red", `"colour" is not known here and does nothing.`, "key label phase initial required"},
-		{"workflows/incident.yaml", "    required: [hold_reason]", "    required: [hold_reasn]", `There is no field "hold_reasn"; it is passed over.`, "number former_numbers title"},
-		{"roles.yaml", "may: [ticket.create]", "may: [ticket.create, rocket.launch]", `There is no action "rocket.launch"; it grants nothing.`, "ticket.create"},
+		{
+			"workflows/incident.yaml", "    label: On hold", "    label: On hold\n    colour: red",
+			`"colour" is not known here and does nothing.`, "key label phase initial required",
+		},
+		{
+			"workflows/incident.yaml", "    required: [hold_reason]", "    required: [hold_reasn]",
+			`There is no field "hold_reasn"; it is passed over.`, "number former_numbers title",
+		},
+		{
+			"roles.yaml", "may: [ticket.create]", "may: [ticket.create, rocket.launch]",
+			`There is no action "rocket.launch"; it grants nothing.`, "ticket.create",
+		},
 		{"templates/password-reset.yaml", "  title: Cannot", "  titel: Cannot", `There is no field "titel"; it is passed over.`, ""},
 		{"calendars/office.yml", "", "x: y\n", "A file of this name has no meaning here. It is passed over.", "calendars/*.yaml"},
 	} {
@@ -339,7 +366,8 @@ func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	}
 	tree["rights/problems.yaml"] = "rights:\n  - role: service-manager\n    may: [problem.*]\n"
 	made = load(t, tree)
-	if made.Policy.May([]string{"technician"}, "problem.edit").Allowed || !made.Policy.May([]string{"service-manager"}, "problem.edit").Allowed ||
+	if made.Policy.May([]string{"technician"}, "problem.edit").Allowed ||
+		!made.Policy.May([]string{"service-manager"}, "problem.edit").Allowed ||
 		len(made.Notices) != 0 {
 		t.Errorf("a role names the kind and nothing changes: %+v", made.Notices)
 	}
@@ -471,9 +499,12 @@ func TestHostileYAMLIsRefusedAtOnce(t *testing.T) {
 	}
 	for name, content := range map[string]string{
 		"aliases": bomb, "brackets": "roles: " + strings.Repeat("[", 200_000), "brackets on lines": strings.Repeat("[\n", 100_000),
-		"dashes": "roles:\n" + strings.Repeat("- ", 900), "questions": strings.Repeat("? ", 900), "long": "roles: " + strings.Repeat("x", 300_000),
-		"braces": strings.Repeat("{a: ", 400), "tag": "roles: !!binary aGVsbG8=\n", "tab": "roles:\n\t- key: x\n", "two": "roles: []\n---\nroles: []\n",
-		"nothing": "", "comment": "# nothing\n", "null": "roles:\n", "twice": "roles: []\nroles: []\n", "deep": nestedYAML(60), "not a map": "- a\n",
+		"dashes": "roles:\n" + strings.Repeat("- ", 900), "questions": strings.Repeat("? ", 900),
+		"long":   "roles: " + strings.Repeat("x", 300_000),
+		"braces": strings.Repeat("{a: ", 400), "tag": "roles: !!binary aGVsbG8=\n", "tab": "roles:\n\t- key: x\n",
+		"two":     "roles: []\n---\nroles: []\n",
+		"nothing": "", "comment": "# nothing\n", "null": "roles:\n", "twice": "roles: []\nroles: []\n", "deep": nestedYAML(60),
+		"not a map": "- a\n",
 	} {
 		tree := starter(t)
 		tree["roles.yaml"] = content

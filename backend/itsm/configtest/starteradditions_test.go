@@ -37,7 +37,8 @@ func TestOlderSiteGetsStarterAdditions(t *testing.T) {
 		if news["forms/phone.yaml"] != whole["forms/phone.yaml"] {
 			t.Errorf("%s: the form is not in its language", language)
 		}
-		if roles := news["roles.yaml"]; !strings.HasPrefix(roles, old["roles.yaml"][:200]) || strings.Count(roles, "- key:") != strings.Count(whole["roles.yaml"], "- key:") {
+		if roles := news["roles.yaml"]; !strings.HasPrefix(roles, old["roles.yaml"][:200]) ||
+			strings.Count(roles, "- key:") != strings.Count(whole["roles.yaml"], "- key:") {
 			t.Errorf("%s: the roles are\n%s", language, roles)
 		}
 	}

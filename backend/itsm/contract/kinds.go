@@ -61,17 +61,23 @@ func Kinds() []record.Kind {
 			{Name: FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: FieldNotice, Label: "Notice period", Rule: register, Type: record.TypeInteger, Judged: true},
-			{Name: FieldNoticeUnit, Label: "Notice period in", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
-				{Key: string(Months), Label: "Months"}, {Key: string(Weeks), Label: "Weeks"}, {Key: string(Days), Label: "Days"},
-			}},
-			{Name: FieldRenewal, Label: "Without notice", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true, Choices: []record.Choice{
-				{Key: string(Ends), Label: "It ends"},
-				{Key: string(ByMonths), Label: "It is renewed"},
-				{Key: string(ToMonth), Label: "It goes on to the end of a month"},
-				{Key: string(ToQuarter), Label: "It goes on to the end of a quarter"},
-				{Key: string(ToHalfYear), Label: "It goes on to the end of half a year"},
-				{Key: string(ToYear), Label: "It goes on to the end of a year"},
-			}},
+			{
+				Name: FieldNoticeUnit, Label: "Notice period in", Rule: register, Type: record.TypeChoice, Judged: true,
+				Choices: []record.Choice{
+					{Key: string(Months), Label: "Months"}, {Key: string(Weeks), Label: "Weeks"}, {Key: string(Days), Label: "Days"},
+				},
+			},
+			{
+				Name: FieldRenewal, Label: "Without notice", Rule: register, Type: record.TypeChoice, Facet: true, Judged: true,
+				Choices: []record.Choice{
+					{Key: string(Ends), Label: "It ends"},
+					{Key: string(ByMonths), Label: "It is renewed"},
+					{Key: string(ToMonth), Label: "It goes on to the end of a month"},
+					{Key: string(ToQuarter), Label: "It goes on to the end of a quarter"},
+					{Key: string(ToHalfYear), Label: "It goes on to the end of half a year"},
+					{Key: string(ToYear), Label: "It goes on to the end of a year"},
+				},
+			},
 			{
 				Name: FieldRenewalMonths, Label: "Renewed by (months)", Rule: register, Type: record.TypeInteger, Judged: true,
 				ShownWhen: []record.Condition{{Field: FieldRenewal, Values: []string{string(ByMonths)}}},
@@ -81,14 +87,16 @@ func Kinds() []record.Kind {
 			{Name: "currency", Label: "Currency", Rule: register, Type: record.TypeText, Judged: true},
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney, Judged: true},
 			{Name: FieldPeriod, Label: "Price for", Rule: register, Type: record.TypeChoice, Judged: true, Choices: []record.Choice{
-				{Key: string(PerMonth), Label: "A month"}, {Key: string(PerQuarter), Label: "A quarter"}, {Key: string(PerHalfYear), Label: "Half a year"},
-				{Key: string(PerYear), Label: "A year"}, {Key: string(Once), Label: "The whole term"},
+				{Key: string(PerMonth), Label: "A month"}, {Key: string(PerQuarter), Label: "A quarter"},
+				{Key: string(PerHalfYear), Label: "Half a year"}, {Key: string(PerYear), Label: "A year"},
+				{Key: string(Once), Label: "The whole term"},
 			}},
 			{Name: FieldAnnualCost, Label: "Cost a year", Rule: register, Type: record.TypeMoney},
 			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: register, Type: record.TypeText},
 			{Name: FieldReminded, Label: "Reminder noted", Rule: register, Type: record.TypeText},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.HasApprovals, trait.Imported, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.HasApprovals, trait.Imported,
+		trait.Linked)}
 }
 
 // Workflows returns the workflow of a contract. It becomes active and expires automatically on its dates.

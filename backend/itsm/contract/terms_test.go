@@ -47,19 +47,23 @@ func TestNoticeDeadline(t *testing.T) {
 			terms: contract.Terms{End: day(t, "2026-12-31"), Notice: 3}, end: "2026-12-31", notice: "2026-09-30", sendBy: "2026-09-30",
 		},
 		"three months before the end of May, of which February has no 31st": {
-			terms: contract.Terms{End: day(t, "2027-05-31"), Notice: 3, Unit: contract.Months}, end: "2027-05-31", notice: "2027-02-28", sendBy: "2027-02-26",
+			terms: contract.Terms{End: day(t, "2027-05-31"), Notice: 3, Unit: contract.Months}, end: "2027-05-31", notice: "2027-02-28",
+			sendBy: "2027-02-26",
 		},
 		"renewed by a year since nobody gave notice": {
-			terms: contract.Terms{End: day(t, "2024-03-01").AddMonths(24).Add(-1), Notice: 2, Renewal: contract.ByMonths, Months: 12}, on: today,
-			end: "2027-02-28", notice: "2026-12-31", sendBy: "2026-12-31",
+			terms: contract.Terms{End: day(t, "2024-03-01").AddMonths(24).Add(-1), Notice: 2, Renewal: contract.ByMonths, Months: 12},
+			on:    today, end: "2027-02-28", notice: "2026-12-31", sendBy: "2026-12-31",
 		},
 		"six weeks to the end of a quarter": {
-			terms: contract.Terms{End: contract.FirstTermEnd(day(t, "2025-02-10"), contract.ToQuarter), Notice: 6, Unit: contract.Weeks, Renewal: contract.ToQuarter},
-			on:    today, end: "2027-03-31", notice: "2027-02-17", sendBy: "2027-02-17",
+			terms: contract.Terms{
+				End: contract.FirstTermEnd(day(t, "2025-02-10"), contract.ToQuarter), Notice: 6, Unit: contract.Weeks,
+				Renewal: contract.ToQuarter,
+			},
+			on: today, end: "2027-03-31", notice: "2027-02-17", sendBy: "2027-02-17",
 		},
 		"thirty days, on the last day on which it can be given": {
-			terms: contract.Terms{End: day(t, "2027-01-16"), Notice: 30, Unit: contract.Days, Renewal: contract.ByMonths, Months: 1}, on: today,
-			end: "2027-01-16", notice: "2026-12-17", sendBy: "2026-12-17",
+			terms: contract.Terms{End: day(t, "2027-01-16"), Notice: 30, Unit: contract.Days, Renewal: contract.ByMonths, Months: 1},
+			on:    today, end: "2027-01-16", notice: "2026-12-17", sendBy: "2026-12-17",
 		},
 		"a notice period that is longer than what it is renewed by": {
 			terms: contract.Terms{End: day(t, "2026-12-31"), Notice: 3, Renewal: contract.ToMonth}, on: today,
@@ -109,7 +113,8 @@ func TestTheFirstTermEndsWithItsPeriod(t *testing.T) {
 func TestTheOwnerIsRemindedThreeTimes(t *testing.T) {
 	notice := day(t, "2026-12-31")
 	for on, want := range map[string]int{
-		"2026-10-01": 0, "2026-10-02": 90, "2026-11-30": 90, "2026-12-01": 30, "2026-12-23": 30, "2026-12-24": 7, "2026-12-31": 7, "2027-01-01": 0,
+		"2026-10-01": 0, "2026-10-02": 90, "2026-11-30": 90, "2026-12-01": 30, "2026-12-23": 30, "2026-12-24": 7, "2026-12-31": 7,
+		"2027-01-01": 0,
 	} {
 		if step, due := contract.DueReminder(notice, day(t, on)); step != want || due != (want > 0) {
 			t.Errorf("on %s it is step %d, want %d", on, step, want)
@@ -120,7 +125,8 @@ func TestTheOwnerIsRemindedThreeTimes(t *testing.T) {
 func TestAnnualCost(t *testing.T) {
 	start, end := day(t, "2026-01-01"), day(t, "2028-12-31")
 	for period, want := range map[contract.Period]int64{
-		contract.PerMonth: 120000, contract.PerQuarter: 40000, contract.PerHalfYear: 20000, contract.PerYear: 10000, contract.Once: 3333, "": 3333,
+		contract.PerMonth: 120000, contract.PerQuarter: 40000, contract.PerHalfYear: 20000, contract.PerYear: 10000, contract.Once: 3333,
+		"": 3333,
 	} {
 		if got := contract.AnnualCost(10000, period, start, end); got != want {
 			t.Errorf("100.00 %q comes to %d a year, want %d", period, got, want)

@@ -39,7 +39,9 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 // NewFormRequest creates Ben's request with the form of WithApprovers. It awaits approval at once.
 func (h *Harness) NewFormRequest() record.ID {
 	h.T.Helper()
-	service, err := h.Create(h.T.Context(), Admin, desk.Creation{Kind: "service", Fields: map[string]record.Value{"title": record.Text("Laptops")}})
+	service, err := h.Create(h.T.Context(), Admin, desk.Creation{
+		Kind: "service", Fields: map[string]record.Value{"title": record.Text("Laptops")},
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -90,7 +92,9 @@ func (h *Harness) NewRequest(price string) record.ID {
 	if err != nil {
 		h.T.Fatal(err)
 	}
-	h.MustEdit(Technician, state.ID, record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("awaiting_approval")})
+	h.MustEdit(Technician, state.ID, record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("awaiting_approval"),
+	})
 	h.Expect(record.Applied, "")
 	return state.ID
 }

@@ -128,8 +128,11 @@ func (h *Harness) Seal(draft record.Draft) *record.Edit {
 	h.sequence[place]++
 	h.Clock = h.Clock.Add(time.Second)
 	sealed, err := record.Seal(record.Header{
-		Format: record.FormatVersion, Time: clock.At(h.Clock), Author: draft.Author, Space: draft.Space, Action: draft.Action, Previous: h.previous[place],
-		ID: record.EditID{Incarnation: record.Incarnation{Device: h.DeviceID(h.Device), Number: uint64(len(draft.Space))}, Sequence: h.sequence[place]},
+		Format: record.FormatVersion, Time: clock.At(h.Clock), Author: draft.Author, Space: draft.Space, Action: draft.Action,
+		Previous: h.previous[place],
+		ID: record.EditID{
+			Incarnation: record.Incarnation{Device: h.DeviceID(h.Device), Number: uint64(len(draft.Space))}, Sequence: h.sequence[place],
+		},
 	}, record.Payload{Salt: make([]byte, 16), Mutations: draft.Mutations})
 	if err != nil {
 		h.T.Fatal(err)
@@ -209,17 +212,22 @@ func New(t *testing.T) *Harness {
 	}
 	h.Rules = &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy, Choices: choicesOf(loaded)}
 	h.Desk, err = desk.New(desk.Config{
-		Store: h, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return h.Rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
-		Backlinks: h.backlinks, Having: h.having,
+		Store: h, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return h.Rules }, NewID: uuid.NewV7,
+		Log: slog.New(slog.DiscardHandler), Backlinks: h.backlinks, Having: h.having,
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Cluster().Found(t.Context(), desk.Founding{SiteName: "Lyon", SiteCode: "LYO", Person: Ana, PersonName: "Ana", DeviceName: "laptop", Device: h.DeviceKey("a")})
+	_, err = h.Cluster().Found(t.Context(), desk.Founding{
+		SiteName: "Lyon", SiteCode: "LYO", Person: Ana, PersonName: "Ana", DeviceName: "laptop", Device: h.DeviceKey("a"),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Cluster().Admit(t.Context(), desk.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben}, "Ben", false)
+	_, err = h.Cluster().Admit(
+		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben},
+		"Ben", false,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,7 +36,8 @@ func WithSLA(t *testing.T) *Harness {
 func (h *Harness) NewIncident() *record.State {
 	h.T.Helper()
 	state, err := h.Create(h.T.Context(), Admin, desk.Creation{Kind: "incident", Fields: map[string]record.Value{
-		"title": record.Text("VPN drops"), "impact": record.Text("1"), "urgency": record.Text("1"), "caller": record.Ref(Ana), "channel": record.Text("phone"),
+		"title": record.Text("VPN drops"), "impact": record.Text("1"), "urgency": record.Text("1"), "caller": record.Ref(Ana),
+		"channel": record.Text("phone"),
 	}})
 	if err != nil {
 		h.T.Fatal(err)
@@ -56,13 +57,17 @@ func (h *Harness) ForceTicket(device string, author record.ID, action string, fi
 		h.T.Fatal(err)
 	}
 	mutations := []record.Mutation{{Op: record.OpCreate, Record: id, Kind: "incident"}}
-	for _, name := range []string{"title", "status", "impact", "urgency", "priority", "priority_reason", "channel", "caller", "source_number"} {
+	for _, name := range []string{
+		"title", "status", "impact", "urgency", "priority", "priority_reason", "channel", "caller", "source_number",
+	} {
 		op := map[bool]record.Op{true: record.OpTransition, false: record.OpSet}[name == "status"]
 		if value, ok := fields[name]; ok {
 			mutations = append(mutations, record.Mutation{Op: op, Record: id, Field: name, Value: value})
 		}
 	}
-	if _, err := h.Append(h.T.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: action, Mutations: mutations}); err != nil {
+	if _, err := h.Append(h.T.Context(), record.Draft{
+		Space: record.SiteSpace("LYO"), Author: author, Action: action, Mutations: mutations,
+	}); err != nil {
 		h.T.Fatal(err)
 	}
 	return id
@@ -96,7 +101,9 @@ func (h *Harness) ImportTicket(status string, reported time.Time) record.ID {
 		mutations = append(mutations, m)
 	}
 	h.OnDevice("a", func() {
-		if _, err := h.Append(h.T.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: Ana, Action: desk.ActionImport, Mutations: mutations}); err != nil {
+		if _, err := h.Append(h.T.Context(), record.Draft{
+			Space: record.SiteSpace("LYO"), Author: Ana, Action: desk.ActionImport, Mutations: mutations,
+		}); err != nil {
 			h.T.Fatal(err)
 		}
 	})
@@ -138,14 +145,18 @@ func (h *Harness) Status(id record.ID) string { return h.States[id].Shown("statu
 
 // CommentMutation returns the mutation that appends a text to a list.
 func CommentMutation(field, text string, item record.ID) record.Mutation {
-	return record.Mutation{Op: record.OpAppend, Field: field, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)})}
+	return record.Mutation{
+		Op: record.OpAppend, Field: field, Item: item, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+	}
 }
 
 // NewProblem creates a problem as Ben, and leaves his device as the current one.
 func (h *Harness) NewProblem() *record.State {
 	h.T.Helper()
 	h.Device = "b"
-	state, err := h.Create(h.T.Context(), Technician, desk.Creation{Kind: "problem", Fields: map[string]record.Value{"title": record.Text("VPN drops every hour")}})
+	state, err := h.Create(h.T.Context(), Technician, desk.Creation{
+		Kind: "problem", Fields: map[string]record.Value{"title": record.Text("VPN drops every hour")},
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -158,7 +169,9 @@ func (h *Harness) NewService() record.ID {
 	h.T.Helper()
 	h.Device = "a"
 	defer func() { h.Device = "b" }()
-	service, err := h.Create(h.T.Context(), Admin, desk.Creation{Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")}})
+	service, err := h.Create(h.T.Context(), Admin, desk.Creation{
+		Kind: "service", Fields: map[string]record.Value{"title": record.Text("VPN")},
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}

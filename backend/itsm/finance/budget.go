@@ -24,7 +24,8 @@ type Budget struct {
 func BudgetOf(state *record.State, zone *time.Location) Budget {
 	return Budget{
 		ID: state.ID, Service: state.Ref(trait.FieldService), Cents: state.Integer(FieldAmount),
-		From: FirstOfMonth(sla.DateFromStored(state.Time(FieldFrom), zone)), Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MaxMonths)),
+		From:   FirstOfMonth(sla.DateFromStored(state.Time(FieldFrom), zone)),
+		Months: int(min(cmp.Or(max(state.Integer(FieldMonths), 0), 12), MaxMonths)),
 	}
 }
 

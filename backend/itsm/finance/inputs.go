@@ -103,7 +103,8 @@ func (in Input) changedFields(before, after Version, completing bool) (changed [
 		fields = append(slices.Clip(fields), in.Start, in.End)
 	}
 	for _, field := range fields {
-		missing := len(before.Values[field]) == 0 && field != FieldAllocation && field != record.FieldArchived // empty is a value of these two
+		// empty is a value of these two
+		missing := len(before.Values[field]) == 0 && field != FieldAllocation && field != record.FieldArchived
 		if !before.Values[field].Equal(after.Values[field]) && !(completing && missing) {
 			changed = append(changed, field)
 		}

@@ -27,7 +27,9 @@ func Instalments(whole Payment, period contract.Period, until sla.Date, zone *ti
 	switch status := state.Text(trait.FieldStatus); {
 	case status == contract.Terminated, status == contract.Expired && months == 0:
 		months = min(cmp.Or(months, ended), ended)
-	case months == 0, status != contract.Expired && contract.TermsOf(state.Shown, zone).RenewsAutomatically() && len(state.Shown(contract.FieldNoticeGiven)) == 0:
+	case months == 0,
+		status != contract.Expired && contract.TermsOf(state.Shown, zone).RenewsAutomatically() &&
+			len(state.Shown(contract.FieldNoticeGiven)) == 0:
 		months = MaxMonths
 	}
 	for passed := 0; passed < months && FirstOfMonth(whole.On).AddMonths(passed).Before(until); passed += each {

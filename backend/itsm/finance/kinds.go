@@ -38,32 +38,52 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	kind := func(name, label string, fields []record.Definition) record.Kind {
-		return trait.Compose(record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields}, trait.Titled)
+		return trait.Compose(
+			record.Kind{
+				Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields,
+			},
+			trait.Titled,
+		)
 	}
 	return []record.Kind{
 		kind(KindBudget, "Budget", append([]record.Definition{
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Required: true, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Required: true, Facet: true,
+			},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldHourlyRate, Label: "An hour of work costs", Rule: record.RuleRegister, Type: record.TypeMoney},
-			{Name: FieldAllocation, Label: "Charged to customers", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-				{Key: Equally, Label: "In equal parts"},
-				{Key: ByTickets, Label: "By their tickets"},
-				{Key: ByPeople, Label: "By their people"},
-			}},
+			{
+				Name: FieldAllocation, Label: "Charged to customers", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Choices: []record.Choice{
+					{Key: Equally, Label: "In equal parts"},
+					{Key: ByTickets, Label: "By their tickets"},
+					{Key: ByPeople, Label: "By their people"},
+				},
+			},
 		}, trait.EffectiveDated(trait.FieldPriceFrom)...)),
 		kind(KindExpense, "Expense", []record.Definition{
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Facet: true,
+			},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldPaidOn, Label: "Paid on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldMonths, Label: "For months", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),
-		{Name: KindRate, Label: "Exchange rate", Shared: true, Title: FieldCurrency, Like: catalog.Service, Curated: true, Fields: []record.Definition{
-			{Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
-			{Name: FieldRate, Label: "One is worth in your currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-		}},
+		{
+			Name: KindRate, Label: "Exchange rate", Shared: true, Title: FieldCurrency, Like: catalog.Service, Curated: true,
+			Fields: []record.Definition{
+				{
+					Name: FieldCurrency, Label: "Currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true,
+					Searchable: true,
+				},
+				{Name: FieldRate, Label: "One is worth in your currency", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+				{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
+			},
+		},
 	}
 }

@@ -52,7 +52,10 @@ const (
 func accessKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Facet: true,
+			},
 			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldExcludes, Label: "Never together with", Rule: record.RuleSet, Type: record.TypeRef, Target: KindRight},
@@ -60,8 +63,14 @@ func accessKinds() []record.Kind {
 		trait.Compose(record.Kind{Name: KindGrant, Label: "Access", Prefix: "ACC", Like: likeTickets, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: trait.FieldDescription, Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldHolder, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true, Facet: true},
-			{Name: FieldRight, Label: "Right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true, Facet: true},
+			{
+				Name: FieldHolder, Label: "Person", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
+				Required: true, Facet: true,
+			},
+			{
+				Name: FieldRight, Label: "Right", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRight, Required: true,
+				Facet: true,
+			},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: trait.FieldRejectReason, Label: "Reason for rejecting", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldGrantProof, Label: "Proof that it was granted", Rule: record.RuleRegister, Type: record.TypeText},
@@ -76,7 +85,10 @@ func accessKinds() []record.Kind {
 			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.Numbered, trait.HasWorkflow, trait.HasComments, trait.HasApprovals, trait.Linked),
 		ownedKind(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Facet: true,
+			},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 		}}, trait.HasWorkflow),
 	}

@@ -40,7 +40,10 @@ func auditKinds() []record.Kind {
 			{Name: FieldSeed, Label: "Seed of the samples", Rule: record.RuleRegister, Type: record.TypeText},
 		}}, trait.HasWorkflow, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
-			{Name: FieldAudit, Label: "Audit", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAudit, Required: true, Facet: true},
+			{
+				Name: FieldAudit, Label: "Audit", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAudit, Required: true,
+				Facet: true,
+			},
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Facet: true},
 			{Name: FieldGrade, Label: "Grade", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: "major", Label: "Major nonconformity"},

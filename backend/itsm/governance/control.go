@@ -62,11 +62,20 @@ func controlKinds() []record.Kind {
 			{Name: FieldReductionSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
 			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldRecordedResult, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},
+			{
+				Name: FieldRecordedResult, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Choices: results,
+			},
 		}, reporting.MetricQueryFields(false), []record.Definition{reporting.TargetField()})}, trait.HasReviewDate),
 		trait.Compose(record.Kind{Name: KindEvidence, Label: "Evidence", Like: likeTickets, Fields: []record.Definition{
-			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true, Facet: true},
-			{Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Facet: true, Choices: results},
+			{
+				Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Required: true,
+				Facet: true,
+			},
+			{
+				Name: FieldResult, Label: "Result of the test", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
+				Facet: true, Choices: results,
+			},
 			{Name: FieldTestedOn, Label: "Tested on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldValidUntil, Label: "Valid until", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 		}}, trait.Titled, trait.HasComments),

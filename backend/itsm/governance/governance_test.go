@@ -16,7 +16,10 @@ func TestSampleMatchesSha256sum(t *testing.T) {
 
 func TestCustomEntriesReplaceAndExtendAFramework(t *testing.T) {
 	builtIn := []Framework{{Key: "a", Entries: []Requirement{{Number: "1"}, {Number: "2"}}}}
-	got := MergeFramework(MergeFramework(builtIn, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
+	got := MergeFramework(
+		MergeFramework(builtIn, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}),
+		Framework{Key: "b"},
+	)
 	if len(got) != 2 || len(got[0].Entries) != 3 || got[0].Entries[1].Title != "Ours" {
 		t.Error(got)
 	}
@@ -46,8 +49,10 @@ func TestNameMatcherHandlesSpellingVariants(t *testing.T) {
 	names := NewNameMatcher(&record.State{}, "Jördis Müller-Weiß", "+49 30 5550123", "jmw@n.example", "山田 太郎", "Al", "jmw2")
 	for text, want := range map[string]bool{
 		"Müller-Weiß | Jördis": true, "JÖRDIS MÜLLER-WEISS": true, "Joerdis Mueller-Weiss's laptop": true, "jordis_muller_weiss.pdf": true,
-		"Jo\u0308rdis Mül\u00adler Weiß": true, "call 030 5550123": true, "(030) 555 01-23, 9 to 5": true, "<JMW@n.example>": true, "担当は山田太郎です": true,
-		"jmw2 12:30": true, "Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false, "Al": false, "": false,
+		"Jo\u0308rdis Mül\u00adler Weiß": true, "call 030 5550123": true, "(030) 555 01-23, 9 to 5": true, "<JMW@n.example>": true,
+		"担当は山田太郎です":  true,
+		"jmw2 12:30": true, "Jördis Müller": false, "Hjördis Müller-Weiß": false, "Jördis Müller-Weißmann": false, "030 5550124": false,
+		"Al": false, "": false,
 	} {
 		if names.Matches(text) != want {
 			t.Errorf("found in %q: %v", text, !want)

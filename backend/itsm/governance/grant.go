@@ -29,7 +29,9 @@ type Answer struct {
 
 // AnswerEntry returns an item of FieldAnswers.
 func AnswerEntry(campaign record.ID, decision, note string) record.Value {
-	return record.Named(map[string]record.Value{"review": record.Ref(campaign), "answer": record.Text(decision), trait.ItemText: record.Text(note)})
+	return record.Named(map[string]record.Value{
+		"review": record.Ref(campaign), "answer": record.Text(decision), trait.ItemText: record.Text(note),
+	})
 }
 
 // CampaignOf returns the access review to which an item of FieldAnswers belongs.
@@ -49,7 +51,9 @@ func (g Grant) LatestAnswer(campaign record.ID) (last Answer) {
 // first is the one who is asked. Nobody reviews their own access.
 func (g Grant) Reviewers(campaign record.ID) []record.ID {
 	holder := g.Ref(FieldHolder)
-	all := []record.ID{g.Right().Ref(trait.FieldOwner), g.findOrEmpty(campaign).Ref(trait.FieldOwner), g.findOrEmpty(holder).Ref(identity.FieldSuperior)}
+	all := []record.ID{
+		g.Right().Ref(trait.FieldOwner), g.findOrEmpty(campaign).Ref(trait.FieldOwner), g.findOrEmpty(holder).Ref(identity.FieldSuperior),
+	}
 	return slices.DeleteFunc(all, func(id record.ID) bool { return id == holder || g.Find(id) == nil || !identity.IsActive(g.Find(id)) })
 }
 

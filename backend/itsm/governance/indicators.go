@@ -26,7 +26,10 @@ const anyDay = "1971-01-01.."
 // Indicators returns all indicators.
 func Indicators() []Indicator {
 	return []Indicator{
-		{Key: "changes_approved", Label: "Changes of the last 90 days were approved", Population: "change status:closed closed_at:today-90.."},
+		{
+			Key: "changes_approved", Label: "Changes of the last 90 days were approved",
+			Population: "change status:closed closed_at:today-90..",
+		},
 		{Key: "backups_restored", Label: "A backup of Holdfast was proven in the last 7 days"},
 		{Key: "access_reviewed", Label: "Access was granted or reviewed within a year", Population: "access status:granted"},
 		{Key: "access_removed", Label: "Access is taken away within two days", Population: "access status:revoking status:revoked"},

@@ -21,7 +21,8 @@ func Kinds() []record.Kind {
 	kinds := slices.Concat(riskKinds(), controlKinds(), accessKinds(), auditKinds(), policyKinds(), privacyKinds())
 	for i := range kinds {
 		kind := &kinds[i]
-		kind.Shared, kind.Curated, kind.Title, kind.Like = true, kind.Name != KindGrant, trait.FieldTitle, cmp.Or(kind.Like, catalog.Service)
+		kind.Shared, kind.Curated, kind.Title, kind.Like = true, kind.Name != KindGrant, trait.FieldTitle,
+			cmp.Or(kind.Like, catalog.Service)
 	}
 	return kinds
 }
@@ -68,5 +69,6 @@ func HasDayEnded(day, now time.Time) bool { return !day.IsZero() && !now.Before(
 // IsParticipantMutation reports whether a mutation answers an access review or acknowledges a policy, which anybody may be asked to do
 // regardless of role.
 func IsParticipantMutation(kind string, m *record.Mutation) bool {
-	return m.Op == record.OpAppend && (kind == KindGrant && m.Field == FieldAnswers || kind == KindPolicy && m.Field == FieldAcknowledgements)
+	return m.Op == record.OpAppend && (kind == KindGrant && m.Field == FieldAnswers ||
+		kind == KindPolicy && m.Field == FieldAcknowledgements)
 }

@@ -30,7 +30,9 @@ const (
 // be empty.
 func NewNameMatcher(person *record.State, more ...string) (names NameMatcher) {
 	var all []string
-	for _, field := range []string{identity.FieldTitle, identity.FieldEmail, identity.FieldLogin, identity.FieldPhone, identity.FieldEmergencyPhone} {
+	for _, field := range []string{
+		identity.FieldTitle, identity.FieldEmail, identity.FieldLogin, identity.FieldPhone, identity.FieldEmergencyPhone,
+	} {
 		all = append(all, person.Text(field))
 	}
 	for _, name := range slices.Concat(all, identity.OtherEmails(person), more) {

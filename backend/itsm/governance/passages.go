@@ -65,8 +65,9 @@ func (p *Passage) Text() (text string) {
 }
 
 var freeTextFields = []string{
-	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
-	trait.FieldCallerName, trait.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
+	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason,
+	trait.FieldPriorityReason, trait.FieldCallerName, trait.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings,
+	attachment.Definition().Name,
 }
 
 // IsFreeText reports whether a passage was written by people, as opposed to data that the program depends on.
@@ -78,5 +79,6 @@ func (p *Passage) IsFreeText(kind string) bool {
 	// Metrics and stock-takes depend on tags, serial numbers and the like.
 	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique
 	searched := p.Field.Searchable && name != trait.FieldSourceNumber && !classifies
-	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(freeTextFields, name) || strings.HasPrefix(name, record.CustomFieldPrefix)
+	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(freeTextFields, name) ||
+		strings.HasPrefix(name, record.CustomFieldPrefix)
 }

@@ -37,11 +37,14 @@ func policyKinds() []record.Kind {
 			{Name: FieldAcknowledgements, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
-			{Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: "law", Label: "Law"},
-				{Key: "contract", Label: "Contract"},
-				{Key: "standard", Label: "A standard"},
-			}},
+			{
+				Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: []record.Choice{
+					{Key: "law", Label: "Law"},
+					{Key: "contract", Label: "Contract"},
+					{Key: "standard", Label: "A standard"},
+				},
+			},
 			{Name: FieldClause, Label: "Clause", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
 			{Name: FieldPolicies, Label: "Policies", Rule: record.RuleSet, Type: record.TypeRef, Target: KindPolicy, Filter: true},

@@ -45,23 +45,35 @@ func privacyKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindProcessing, Label: "Processing activity", Fields: []record.Definition{
 			{Name: FieldPurpose, Label: "Purpose", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
-			{Name: FieldLegalBasis, Label: "Legal basis", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: "consent", Label: "Consent"},
-				{Key: "contract", Label: "Contract"},
-				{Key: "law", Label: "Law"},
-				{Key: "vital", Label: "Vital interest"},
-				{Key: "public", Label: "Public task"},
-				{Key: "interest", Label: "Legitimate interest"},
-			}},
+			{
+				Name: FieldLegalBasis, Label: "Legal basis", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: []record.Choice{
+					{Key: "consent", Label: "Consent"},
+					{Key: "contract", Label: "Contract"},
+					{Key: "law", Label: "Law"},
+					{Key: "vital", Label: "Vital interest"},
+					{Key: "public", Label: "Public task"},
+					{Key: "interest", Label: "Legitimate interest"},
+				},
+			},
 			{Name: FieldSubjects, Label: "Whose data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldData, Label: "Which data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-			{Name: FieldRecipients, Label: "Recipients, and their countries", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{
+				Name: FieldRecipients, Label: "Recipients, and their countries", Rule: record.RuleRegister, Type: record.TypeText,
+				Searchable: true,
+			},
 			{Name: FieldKeptFor, Label: "Kept for", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Facet: true,
+			},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
 		}}, trait.HasReviewDate),
 		ownedKind(record.Kind{Name: KindBreach, Label: "Data breach", Prefix: "DBR", Like: likeTickets, Fields: []record.Definition{
-			{Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
+			{
+				Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident,
+				Filter: true,
+			},
 			{Name: FieldAwareAt, Label: "Known since", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldReportBy, Label: "To be reported by", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldSubjects, Label: "Whose data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
@@ -72,11 +84,20 @@ func privacyKinds() []record.Kind {
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.HasWorkflow),
 		ownedKind(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
-			{Name: FieldRetainedKind, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
-				{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"}, {Key: "change", Label: "Changes"},
-				{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Visits"}, {Key: "mail", Label: "Received mails"},
-			}},
-			{Name: FieldRetentionMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
+			{
+				Name: FieldRetainedKind, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,
+				Open: true,
+				Choices: []record.Choice{
+					{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"},
+					{Key: "change", Label: "Changes"},
+					{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Visits"},
+					{Key: "mail", Label: "Received mails"},
+				},
+			},
+			{
+				Name: FieldRetentionMonths, Label: "Months kept after their end", Rule: record.RuleRegister, Type: record.TypeInteger,
+				Required: true,
+			},
 		}}, trait.HasReviewDate),
 	}
 }
@@ -99,7 +120,9 @@ func privacyWorkflows() []workflow.Definition {
 	}}
 }
 
-var delayReasonField = record.Definition{Name: FieldDelayReason, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
+var delayReasonField = record.Definition{
+	Name: FieldDelayReason, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true,
+}
 
 // clockSkew is how far in the future an entered time may be, because it may come from another clock.
 const clockSkew = 5 * time.Minute
@@ -114,7 +137,8 @@ func BreachTransitionRefusal(to string, value func(field string) record.Value, n
 	switch {
 	case notified.After(now.Add(clockSkew)):
 		return "That time is still to come. Write when the authority was told, once it has been."
-	case notified.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) && strings.TrimSpace(value(FieldDelayReason).AsText()) == "":
+	case notified.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) &&
+		strings.TrimSpace(value(FieldDelayReason).AsText()) == "":
 		return "That is after the 72 hours. Write the reason for the delay too."
 	}
 	return ""

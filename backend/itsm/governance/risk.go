@@ -45,13 +45,16 @@ const (
 
 func riskKinds() []record.Kind {
 	estimate := []record.Definition{
-		{Name: FieldLikelihood, Label: "Likelihood", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-			{Key: "1", Label: "1 Rare"},
-			{Key: "2", Label: "2 Unlikely"},
-			{Key: "3", Label: "3 Possible"},
-			{Key: "4", Label: "4 Likely"},
-			{Key: "5", Label: "5 Almost certain"},
-		}},
+		{
+			Name: FieldLikelihood, Label: "Likelihood", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+			Choices: []record.Choice{
+				{Key: "1", Label: "1 Rare"},
+				{Key: "2", Label: "2 Unlikely"},
+				{Key: "3", Label: "3 Possible"},
+				{Key: "4", Label: "4 Likely"},
+				{Key: "5", Label: "5 Almost certain"},
+			},
+		},
 		{Name: FieldImpact, Label: "Impact", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 			{Key: "1", Label: "1 Slight"},
 			{Key: "2", Label: "2 Minor"},
@@ -68,21 +71,45 @@ func riskKinds() []record.Kind {
 		score[i].Judged = true
 	}
 	return []record.Kind{
-		ownedKind(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(score, []record.Definition{
-			{Name: trait.FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true, Judged: true},
-			{Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
-			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
-			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Filter: true},
-			{Name: contract.FieldSupplier, Label: "Supplier", Rule: record.RuleRegister, Type: record.TypeRef, Target: supplier.Supplier, Filter: true},
-			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true, Judged: true},
-			{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
-			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true, Judged: true},
-		})}, trait.HasWorkflow, trait.HasReviewDate),
+		ownedKind(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(
+			score,
+			[]record.Definition{
+				{
+					Name: trait.FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true,
+					Judged: true,
+				},
+				{
+					Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true,
+					Judged: true,
+				},
+				{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldEvent, Label: "What could happen", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{Name: FieldEffect, Label: "Effect", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+				{
+					Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+					Facet: true,
+				},
+				{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Filter: true},
+				{
+					Name: contract.FieldSupplier, Label: "Supplier", Rule: record.RuleRegister, Type: record.TypeRef,
+					Target: supplier.Supplier, Filter: true,
+				},
+				{
+					Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true,
+					Judged: true,
+				},
+				{Name: FieldChosen, Label: "Chosen alternative", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAlternative},
+				{
+					Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText,
+					Searchable: true, Judged: true,
+				},
+			},
+		)}, trait.HasWorkflow, trait.HasReviewDate),
 		trait.Compose(record.Kind{Name: KindAlternative, Label: "Alternative", Like: likeTickets, Fields: append([]record.Definition{
-			{Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true, Facet: true},
+			{
+				Name: FieldRisk, Label: "Risk", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindRisk, Required: true,
+				Facet: true,
+			},
 			{Name: FieldCost, Label: "Cost a year", Rule: record.RuleRegister, Type: record.TypeMoney},
 		}, estimate...)}, trait.Titled),
 	}

@@ -53,10 +53,22 @@ func TestIsRatingAcceptsOnlyReaderFeedback(t *testing.T) {
 		mutation record.Mutation
 		rating   bool
 	}{
-		"one more":      {record.Mutation{Op: record.OpCount, Field: knowledge.FieldHelpful, Delta: 1}, true},
-		"a hundred":     {record.Mutation{Op: record.OpCount, Field: knowledge.FieldHelpful, Delta: 100}, false},
-		"a word":        {record.Mutation{Op: record.OpAppend, Field: knowledge.FieldFeedback, Value: record.Named(map[string]record.Value{"text": record.Text("Thanks")})}, true},
-		"an answer":     {record.Mutation{Op: record.OpAppend, Field: knowledge.FieldFeedback, Value: record.Named(map[string]record.Value{"answers": record.Text("x")})}, false},
+		"one more":  {record.Mutation{Op: record.OpCount, Field: knowledge.FieldHelpful, Delta: 1}, true},
+		"a hundred": {record.Mutation{Op: record.OpCount, Field: knowledge.FieldHelpful, Delta: 100}, false},
+		"a word": {
+			record.Mutation{
+				Op: record.OpAppend, Field: knowledge.FieldFeedback,
+				Value: record.Named(map[string]record.Value{"text": record.Text("Thanks")}),
+			},
+			true,
+		},
+		"an answer": {
+			record.Mutation{
+				Op: record.OpAppend, Field: knowledge.FieldFeedback,
+				Value: record.Named(map[string]record.Value{"answers": record.Text("x")}),
+			},
+			false,
+		},
 		"another title": {record.Mutation{Op: record.OpSet, Field: knowledge.FieldTitle, Value: record.Text("x")}, false},
 	} {
 		if got := knowledge.IsRating(&tc.mutation); got != tc.rating {

@@ -18,7 +18,9 @@ type OverdueLoans struct {
 }
 
 func registerRoutes(router huma.API, server *api.Server) {
-	api.Handle(router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReadContext(server, listOverdue))
+	api.Handle(
+		router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReadContext(server, listOverdue),
+	)
 }
 
 func listOverdue(_ context.Context, r *api.ReadContext, _ *api.None) (OverdueLoans, error) {

@@ -20,7 +20,8 @@ func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 	}, "\n")
 	corrections := api.ImportCorrections{Key: new(string)}
 	*corrections.Key = "Loan no"
-	if imported := p.ImportTable(t, "loan", table, corrections); imported.Result == nil || imported.Result.Create["loan"] != 2 || imported.Result.Failed > 0 {
+	if imported := p.ImportTable(t, "loan", table, corrections); imported.Result == nil || imported.Result.Create["loan"] != 2 ||
+		imported.Result.Failed > 0 {
 		t.Fatalf("it did %+v", imported.Plan)
 	}
 	want := [][]string{

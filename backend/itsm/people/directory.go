@@ -109,7 +109,12 @@ func PlanSync(directory record.ID, entries []Entry, existing []*record.State) (r
 // inactive.
 func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *record.State) Update {
 	person = cmp.Or(person, &record.State{})
-	u := Update{ID: ids[e.ID], Fields: map[string]record.Value{identity.FieldDirectoryID: record.Text(DirectoryID(directory, e.ID)), identity.FieldSuperior: record.Ref(ids[e.Superior])}}
+	u := Update{
+		ID: ids[e.ID],
+		Fields: map[string]record.Value{
+			identity.FieldDirectoryID: record.Text(DirectoryID(directory, e.ID)), identity.FieldSuperior: record.Ref(ids[e.Superior]),
+		},
+	}
 	if person.Origin(identity.FieldActive).Author == (record.ID{}) {
 		u.Fields[identity.FieldActive] = record.Flag(true)
 	}

@@ -15,7 +15,10 @@ import (
 var testDirectory = uuid.NewSHA1(uuid.Nil, []byte("directory"))
 
 func account(login, address string) Entry {
-	return Entry{ID: login, Texts: map[string]string{identity.FieldTitle: "Account " + login, identity.FieldLogin: login, identity.FieldEmail: address}}
+	return Entry{
+		ID:    login,
+		Texts: map[string]string{identity.FieldTitle: "Account " + login, identity.FieldLogin: login, identity.FieldEmail: address},
+	}
 }
 
 func disabled(entry Entry) Entry {
@@ -54,8 +57,10 @@ func TestAccountsThatCouldBeTheSamePersonChangeNothing(t *testing.T) {
 		"the linked one of two is deleted": {two[1:], []*record.State{linkedEva}, "", 1},
 		"address and login are two people": {two[:1], []*record.State{eva, existing("Other", "eva", "o@k.example", "")}, "", 1},
 		"a disabled account comes second":  {[]Entry{disabled(two[1]), two[0]}, []*record.State{eva}, "Eva is eva", 0},
-		"a leaver's address is reused":     {[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0},
-		"the only account is deleted":      {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
+		"a leaver's address is reused": {
+			[]Entry{disabled(two[0]), two[1]}, []*record.State{linkedEva}, "Account eva leaves, new is adm", 0,
+		},
+		"the only account is deleted": {nil, []*record.State{linkedEva}, "Account eva leaves", 0},
 	} {
 		run, updates, _ := PlanSync(testDirectory, c.entries, c.here)
 		var got []string

@@ -54,7 +54,9 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 	found := make([]candidates, len(entries))
 	for i := range entries {
 		entry := &entries[i]
-		found[i] = candidates{current(book.ByAddress(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])])}
+		found[i] = candidates{
+			current(book.ByAddress(entry.Texts[identity.FieldEmail])), current(logins[strings.ToLower(entry.Texts[identity.FieldLogin])]),
+		}
 		if person := book[DirectoryID(directory, entry.ID)]; person != nil {
 			m.people[entry.ID], found[i] = person, candidates{person, person}
 		}
@@ -143,11 +145,16 @@ func describeConflict(accounts []*Entry, people []*record.State) string {
 	}
 	var names []string
 	for _, account := range accounts[:min(len(accounts), namedAccountsMax)] {
-		names = append(names, label(account.Texts[identity.FieldTitle], account.Texts[identity.FieldLogin], account.Texts[identity.FieldEmail]))
+		names = append(
+			names, label(account.Texts[identity.FieldTitle], account.Texts[identity.FieldLogin], account.Texts[identity.FieldEmail]),
+		)
 	}
 	if len(accounts) == 1 {
 		for _, person := range people {
-			names = append(names, "Holdfast: "+label(person.Text(identity.FieldTitle), person.Text(identity.FieldLogin), person.Text(identity.FieldEmail)))
+			names = append(
+				names,
+				"Holdfast: "+label(person.Text(identity.FieldTitle), person.Text(identity.FieldLogin), person.Text(identity.FieldEmail)),
+			)
 		}
 	}
 	return strings.Join(names, " ↔ ")

@@ -60,17 +60,21 @@ func Kinds() []record.Kind {
 			{Name: FieldFix, Label: "Fix", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldKnownError, Label: "Known error", Rule: record.RuleRegister, Type: record.TypeFlag, Facet: true},
 			{Name: FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
-			{Name: FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-				{
-					Key:   FixApplied,
-					Label: "Fix applied",
-					Hint:  "incidents that were held for it are resolved",
-				}, {Key: RiskAccepted, Label: "Risk accepted", Hint: "it stays as it is, for a reason"},
-			}},
+			{
+				Name: FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice,
+				Choices: []record.Choice{
+					{
+						Key:   FixApplied,
+						Label: "Fix applied",
+						Hint:  "incidents that were held for it are resolved",
+					}, {Key: RiskAccepted, Label: "Risk accepted", Hint: "it stays as it is, for a reason"},
+				},
+			},
 			{Name: FieldResolutionText, Label: "Resolution", Rule: record.RuleRegister, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldDuplicateOf, Label: "Duplicate of", Rule: record.RuleRegister, Type: record.TypeRef, Target: Problem},
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Prioritised, trait.Owned, trait.Assignable, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Prioritised, trait.Owned, trait.Assignable, trait.Tagged, trait.HasComments,
+		trait.Imported, trait.Linked)}
 }
 
 // Workflows returns the workflow of a problem.
@@ -81,7 +85,10 @@ func Workflows() []workflow.Definition {
 		Kind: Problem,
 		States: []workflow.State{
 			{Key: New, Label: "New", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
-			{Key: Assess, Label: "Assess", Phase: workflow.Open, Required: []string{trait.FieldDescription, trait.FieldOwner, FieldService}},
+			{
+				Key: Assess, Label: "Assess", Phase: workflow.Open,
+				Required: []string{trait.FieldDescription, trait.FieldOwner, FieldService},
+			},
 			{Key: Analysis, Label: "Root cause analysis", Phase: workflow.Open},
 			{Key: Fixing, Label: "Fix in progress", Phase: workflow.Open, Required: []string{FieldCause, FieldFix}},
 			{Key: Resolved, Label: "Resolved", Phase: workflow.Resolved, Required: ending},
@@ -141,7 +148,9 @@ func TransitionDefaults(to string, value func(field string) record.Value) map[st
 	case to != Resolved:
 		return nil
 	case value(trait.FieldStatus).AsText() == Fixing:
-		return map[string]record.Value{FieldResolutionCode: record.Text(FixApplied), FieldResolutionText: record.Text(value(FieldFix).AsText())}
+		return map[string]record.Value{
+			FieldResolutionCode: record.Text(FixApplied), FieldResolutionText: record.Text(value(FieldFix).AsText()),
+		}
 	case slices.Contains([]string{New, Assess, Analysis}, value(trait.FieldStatus).AsText()):
 		return map[string]record.Value{FieldResolutionCode: record.Text(RiskAccepted)}
 	}

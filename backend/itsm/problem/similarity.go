@@ -33,7 +33,9 @@ var stopWords = func() map[string]bool {
 // Keywords returns the distinct words of a title in order and in lower case, without numbers and stop words.
 func Keywords(title string) []string {
 	var words []string
-	for word := range strings.FieldsFuncSeq(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '\'' }) {
+	for word := range strings.FieldsFuncSeq(strings.ToLower(title), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '\''
+	}) {
 		word = strings.Trim(word, "'")
 		if word == "" || stopWords[word] || strings.IndexFunc(word, unicode.IsLetter) < 0 || slices.Contains(words, word) {
 			continue

@@ -72,7 +72,8 @@ func TestClustersAreCohesiveAndOrderIndependent(t *testing.T) {
 		for _, group := range problem.Clusters(list) {
 			for _, a := range group {
 				for _, b := range group {
-					if problem.Similarity(problem.Keywords(a.Title), problem.Keywords(b.Title)) < 0.4 || a.At.Sub(b.At).Abs() > 24*time.Hour {
+					if problem.Similarity(problem.Keywords(a.Title), problem.Keywords(b.Title)) < 0.4 ||
+						a.At.Sub(b.At).Abs() > 24*time.Hour {
 						t.Fatalf("%q and %q are one group", a.Title, b.Title)
 					}
 				}

@@ -52,10 +52,16 @@ const (
 // mandatory.
 func MetricQueryFields(required bool) []record.Definition {
 	fields := []record.Definition{
-		{Name: FieldMetric, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metricChoices(metrics.Standard())},
+		{
+			Name: FieldMetric, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice,
+			Choices: metricChoices(metrics.Standard()),
+		},
 		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metrics.Periods()},
 		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
-		{Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer, Facet: true},
+		{
+			Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer,
+			Facet: true,
+		},
 		{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 		{Name: FieldFilters, Label: "Only where", Rule: record.RuleSet, Type: record.TypeText},
 		{Name: FieldStatistic, Label: "Statistic for times", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
@@ -77,17 +83,20 @@ func TargetField() record.Definition {
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{
-			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: append(MetricQueryFields(true), TargetField()),
+			Name: KindTarget, Label: "Target", Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true,
+			Fields: append(MetricQueryFields(true), TargetField()),
 		}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.Linked),
 		trait.Compose(record.Kind{
-			Name: KindImprovement, Label: "Improvement", Prefix: "IMP", Title: trait.FieldTitle, Like: "ticket", Fields: append(MetricQueryFields(false), []record.Definition{
+			Name: KindImprovement, Label: "Improvement", Prefix: "IMP", Title: trait.FieldTitle, Like: "ticket",
+			Fields: append(MetricQueryFields(false), []record.Definition{
 				{Name: FieldBaseline, Label: "Baseline", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldResult, Label: "Measured result", Rule: record.RuleRegister, Type: record.TypeText},
 			}...),
 		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
 		trait.Compose(record.Kind{
-			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(MetricQueryFields(false), []record.Definition{
+			Name: KindReport, Label: "Report", Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: append(MetricQueryFields(false), []record.Definition{
 				{Name: FieldGroupBy, Label: "Grouped by", Rule: record.RuleRegister, Type: record.TypeText},
 				{Name: FieldSchedule, Label: "Schedule", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 					{Key: "last_week", Label: "Every Monday"},
@@ -103,7 +112,10 @@ func Kinds() []record.Kind {
 		}, trait.Titled, trait.HasComments),
 		{Name: KindMeasurement, Label: "Measurement", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+			{
+				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+				Facet: true,
+			},
 			{Name: FieldMeasuredAt, Label: "Measured at", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldMilliseconds, Label: "Milliseconds", Rule: record.RuleRegister, Type: record.TypeInteger, Required: true},
 		}},
@@ -116,7 +128,10 @@ func Workflows() []workflow.Definition {
 		Kind: KindImprovement,
 		States: []workflow.State{
 			{Key: Proposed, Label: "Proposed", Phase: workflow.Open, Initial: true},
-			{Key: UnderWay, Label: "Under way", Phase: workflow.Open, Required: []string{trait.FieldOwner, FieldMetric, FieldBaseline, FieldTarget}},
+			{
+				Key: UnderWay, Label: "Under way", Phase: workflow.Open,
+				Required: []string{trait.FieldOwner, FieldMetric, FieldBaseline, FieldTarget},
+			},
 			{Key: Done, Label: "Done", Phase: workflow.Closed, Required: []string{FieldResult}},
 			{Key: Dropped, Label: "Not needed", Phase: workflow.Closed, Required: []string{trait.FieldCancelReason}},
 		},

@@ -113,9 +113,13 @@ func (c *historyGenerator) staff() (made []sampleRecord) {
 		if n < pastAgents {
 			work = fieldsOf("roles", []any{"technician"}, "team", pastTeams[n/pastSites])
 		}
-		made = append(made, sampleRecord{Key: personKey(n), Kind: identity.Person, Site: c.sites[n%pastSites], Ago: c.daysAgo(pastDays + 1), Fields: append(fieldsOf(
-			"title", given+" "+family, "login", login, "email", login+"@example.org", "phone", fmt.Sprint("+49 30 5550 ", 200+n), "department", c.department(n),
-		), work...)})
+		made = append(made, sampleRecord{
+			Key: personKey(n), Kind: identity.Person, Site: c.sites[n%pastSites], Ago: c.daysAgo(pastDays + 1),
+			Fields: append(fieldsOf(
+				"title", given+" "+family, "login", login, "email", login+"@example.org", "phone", fmt.Sprint("+49 30 5550 ", 200+n),
+				"department", c.department(n),
+			), work...),
+		})
 	}
 	return made
 }
@@ -183,9 +187,12 @@ func (c *historyGenerator) change(n int) sampleRecord {
 		code, result = "backed_out", c.words.BackedOut
 	}
 	return sampleRecord{Key: "past", Kind: "change", Ago: c.ago(at), By: agent, Fields: fieldsOf(
-		"title", template.Title, "type", "standard", "reason", template.Description, "owner", agent, "implementer", agent, "team", template.Team,
-		"services", []any{template.Service}, "start", fmt.Sprint(-daysAgo, " 19:00"), "end", fmt.Sprint(-daysAgo, " 20:00"),
-	), Then: []sampleStep{{Ago: c.daysAgo(daysAgo - 1), By: agent, Fields: fieldsOf("close_code", code, "result", result, "status", "closed")}}}
+		"title", template.Title, "type", "standard", "reason", template.Description, "owner", agent, "implementer", agent, "team",
+		template.Team, "services", []any{template.Service}, "start", fmt.Sprint(-daysAgo, " 19:00"), "end", fmt.Sprint(-daysAgo, " 20:00"),
+	),
+		Then: []sampleStep{{
+			Ago: c.daysAgo(daysAgo - 1), By: agent, Fields: fieldsOf("close_code", code, "result", result, "status", "closed"),
+		}}}
 }
 
 func (c *historyGenerator) ticket(n int) sampleRecord {
@@ -194,16 +201,23 @@ func (c *historyGenerator) ticket(n int) sampleRecord {
 	computer := c.random.IntN(c.computerCount())
 	requester := computer % pastPeople
 	agent := agentKey(template.Team, requester%pastSites)
-	named := strings.NewReplacer("{computer}", c.computerName(computer), "{room}", strconv.Itoa(101+requester), "{department}", fmt.Sprint(c.department(requester)))
+	named := strings.NewReplacer(
+		"{computer}", c.computerName(computer), "{room}", strconv.Itoa(101+requester), "{department}", fmt.Sprint(c.department(requester)),
+	)
 	render := func(text any) string { return named.Replace(fmt.Sprint(c.localise(text))) }
 
 	share := (float64(n) + c.random.Float64()) / float64(c.tickets)
 	at := c.workingTimeAt(share + math.Sin(share*30*math.Pi)/(120*math.Pi)) // busy and quiet months
-	r := sampleRecord{Key: "past", Kind: cmp.Or(template.Kind, ticket.Incident), Site: c.sites[requester%pastSites], Ago: c.ago(at), By: personKey(requester), Fields: fieldsOf(
-		"title", render(template.Title), "description", render(template.Description)+" "+render(pick(c, c.words.Remarks...)),
-		"caller", personKey(requester), "service", template.Service, "team", template.Team, "category", template.Category,
-		"impact", pick(c, 3, 3, 3, 3, 3, 2, 2, 2, 2, 1), "urgency", pick(c, 3, 3, 3, 2, 2, 2, 2, 1), "channel", pick(c, "email", "self_service", "phone"),
-	)}
+	r := sampleRecord{
+		Key: "past", Kind: cmp.Or(template.Kind, ticket.Incident), Site: c.sites[requester%pastSites], Ago: c.ago(at),
+		By: personKey(requester),
+		Fields: fieldsOf(
+			"title", render(template.Title), "description", render(template.Description)+" "+render(pick(c, c.words.Remarks...)),
+			"caller", personKey(requester), "service", template.Service, "team", template.Team, "category", template.Category,
+			"impact", pick(c, 3, 3, 3, 3, 3, 2, 2, 2, 2, 1), "urgency", pick(c, 3, 3, 3, 2, 2, 2, 2, 1), "channel",
+			pick(c, "email", "self_service", "phone"),
+		),
+	}
 	if template.Service == "computers" {
 		r.Links = map[string][]string{link.Affects: {computerKey(computer)}}
 	}
@@ -218,9 +232,13 @@ func (c *historyGenerator) ticket(n int) sampleRecord {
 			r.Then = append(r.Then, step)
 		}
 	}
-	then(c.randomTimeAfter(at, 20*time.Minute), sampleStep{Fields: fieldsOf("assignee", agent, "status", working), Replies: pick(c, c.words.Replies...)})
+	then(c.randomTimeAfter(at, 20*time.Minute), sampleStep{
+		Fields: fieldsOf("assignee", agent, "status", working), Replies: pick(c, c.words.Replies...),
+	})
 	then(c.randomTimeAfter(at, time.Hour), sampleStep{Notes: render(pick(c, c.words.Notes...))})
-	then(c.randomTimeAfter(at, 12*time.Hour), sampleStep{Fields: fieldsOf("status", done, "resolution_code", "solved", "resolution_text", render(template.Resolution))})
+	then(c.randomTimeAfter(at, 12*time.Hour), sampleStep{
+		Fields: fieldsOf("status", done, "resolution_code", "solved", "resolution_text", render(template.Resolution)),
+	})
 	if c.random.IntN(5) == 0 {
 		then(at.Add(time.Hour), sampleStep{By: personKey(requester), Rating: c.rating()})
 	}
@@ -229,7 +247,9 @@ func (c *historyGenerator) ticket(n int) sampleRecord {
 }
 
 func (c *historyGenerator) rating() *ticket.Rating {
-	rating := &ticket.Rating{Mark: pick[int64](c, 5, 5, 5, 5, 5, 5, 4, 4, 4, 4, 3, 2), Text: fmt.Sprint(c.localise(pick(c, c.words.Praise...)))}
+	rating := &ticket.Rating{
+		Mark: pick[int64](c, 5, 5, 5, 5, 5, 5, 4, 4, 4, 4, 3, 2), Text: fmt.Sprint(c.localise(pick(c, c.words.Praise...))),
+	}
 	rating.Recommend = new(2*rating.Mark - c.random.Int64N(2))
 	if rating.Mark < 4 {
 		rating.Text = fmt.Sprint(c.localise(c.words.Complaint))

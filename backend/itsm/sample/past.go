@@ -33,7 +33,9 @@ func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, save func([]record.
 	if err != nil {
 		return err
 	}
-	c := &historyGenerator{sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, random: rand.New(rand.NewPCG(past.Seed, 0))}
+	c := &historyGenerator{
+		sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, random: rand.New(rand.NewPCG(past.Seed, 0)),
+	}
 	story, noStory := readRecords("sample/*.yaml")
 	events, noEvents := readRecords("sample/past/*.yaml")
 	if err := errors.Join(noStory, noEvents, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {

@@ -21,7 +21,8 @@ import (
 	"holdfast/backend/itsm/knowledge"
 )
 
-// starterFiles are the services, teams and articles that a new site may begin with. The folder of a language holds their texts by key, and articles of its own.
+// starterFiles are the services, teams and articles that a new site may begin with. The folder of a language holds their texts by key,
+// and articles of its own.
 //
 //go:embed starter/*.yaml starter/articles/*.md starter/de/*.yaml starter/de/articles/*.md
 var starterFiles embed.FS
@@ -67,7 +68,9 @@ type starter struct {
 
 // AddStarterPack creates the teams, services and articles of the starter pack in a language ("de", or else English). With sample, it
 // adds a small organisation whose activity ends at now. It returns the ids of the edits.
-func AddStarterPack(ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time) ([]record.EditID, error) {
+func AddStarterPack(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time,
+) ([]record.EditID, error) {
 	s, err := starterPack(d, actor, language)
 	if err == nil && sample {
 		err = s.addSample(language, now)
@@ -115,8 +118,9 @@ func (s *starter) addTeams() error {
 	for _, team := range teams {
 		translated := own[team.Key]
 		s.teams[team.Key], err = s.add(desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{
-			identity.FieldTitle: record.Text(cmp.Or(translated.Title, team.Title)), "description": record.Text(cmp.Or(translated.Description, team.Description)),
-			identity.FieldSite: record.Text(s.actor.Site),
+			identity.FieldTitle: record.Text(cmp.Or(translated.Title, team.Title)),
+			"description":       record.Text(cmp.Or(translated.Description, team.Description)),
+			identity.FieldSite:  record.Text(s.actor.Site),
 		}})
 		if err != nil {
 			return err
@@ -142,10 +146,12 @@ func (s *starter) addServices() error {
 	for _, service := range services {
 		translated := own[service.Key]
 		_, err := s.add(desk.Creation{ID: s.services[service.Key], Kind: catalog.Service, Fields: map[string]record.Value{
-			catalog.FieldTitle: record.Text(cmp.Or(translated.Title, service.Title)), "category": record.Text(cmp.Or(translated.Category, service.Category)),
-			"provider":    record.Text(service.Provider),
-			"price_model": record.Text(service.PriceModel), "price": record.Integer(service.Price), "currency": record.Text(service.Currency),
-			catalog.FieldContinuityClass: record.Text(service.ContinuityClass), catalog.FieldTeam: record.Ref(s.teams[service.Team]),
+			catalog.FieldTitle: record.Text(cmp.Or(translated.Title, service.Title)),
+			"category":         record.Text(cmp.Or(translated.Category, service.Category)),
+			"provider":         record.Text(service.Provider),
+			"price_model":      record.Text(service.PriceModel), "price": record.Integer(service.Price),
+			"currency": record.Text(service.Currency), catalog.FieldContinuityClass: record.Text(service.ContinuityClass),
+			catalog.FieldTeam:        record.Ref(s.teams[service.Team]),
 			catalog.FieldDescription: record.Text(cmp.Or(translated.Description, service.Description)),
 			"features":               record.Text(cmp.Or(translated.Features, service.Features)),
 		}, Elements: map[string][]record.Value{"depends_on": s.serviceRefs(service.DependsOn)}})
@@ -167,10 +173,11 @@ func (s *starter) addArticles() error {
 		if err != nil {
 			return err
 		}
-		s.articles[strings.TrimSuffix(file.Name(), ".md")], err = s.add(desk.Creation{Kind: knowledge.Article, Fields: map[string]record.Value{
-			knowledge.FieldTitle: record.Text(article.Title), knowledge.FieldBody: record.Text(article.Body),
-			"category": record.Text(article.Category), "owner": record.Ref(s.actor.Person),
-		}, Elements: map[string][]record.Value{"services": s.serviceRefs(article.Services), "tags": texts(article.Tags)}})
+		s.articles[strings.TrimSuffix(file.Name(), ".md")], err = s.add(desk.Creation{Kind: knowledge.Article,
+			Fields: map[string]record.Value{
+				knowledge.FieldTitle: record.Text(article.Title), knowledge.FieldBody: record.Text(article.Body),
+				"category": record.Text(article.Category), "owner": record.Ref(s.actor.Person),
+			}, Elements: map[string][]record.Value{"services": s.serviceRefs(article.Services), "tags": texts(article.Tags)}})
 		if err != nil {
 			return err
 		}
@@ -231,7 +238,9 @@ func readArticle(name string) (starterArticle, error) {
 	}
 	parts := bytes.SplitN(raw, []byte("---\n"), 3)
 	if len(parts) != 3 {
-		return starterArticle{}, fault.New(fault.Internal, "desk.readArticle", fmt.Sprintf("The article %s of the starter pack has no head.", name))
+		return starterArticle{}, fault.New(
+			fault.Internal, "desk.readArticle", fmt.Sprintf("The article %s of the starter pack has no head.", name),
+		)
 	}
 	var article starterArticle
 	err = yaml.UnmarshalWithOptions(parts[1], &article, yaml.Strict())

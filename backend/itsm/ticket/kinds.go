@@ -35,7 +35,9 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
-		withTicketFields(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{majorField(), paperNumberField()}}),
+		withTicketFields(record.Kind{
+			Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{majorField(), paperNumberField()},
+		}),
 		trait.WithApprovedFields(
 			trait.Extend(withTicketFields(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.HasApprovals),
 			trait.FieldTitle, trait.FieldDescription, trait.FieldService, trait.FieldCaller, attachment.Field,
@@ -55,7 +57,9 @@ func majorField() record.Definition {
 }
 
 func paperNumberField() record.Definition {
-	return record.Definition{Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true}
+	return record.Definition{
+		Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true,
+	}
 }
 
 // withTicketFields adds the fields and traits that incidents and requests share to a kind.
@@ -66,7 +70,10 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldSubcategory, Label: "Subcategory", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldChannel, Label: "Channel", Rule: record.RuleRegister, Type: record.TypeChoice},
 		{Name: trait.FieldCaller, Label: "Caller", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Filter: true},
-		{Name: trait.FieldCallerName, Label: "Caller's name as written", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+		{
+			Name: trait.FieldCallerName, Label: "Caller's name as written", Rule: record.RuleRegister, Type: record.TypeText,
+			Searchable: true,
+		},
 		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: "service", Facet: true},
 		{Name: FieldLocation, Label: "Location", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		{Name: trait.FieldResolutionCode, Label: "Resolution code", Rule: record.RuleRegister, Type: record.TypeChoice},

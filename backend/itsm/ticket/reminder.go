@@ -38,7 +38,9 @@ func ParseReminder(value record.Value) (r Reminder, ok bool) {
 // produces the same entry.
 func (r *Reminder) Mutation(ticket record.ID) record.Mutation {
 	key := strings.Join([]string{"step", r.Metric, r.Party, strconv.FormatInt(r.Start.UnixMilli(), 10), r.Step}, "\x00")
-	named := map[string]record.Value{itemMetric: record.Text(r.Metric), itemStep: record.Text(r.Step), itemStart: record.Instant(clock.At(r.Start))}
+	named := map[string]record.Value{
+		itemMetric: record.Text(r.Metric), itemStep: record.Text(r.Step), itemStart: record.Instant(clock.At(r.Start)),
+	}
 	if r.Party != "" {
 		named[itemTeam] = record.Text(r.Party)
 	}

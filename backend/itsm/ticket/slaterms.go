@@ -91,6 +91,7 @@ func (t *Terms) Mutation(state *record.State, e *record.Edit) record.Mutation {
 		named[itemApprovalSince] = record.Instant(clock.At(t.ApprovalSince))
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: state.ID, Field: FieldTerms, Value: record.Named(named), Item: uuid.NewSHA1(state.ID, []byte("terms "+e.ID.String())),
+		Op: record.OpAppend, Record: state.ID, Field: FieldTerms, Value: record.Named(named),
+		Item: uuid.NewSHA1(state.ID, []byte("terms "+e.ID.String())),
 	}
 }

@@ -37,7 +37,9 @@ func (r *Round) Encode() record.Value {
 			itemSeats: encodeRefs(group.Seats),
 		})
 	}
-	named := map[string]record.Value{itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups)}
+	named := map[string]record.Value{
+		itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups),
+	}
 	if r.Filer != (record.ID{}) {
 		named[itemFiler] = record.Ref(r.Filer)
 	}
@@ -134,7 +136,8 @@ func (v *Vote) Encode() record.Value {
 func DecodeVote(value record.Value, by record.ID, at clock.Stamp) Vote {
 	named := value.AsNamed()
 	return Vote{
-		Round: named[itemRound].AsRef(), Seat: named[itemSeat].AsRef(), By: by, Yes: named[itemYes].AsFlag(), Reason: named[trait.ItemText].AsText(), At: at,
+		Round: named[itemRound].AsRef(), Seat: named[itemSeat].AsRef(), By: by, Yes: named[itemYes].AsFlag(),
+		Reason: named[trait.ItemText].AsText(), At: at,
 		Meeting: named[itemMeeting].AsRef(),
 	}
 }

@@ -31,7 +31,8 @@ func ParseQuorum(text string) (Quorum, error) {
 	number, err := strconv.Atoi(strings.TrimSpace(digits))
 	if err != nil || number < 1 || isPercent && number > 100 {
 		return "", fault.Newf(
-			fault.Invalid, "approval.ParseQuorum", "%q does not say how many have to agree. Write any, all, a number such as 2, or a share such as 50 %%.", text,
+			fault.Invalid, "approval.ParseQuorum",
+			"%q does not say how many have to agree. Write any, all, a number such as 2, or a share such as 50 %%.", text,
 		)
 	}
 	if isPercent {

@@ -47,7 +47,9 @@ func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Su
 	group := status.Group
 	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
 	unseated := func(candidates []record.ID) []record.ID {
-		return slices.DeleteFunc(round.EligibleApprovers(candidates), func(person record.ID) bool { return slices.Contains(group.Seats, person) })
+		return slices.DeleteFunc(round.EligibleApprovers(candidates), func(person record.ID) bool {
+			return slices.Contains(group.Seats, person)
+		})
 	}
 	for _, seat := range status.Seats {
 		if !vacant(seat) {

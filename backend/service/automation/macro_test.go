@@ -11,8 +11,8 @@ import (
 func TestMacrosKeepTheirDigitsAndTheOthersTakeWhatIsFree(t *testing.T) {
 	incident, request := []string{"incident"}, []string{"request"}
 	all := []automation.Macro{
-		{Key: "a", Kinds: incident}, {Key: "b", Kinds: incident, Digit: 1}, {Key: "c", Kinds: request}, {Key: "d", Kinds: append(incident, "request"), Digit: 3},
-		{Key: "e", Kinds: incident}, {Key: "f", Kinds: request, Digit: 3},
+		{Key: "a", Kinds: incident}, {Key: "b", Kinds: incident, Digit: 1}, {Key: "c", Kinds: request},
+		{Key: "d", Kinds: append(incident, "request"), Digit: 3}, {Key: "e", Kinds: incident}, {Key: "f", Kinds: request, Digit: 3},
 	}
 	for _, c := range []struct {
 		kinds []string
@@ -45,7 +45,8 @@ func TestTheTenthMacroHasNoDigit(t *testing.T) {
 		all[i] = automation.Macro{Key: string(rune('a' + i)), Kinds: []string{"incident"}}
 	}
 	offered := automation.MacrosFor(all, []string{"incident"})
-	if offered[8].Digit != 9 || offered[9].Digit != 0 || slices.ContainsFunc(offered[9:], func(m automation.Macro) bool { return m.Digit != 0 }) {
+	if offered[8].Digit != 9 || offered[9].Digit != 0 ||
+		slices.ContainsFunc(offered[9:], func(m automation.Macro) bool { return m.Digit != 0 }) {
 		t.Errorf("%+v", offered[8:])
 	}
 }

@@ -77,7 +77,9 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	}
 	frequency, known := periods[r.Every]
 	if !known {
-		return Schedule{}, fault.Newf(fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every)
+		return Schedule{}, fault.Newf(
+			fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every,
+		)
 	}
 	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: midnight(from)}
 	for _, day := range r.Days {
@@ -95,7 +97,8 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 func midnight(d sla.Date) time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
 
 var weekdays = map[string]rrule.Weekday{
-	"monday": rrule.MO, "tuesday": rrule.TU, "wednesday": rrule.WE, "thursday": rrule.TH, "friday": rrule.FR, "saturday": rrule.SA, "sunday": rrule.SU,
+	"monday": rrule.MO, "tuesday": rrule.TU, "wednesday": rrule.WE, "thursday": rrule.TH, "friday": rrule.FR, "saturday": rrule.SA,
+	"sunday": rrule.SU,
 }
 
 var ordinals = map[string]int{"first": 1, "second": 2, "third": 3, "fourth": 4, "last": -1}
@@ -128,7 +131,8 @@ func addDay(o *rrule.ROption, every, day string) error {
 }
 
 var dayExamples = map[string]string{
-	"day": "Leave days out, or say every: week.", "week": "Such as monday.", "month": "Such as 15, last, first monday or last friday.", "year": "One such as 12-24.",
+	"day": "Leave days out, or say every: week.", "week": "Such as monday.", "month": "Such as 15, last, first monday or last friday.",
+	"year": "One such as 12-24.",
 }
 
 // maxShiftDays is how far an occurrence on a closed day can move before it is dropped.

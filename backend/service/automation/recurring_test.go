@@ -15,7 +15,10 @@ func berlin(t *testing.T) *sla.Calendar {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rules := sla.Rules{Key: "office", Zone: zone, Exceptions: []sla.Exception{{Date: sla.Date{Year: 2026, Month: time.December, Day: 25}, Name: "Christmas"}}}
+	rules := sla.Rules{
+		Key: "office", Zone: zone,
+		Exceptions: []sla.Exception{{Date: sla.Date{Year: 2026, Month: time.December, Day: 25}, Name: "Christmas"}},
+	}
 	for day := time.Monday; day <= time.Friday; day++ {
 		rules.Week[day] = []sla.Window{{Open: 8 * 3600, Close: 17 * 3600}}
 	}
@@ -37,14 +40,18 @@ func TestScheduleRespectsClosedDaysAndDaylightSaving(t *testing.T) {
 	}{
 		{"a daily one comes once after a weekend", automation.Recurrence{Every: "day", Seconds: 8 * 3600, Closed: automation.ShiftAfter},
 			"2026-12-28 09:00 CET", "2026-12-28 08:00 CET", []string{"2026-12-29 08:00 CET", "2026-12-30 08:00 CET"}},
-		{"a holiday's comes the day before", automation.Recurrence{Every: "month", Days: []string{"25"}, Seconds: 8 * 3600, Closed: automation.ShiftBefore},
+		{"a holiday's comes the day before",
+			automation.Recurrence{Every: "month", Days: []string{"25"}, Seconds: 8 * 3600, Closed: automation.ShiftBefore},
 			"2026-12-24 09:00 CET", "2026-12-24 08:00 CET", []string{"2027-01-25 08:00 CET", "2027-02-25 08:00 CET"}},
-		{"a closed day's is left out", automation.Recurrence{Every: "week", Days: []string{"friday"}, Seconds: 8 * 3600, Closed: automation.ShiftSkip},
+		{"a closed day's is left out",
+			automation.Recurrence{Every: "week", Days: []string{"friday"}, Seconds: 8 * 3600, Closed: automation.ShiftSkip},
 			"2026-12-26 09:00 CET", "2026-12-18 08:00 CET", []string{"2027-01-01 08:00 CET", "2027-01-08 08:00 CET"}},
-		{"the last day and the first Monday of a month", automation.Recurrence{Every: "month", Days: []string{"first monday"}, Seconds: 9 * 3600, Closed: automation.ShiftAfter},
+		{"the last day and the first Monday of a month",
+			automation.Recurrence{Every: "month", Days: []string{"first monday"}, Seconds: 9 * 3600, Closed: automation.ShiftAfter},
 			"2026-03-10 00:00 CET", "2026-03-02 09:00 CET", []string{"2026-04-06 09:00 CEST", "2026-05-04 09:00 CEST"}},
 		{"every other week is counted from the first day", automation.Recurrence{
-			Every: "week", Interval: 2, Days: []string{"monday"}, Seconds: 0, Closed: automation.ShiftAfter, From: sla.Date{Year: 2026, Month: time.March, Day: 2},
+			Every: "week", Interval: 2, Days: []string{"monday"}, Seconds: 0, Closed: automation.ShiftAfter,
+			From: sla.Date{Year: 2026, Month: time.March, Day: 2},
 		}, "2026-03-17 00:00 CET", "2026-03-16 00:00 CET", []string{"2026-03-30 00:00 CEST", "2026-04-13 00:00 CEST"}},
 	} {
 		plan, err := automation.NewSchedule(c.when, berlin(t))

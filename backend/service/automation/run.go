@@ -43,7 +43,10 @@ func NewRun(rule *Rule, on record.ID, cause string, chain []string) Run {
 
 // Completion returns the entry that completes a run. failure says why it was not carried out, or is empty on success.
 func (r *Run) Completion(on record.ID, failure string) Run {
-	return Run{ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Completes: r.ID, Failure: failure}
+	return Run{
+		ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Completes: r.ID,
+		Failure: failure,
+	}
 }
 
 // Mutation returns the mutation that appends the entry to a record's log.

@@ -46,7 +46,8 @@ func TestErrorsAreReportedPerQuestion(t *testing.T) {
 		want        form.AnswerError
 	}{
 		{"who", " ", form.Missing}, {"model", "heavy", form.NoChoice}, {"why", "", form.Missing}, {"screens", "two", form.NoNumber},
-		{"screens", "3", form.OutOfBounds}, {"screens", "-1", form.NoNumber}, {"from", "4.1.2027", form.NoDate}, {"who", strings.Repeat("x", 9000), form.TooLong},
+		{"screens", "3", form.OutOfBounds}, {"screens", "-1", form.NoNumber}, {"from", "4.1.2027", form.NoDate},
+		{"who", strings.Repeat("x", 9000), form.TooLong},
 		{"from", "0027-01-04", form.NoDate},
 	} {
 		answers := map[string]string{"who": "Nadia", "model": "own", "why": "x"}
@@ -95,7 +96,8 @@ func TestAnswersAndPriceSelectApprovers(t *testing.T) {
 		want    string
 	}{
 		{map[string]string{"who": "Nadia", "model": "light"}, "", "owner"},
-		{map[string]string{"who": "Nadia", "model": "light", "sim": "yes"}, "", "owner finance"}, // 900 and 12 times 9.99 are more than 1,000
+		// 900 and 12 times 9.99 are more than 1,000
+		{map[string]string{"who": "Nadia", "model": "light", "sim": "yes"}, "", "owner finance"},
 		{map[string]string{"who": "Nadia", "model": "own", "why": "x"}, "", "owner security"},
 		{map[string]string{"who": "Nadia", "model": "light"}, "\nAnd a gold one", "owner finance security"},
 		{nil, "", "owner finance security"}, // an older release did not store the answers
@@ -120,7 +122,8 @@ func TestAnswersAndPriceSelectApprovers(t *testing.T) {
 func TestTasksAreChecked(t *testing.T) {
 	f := laptops()
 	f.Tasks = []form.Task{
-		{Key: "order", After: []string{"set"}}, {Key: "set", After: []string{"order"}, When: map[string][]string{"model": {"heavy"}}}, {Key: "set"},
+		{Key: "order", After: []string{"set"}}, {Key: "set", After: []string{"order"}, When: map[string][]string{"model": {"heavy"}}},
+		{Key: "set"},
 	}
 	if found := f.Validate(); len(found) != 3 {
 		t.Errorf("%d findings, want 3: %v", len(found), found)
@@ -132,7 +135,8 @@ func TestTitleMayNameTheRequester(t *testing.T) {
 	f.Title = "{model} of {caller}"
 	f.Tasks = []form.Task{{Key: "hand", Label: "Hand it to {caller}"}}
 	filled := f.Fill(map[string]string{"who": "x", "model": "light", "caller": "Nadia"})
-	if filled.Title != "Light one of Nadia" || filled.FulfilmentTasks()[0].Label != "Hand it to Nadia" || strings.Contains(filled.Text, "Nadia") {
+	if filled.Title != "Light one of Nadia" || filled.FulfilmentTasks()[0].Label != "Hand it to Nadia" ||
+		strings.Contains(filled.Text, "Nadia") {
 		t.Errorf("%+v", filled)
 	}
 }

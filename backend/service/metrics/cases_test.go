@@ -53,13 +53,18 @@ func TestMetricsMatchWorkedExamples(t *testing.T) {
 	old, at := day("2026-02-02"), day("2026-03-02")
 	solved, cancelled, once := []Transition{{at, Resolved}}, []Transition{{at, Cancelled}}, []time.Time{at}
 	reopened := func(days int) []Transition { return append(solved, Transition{at.AddDate(0, 0, days), Reopened}) }
-	contacts := factsOfHistories(TicketHistory{FromConversation: true, Transitions: solved}, TicketHistory{Responses: once, Transitions: solved}, TicketHistory{Responses: append(once, at), Transitions: solved},
-		TicketHistory{FromConversation: true, Reassignments: once, Transitions: solved}, TicketHistory{FromConversation: true, Transitions: reopened(3)}, TicketHistory{FromConversation: true, Transitions: reopened(9)},
+	contacts := factsOfHistories(TicketHistory{FromConversation: true, Transitions: solved},
+		TicketHistory{Responses: once, Transitions: solved}, TicketHistory{Responses: append(once, at), Transitions: solved},
+		TicketHistory{FromConversation: true, Reassignments: once, Transitions: solved},
+		TicketHistory{FromConversation: true, Transitions: reopened(3)}, TicketHistory{FromConversation: true, Transitions: reopened(9)},
 		TicketHistory{Alert: true, Transitions: solved}, TicketHistory{Transitions: cancelled})
 	many := func(n int, created time.Time, turns ...Transition) []Fact {
 		return slices.Repeat(factsOfHistories(TicketHistory{Created: created, Transitions: turns}), n)
 	}
-	flow := slices.Concat(many(8, old), many(30, old, solved...), many(2, old, cancelled...), many(25, at), many(3, old, Transition{old, Resolved}, Transition{at, Reopened}))
+	flow := slices.Concat(
+		many(8, old), many(30, old, solved...), many(2, old, cancelled...), many(25, at),
+		many(3, old, Transition{old, Resolved}, Transition{at, Reopened}),
+	)
 	for want, got := range map[string]string{
 		"71.4 7 map[mean:3.86] 1:1 2:0 3:1 4:2 5:3": evaluate("satisfaction", new(Rating), factsWithValues(Rated, 1, 5, 5, 4, 3, 1, 4, 5)),
 		"NaN 4 map[]":         evaluate("satisfaction", nil, factsWithValues(Rated, 1, 5, 5, 5, 5)),
@@ -93,9 +98,9 @@ func TestPeriodsFollowTheCalendar(t *testing.T) {
 
 func FuzzParseValue(f *testing.F) {
 	for written, want := range map[string]float64{
-		"availability 99,995 %": 99.995, "sla >= 95": 95, "resolution 4h 30min": 270, "resolution 1,5 Stunden": 90, "cost 1.200,50 €": 1200.5, "nps +20": 20,
-		"performance 2 s": 2000, "resolution 2 weeks": 0, "created few": 0, "sla 4 h": 0, "resolution 95 %": 0,
-		"resolution 0.125 h": 7.5, "cost 1,200,000.50": 1200000.5,
+		"availability 99,995 %": 99.995, "sla >= 95": 95, "resolution 4h 30min": 270, "resolution 1,5 Stunden": 90,
+		"cost 1.200,50 €": 1200.5, "nps +20": 20, "performance 2 s": 2000, "resolution 2 weeks": 0, "created few": 0, "sla 4 h": 0,
+		"resolution 95 %": 0, "resolution 0.125 h": 7.5, "cost 1,200,000.50": 1200000.5,
 	} {
 		name, text, _ := strings.Cut(written, " ")
 		figure, _ := Standard().Lookup(name)

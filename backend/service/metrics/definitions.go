@@ -33,7 +33,8 @@ type Metric struct {
 }
 
 var ticketDimensions = []Dimension{
-	Service, Team, Assignee, Priority, Category, Subcategory, Kind, Channel, Customer, Requester, Site, Location, Status, Impact, Urgency, Outcome, Policy,
+	Service, Team, Assignee, Priority, Category, Subcategory, Kind, Channel, Customer, Requester, Site, Location, Status, Impact, Urgency,
+	Outcome, Policy,
 }
 
 // withTicketDimensions returns a metric's own dimension followed by those that all ticket metrics have.
@@ -103,7 +104,9 @@ func (c Catalogue) Lookup(name string) (*Metric, error) {
 	if at := slices.Index(c.Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
 		return c[at], nil
 	}
-	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(c.Names(), ", "))
+	return nil, fault.Newf(
+		fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(c.Names(), ", "),
+	)
 }
 
 // Dimension returns one of the metric's dimensions by name or label. It fails with fault.Invalid.
@@ -115,7 +118,10 @@ func (f *Metric) Dimension(name string) (Dimension, error) {
 		}
 		names = append(names, d.Name())
 	}
-	return 0, fault.Newf(fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "), strings.Join(intervals, ", "))
+	return 0, fault.Newf(
+		fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "),
+		strings.Join(intervals, ", "),
+	)
 }
 
 // IsForecast reports whether the metric counts future events, namely SLA targets that are about to be breached.

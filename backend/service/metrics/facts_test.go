@@ -21,7 +21,8 @@ func TestPackedFactsRoundTrip(t *testing.T) {
 		for range rapid.IntRange(0, 20).Draw(t, "points") {
 			fact.Add(Point{
 				At: rapid.Int64().Draw(t, "at"), Value: rapid.Int64().Draw(t, "value"), Weight: rapid.Int64().Draw(t, "weight"),
-				Event: Event(rapid.IntRange(0, int(Charged)).Draw(t, "what")), Label: rapid.SampledFrom([]string{"", "resolution"}).Draw(t, "clock"),
+				Event: Event(rapid.IntRange(0, int(Charged)).Draw(t, "what")),
+				Label: rapid.SampledFrom([]string{"", "resolution"}).Draw(t, "clock"),
 			})
 		}
 		packed := facts.Pack(&fact)

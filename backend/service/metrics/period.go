@@ -35,13 +35,17 @@ func NamedPeriod(key string, now time.Time) (Period, error) {
 	tomorrow, month, week := startOfInterval(now, "day").AddDate(0, 0, 1), startOfInterval(now, "month"), startOfInterval(now, "week")
 	days := func(n int) Period { return Period{tomorrow.AddDate(0, 0, -n), tomorrow} }
 	all := map[string]Period{
-		"today": days(1), "7d": days(7), "30d": days(30), "90d": days(90), "last_week": {week.AddDate(0, 0, -7), week}, "last_month": {month.AddDate(0, -1, 0), month},
-		"month": {month, tomorrow}, "12m": {month.AddDate(0, -11, 0), tomorrow}, "all": {To: tomorrow},
+		"today": days(1), "7d": days(7), "30d": days(30), "90d": days(90), "last_week": {week.AddDate(0, 0, -7), week},
+		"last_month": {month.AddDate(0, -1, 0), month}, "month": {month, tomorrow}, "12m": {month.AddDate(0, -11, 0), tomorrow},
+		"all": {To: tomorrow},
 	}
 	if period, known := all[key]; known {
 		return period, nil
 	}
-	return Period{}, fault.Newf(fault.Invalid, "figure.PeriodCalled", "There is no period %q. There are: %s.", key, strings.Join(slices.Sorted(maps.Keys(all)), ", "))
+	return Period{}, fault.Newf(
+		fault.Invalid, "figure.PeriodCalled", "There is no period %q. There are: %s.", key,
+		strings.Join(slices.Sorted(maps.Keys(all)), ", "),
+	)
 }
 
 // Previous returns the period to compare with. If the period starts on the first of a month and is longer than a week, that is the same
@@ -100,10 +104,14 @@ func (p Period) Buckets(interval string) (buckets []Bucket, err error) {
 	days := map[string]int{"day": 1, "week": 7, "month": 32, "quarter": 93, "year": 367}[interval]
 	for from := p.From; from.Before(p.To); from = buckets[len(buckets)-1].To {
 		if len(buckets) == bucketsMax {
-			return nil, fault.New(fault.Invalid, "figure.Parts", "That would be more than 5,000 rows. Take a shorter period, or group by month.")
+			return nil, fault.New(
+				fault.Invalid, "figure.Parts", "That would be more than 5,000 rows. Take a shorter period, or group by month.",
+			)
 		}
 		next := startOfInterval(startOfInterval(from, interval).Add(time.Duration(24*days+12)*time.Hour), interval)
-		buckets = append(buckets, Bucket{Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, bucketKey(from, interval)})
+		buckets = append(buckets, Bucket{
+			Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, bucketKey(from, interval),
+		})
 	}
 	return buckets, nil
 }

@@ -81,7 +81,8 @@ func (w *scanner) key(d Dimension, f *Packed, p *Point) string {
 	case Rating:
 		return strconv.FormatInt(p.Value, 10)
 	case Age:
-		return ageBands[BoolValue(p.Weight < w.ageBandStarts[0])+BoolValue(p.Weight < w.ageBandStarts[1])+BoolValue(p.Weight < w.ageBandStarts[2])]
+		return ageBands[BoolValue(p.Weight < w.ageBandStarts[0])+BoolValue(p.Weight < w.ageBandStarts[1])+
+			BoolValue(p.Weight < w.ageBandStarts[2])]
 	}
 	return cmp.Or(w.facts.Key(f, d), None)
 }
@@ -210,7 +211,10 @@ func (q *Query) Details(facts *Facts, row string) (details []Detail) {
 		if q.Event == Open || q.IsForecast() {
 			return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.ID[:], b.ID[:]))
 		}
-		return cmp.Or(cmp.Or(q.Better, LowerIsBetter)*cmp.Compare(a.Value-a.Weight, b.Value-b.Weight), cmp.Compare(b.At, a.At), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(
+			cmp.Or(q.Better, LowerIsBetter)*cmp.Compare(a.Value-a.Weight, b.Value-b.Weight), cmp.Compare(b.At, a.At),
+			bytes.Compare(a.ID[:], b.ID[:]),
+		)
 	})
 	return details
 }

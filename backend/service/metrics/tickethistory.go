@@ -85,7 +85,10 @@ func (l *TicketHistory) addFirstContactPoint(f *Fact) {
 		return int64(count)
 	}
 	stayedResolved := len(l.Transitions) == 1 || l.Transitions[1].At.Sub(resolved) > reopenWindow
-	f.AddValue(FirstContact, resolved, BoolValue(stayedResolved && until(l.Reassignments) == 0 && until(l.Responses)+BoolValue(l.FromConversation) <= 1))
+	f.AddValue(
+		FirstContact, resolved,
+		BoolValue(stayedResolved && until(l.Reassignments) == 0 && until(l.Responses)+BoolValue(l.FromConversation) <= 1),
+	)
 }
 
 // addSLAPoints adds the outcome of each SLA clock, and the times to response and resolution in business hours.

@@ -104,7 +104,9 @@ func (s *timeline) applyDueOverride(clock *Clock, end time.Time) {
 	explanation.FixedDue, explanation.FixedReason = clock.Deadline.Due, s.dueOverride.Reason
 	breached := slices.ContainsFunc(clock.Breaches, func(b Breach) bool { return b.Target == explanation.Target })
 	if end.After(s.dueOverride.Due) && !breached {
-		clock.Breaches = append(clock.Breaches, Breach{maxTime(s.dueOverride.Due, s.dueOverride.At), explanation.Policy, explanation.Target})
+		clock.Breaches = append(clock.Breaches, Breach{
+			maxTime(s.dueOverride.Due, s.dueOverride.At), explanation.Policy, explanation.Target,
+		})
 	}
 	if !s.deadlinesOnly {
 		clock.Remaining = s.dueOverride.Due.Sub(end)

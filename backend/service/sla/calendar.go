@@ -107,7 +107,9 @@ func NewCalendar(r Rules) (*Calendar, error) {
 		c.exceptions[e.Date] = Exception{e.Date, exceptionName(e), sorted}
 	}
 	if !c.isEverOpen() {
-		return nil, fault.New(fault.Invalid, op, "The calendar is never open. Give at least one weekday a window that no yearly closure covers.")
+		return nil, fault.New(
+			fault.Invalid, op, "The calendar is never open. Give at least one weekday a window that no yearly closure covers.",
+		)
 	}
 	return c, nil
 }

@@ -43,7 +43,8 @@ func TestPriorityRaised(t *testing.T) {
 		before := clocks(t, events, at(t, cal, "2026-03-09 12:30"))[sla.Resolution]
 		sameInstant(t, "P3", before.Deadline.Due, at(t, cal, "2026-03-11 15:00"))
 		events = append(events, sla.Event{
-			At: at(t, cal, "2026-03-09 13:00"), Type: sla.Retargeted, Targets: targetSet(t, cal, "", "", "4 hours"), OnChange: rule, Policy: "P1",
+			At: at(t, cal, "2026-03-09 13:00"), Type: sla.Retargeted, Targets: targetSet(t, cal, "", "", "4 hours"), OnChange: rule,
+			Policy: "P1",
 		})
 		after := clocks(t, events, at(t, cal, "2026-03-09 13:00"))[sla.Resolution]
 		sameInstant(t, string(rule), after.Deadline.Due, at(t, cal, want))
@@ -57,7 +58,10 @@ func TestBreachStaysWhenTheTargetSoftens(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
 		{At: at(t, cal, "2026-03-09 09:00"), Type: sla.Created, Targets: targetSet(t, cal, "", "", "4 hours"), Policy: "P1"},
-		{At: at(t, cal, "2026-03-09 15:00"), Type: sla.Retargeted, Targets: targetSet(t, cal, "", "", "24 hours"), OnChange: sla.Retroactive, Policy: "P3"},
+		{
+			At: at(t, cal, "2026-03-09 15:00"), Type: sla.Retargeted, Targets: targetSet(t, cal, "", "", "24 hours"),
+			OnChange: sla.Retroactive, Policy: "P3",
+		},
 	}
 	got := clocks(t, events, at(t, cal, "2026-03-10 09:00"))[sla.Resolution]
 	sameInstant(t, "new due", got.Deadline.Due, at(t, cal, "2026-03-11 13:00"))
@@ -171,7 +175,10 @@ func TestChoosePolicy(t *testing.T) {
 	}
 	for _, c := range []struct {
 		kind, named, priority, want string
-	}{{"incident", "gold", "1", "gold"}, {"incident", "", "2", "standard"}, {"incident", "unknown", "1", "standard"}, {"incident", "gold", "2", ""}, {"request", "gold", "1", ""}} {
+	}{
+		{"incident", "gold", "1", "gold"}, {"incident", "", "2", "standard"}, {"incident", "unknown", "1", "standard"},
+		{"incident", "gold", "2", ""}, {"request", "gold", "1", ""},
+	} {
 		got := ""
 		if p, promise, found := policies.Choose(c.kind, c.named, c.priority); found {
 			got = p.Key

@@ -144,10 +144,12 @@ func TestSpecialDayAffectsOnlyWindowsStartingOnIt(t *testing.T) {
 		{"closed", nil, "2026-03-09 23:00", "7 hours", "2026-03-10 06:00"}, // Monday's shift is whole
 		{"closed", nil, "2026-03-10 22:00", "1 hour", "2026-03-11 23:00"},  // Tuesday's does not begin
 		{"shorter", []sla.Window{{Open: 20 * hour, Close: 24 * hour}}, "2026-03-10 03:00", "6 hours", "2026-03-10 23:00"},
-		{"longer", []sla.Window{{Open: 20 * hour, Close: 34 * hour}}, "2026-03-11 06:00", "3 hours", "2026-03-11 09:00"}, // until ten on Wednesday
+		// until ten on Wednesday
+		{"longer", []sla.Window{{Open: 20 * hour, Close: 34 * hour}}, "2026-03-11 06:00", "3 hours", "2026-03-11 09:00"},
 	} {
 		cal := calendar(t, sla.Rules{
-			Zone: zone(t, "Europe/London"), Week: weekdays(false, night), Exceptions: []sla.Exception{{Date: date(t, "2026-03-10"), Windows: c.windows}},
+			Zone: zone(t, "Europe/London"), Week: weekdays(false, night),
+			Exceptions: []sla.Exception{{Date: date(t, "2026-03-10"), Windows: c.windows}},
 		})
 		got, err := sla.Due(cal, at(t, cal, c.start), target(t, c.after), nil)
 		if err != nil {
@@ -159,7 +161,9 @@ func TestSpecialDayAffectsOnlyWindowsStartingOnIt(t *testing.T) {
 
 func TestOpenTimeWhenClocksChange(t *testing.T) {
 	c := calendar(t, sla.Rules{Zone: zone(t, "Europe/Berlin"), Week: weekdays(true, sla.Window{Open: hour, Close: 4 * hour})})
-	for text, want := range map[string]time.Duration{"2026-03-29": 2 * time.Hour, "2026-10-25": 4 * time.Hour, "2026-06-07": 3 * time.Hour} {
+	for text, want := range map[string]time.Duration{
+		"2026-03-29": 2 * time.Hour, "2026-10-25": 4 * time.Hour, "2026-06-07": 3 * time.Hour,
+	} {
 		if got := c.OpenBetween(at(t, c, text+" 00:00"), at(t, c, text+" 12:00")); got != want {
 			t.Errorf("%s: open %s, want %s", text, got, want)
 		}
@@ -234,9 +238,12 @@ func TestCalendarsThatNeverOpenAreRefused(t *testing.T) {
 	berlin := zone(t, "Europe/Berlin")
 	day := sla.Window{Open: 8 * hour, Close: 18 * hour}
 	for name, rules := range map[string]sla.Rules{
-		"no zone":           {Week: weekdays(false, day)},
-		"no window":         {Zone: berlin},
-		"closed all year":   {Zone: berlin, Week: weekdays(true, day), Closures: []sla.Closure{{From: sla.YearDay{Month: 1, Day: 1}, To: sla.YearDay{Month: 12, Day: 31}}}},
+		"no zone":   {Week: weekdays(false, day)},
+		"no window": {Zone: berlin},
+		"closed all year": {
+			Zone: berlin, Week: weekdays(true, day),
+			Closures: []sla.Closure{{From: sla.YearDay{Month: 1, Day: 1}, To: sla.YearDay{Month: 12, Day: 31}}},
+		},
 		"closes too early":  {Zone: berlin, Week: weekdays(true, sla.Window{Open: 8 * hour, Close: 8 * hour})},
 		"longer than a day": {Zone: berlin, Week: weekdays(true, sla.Window{Open: 8 * hour, Close: 33 * hour})},
 		"overlapping":       {Zone: berlin, Week: weekdays(true, day, sla.Window{Open: 17 * hour, Close: 19 * hour})},
@@ -254,7 +261,9 @@ func TestTargetsNeedAUnit(t *testing.T) {
 			t.Errorf("%q was read as %s", text, got)
 		}
 	}
-	for _, text := range []string{"1 minute", "30 minutes", "1 hour", "4 hours", "1 working day", "2 working days", "1 working day, end of day"} {
+	for _, text := range []string{
+		"1 minute", "30 minutes", "1 hour", "4 hours", "1 working day", "2 working days", "1 working day, end of day",
+	} {
 		if got := target(t, text).String(); got != text {
 			t.Errorf("%q is written as %q", text, got)
 		}

@@ -80,7 +80,9 @@ func (e Explanation) String() string {
 	zone := e.Start.Location()
 	var b strings.Builder
 	if !e.FixedDue.IsZero() {
-		fmt.Fprintf(&b, "Due time set by hand: %s. %s\n", e.FixedDue.In(zone).Format(layout), strings.Join(strings.Fields(e.FixedReason), " "))
+		fmt.Fprintf(
+			&b, "Due time set by hand: %s. %s\n", e.FixedDue.In(zone).Format(layout), strings.Join(strings.Fields(e.FixedReason), " "),
+		)
 	}
 	fmt.Fprintf(&b, "%s from %s by the calendar %s (%s).", e.Target, e.Start.Format(layout), e.Calendar, e.Zone)
 	for _, s := range e.Used {

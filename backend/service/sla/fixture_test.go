@@ -67,12 +67,15 @@ func calendars(t testing.TB) map[string]*sla.Calendar {
 		"A":  calendar(t, sla.Rules{Key: "A", Zone: berlin, Week: weekdays(false, day), Exceptions: append(whit, closed...)}),
 		"A+": calendar(t, sla.Rules{Key: "A+", Zone: berlin, Week: weekdays(false, day), Exceptions: closed}),
 		"A7": calendar(t, sla.Rules{Key: "A7", Zone: berlin, Week: weekdays(true, day)}),
-		"B": calendar(t, sla.Rules{Key: "B", Zone: zone(t, "America/New_York"), Week: weekdays(false, sla.Window{Open: 9 * hour, Close: 17 * hour}),
+		"B": calendar(t, sla.Rules{Key: "B", Zone: zone(t, "America/New_York"),
+			Week:       weekdays(false, sla.Window{Open: 9 * hour, Close: 17 * hour}),
 			Exceptions: closedOn(t, "2026-07-03", "2026-11-26")}),
 		"C": calendar(t, sla.Rules{Key: "C", Zone: berlin, Week: weekdays(true, sla.Window{Open: 0, Close: 24 * hour})}),
 		"D": calendar(t, sla.Rules{Key: "D", Zone: berlin, Week: weekdays(false,
 			sla.Window{Open: 9 * hour, Close: 12*hour + hour/2}, sla.Window{Open: 13*hour + hour/2, Close: 17*hour + hour/2})}),
-		"E": calendar(t, sla.Rules{Key: "E", Zone: zone(t, "Europe/London"), Week: weekdays(false, sla.Window{Open: 22 * hour, Close: 30 * hour})}),
+		"E": calendar(t, sla.Rules{
+			Key: "E", Zone: zone(t, "Europe/London"), Week: weekdays(false, sla.Window{Open: 22 * hour, Close: 30 * hour}),
+		}),
 		"F": calendar(t, sla.Rules{Key: "F", Zone: berlin, Week: weekdays(false, day),
 			Closures: []sla.Closure{{From: sla.YearDay{Month: 12, Day: 24}, To: sla.YearDay{Month: 1, Day: 2}, Name: "year's end"}}}),
 	}

@@ -34,7 +34,9 @@ func ParseInstant(text string, zone *time.Location) (at time.Time, warning strin
 
 func checkYearRange(text string, at time.Time, warning string) (time.Time, string, error) {
 	if year := at.Year(); year < firstYear || year > lastYear {
-		return time.Time{}, "", fault.Newf(fault.Invalid, "sla.ReadInstant", "%q lies outside the years %d to %d.", text, firstYear, lastYear)
+		return time.Time{}, "", fault.Newf(
+			fault.Invalid, "sla.ReadInstant", "%q lies outside the years %d to %d.", text, firstYear, lastYear,
+		)
 	}
 	return at.Truncate(time.Second), warning, nil
 }

@@ -34,7 +34,9 @@ func drawPauses(start time.Time) *rapid.Generator[[]sla.Span] {
 		var pauses []sla.Span
 		for range rapid.IntRange(0, 5).Draw(t, "count") {
 			from := start.Add(time.Duration(rapid.IntRange(-1000, 20_000).Draw(t, "from")) * time.Minute)
-			pauses = append(pauses, sla.Span{From: from, To: from.Add(time.Duration(rapid.IntRange(1, 5000).Draw(t, "length")) * time.Minute)})
+			pauses = append(pauses, sla.Span{
+				From: from, To: from.Add(time.Duration(rapid.IntRange(1, 5000).Draw(t, "length")) * time.Minute),
+			})
 		}
 		return pauses
 	})
@@ -136,14 +138,18 @@ func drawEvents(cal *sla.Calendar, first time.Time) *rapid.Generator[[]sla.Event
 			sla.Submitted, sla.Decided, sla.Assigned, sla.DueOverridden}
 		manner := sla.ClockOptions{KeepInformed: rapid.Bool().Draw(t, "informed"), RestartOnReopen: rapid.Bool().Draw(t, "anew")}
 		events := []sla.Event{{At: first, Type: sla.Created, Targets: &sla.TargetSet{
-			Calendar: cal, FirstResponse: hours(1), NextUpdate: hours(4), Resolution: sla.Target{Amount: 1, Unit: sla.WorkingDays}, Approval: hours(2),
-			Agreements: []sla.PartyTarget{{Party: "network", Calendar: cal, Target: hours(3)}}, Options: manner,
+			Calendar: cal, FirstResponse: hours(1), NextUpdate: hours(4), Resolution: sla.Target{Amount: 1, Unit: sla.WorkingDays},
+			Approval: hours(2), Agreements: []sla.PartyTarget{{Party: "network", Calendar: cal, Target: hours(3)}}, Options: manner,
 		}}}
 		for i := range rapid.IntRange(0, 12).Draw(t, "events") {
-			e := sla.Event{At: first.Add(time.Duration(rapid.IntRange(0, 4000).Draw(t, "minute")) * time.Minute), Tie: string(rune('a' + i))}
+			e := sla.Event{
+				At: first.Add(time.Duration(rapid.IntRange(0, 4000).Draw(t, "minute")) * time.Minute), Tie: string(rune('a' + i)),
+			}
 			e.Type = rapid.SampledFrom(happenings).Draw(t, "what")
 			if e.Type == sla.Retargeted {
-				e.OnChange = rapid.SampledFrom([]sla.ChangeRule{sla.Retroactive, sla.RetroactiveIgnoringPauses, sla.Restart}).Draw(t, "rule")
+				e.OnChange = rapid.SampledFrom([]sla.ChangeRule{
+					sla.Retroactive, sla.RetroactiveIgnoringPauses, sla.Restart,
+				}).Draw(t, "rule")
 				e.Targets = &sla.TargetSet{Calendar: cal, Resolution: drawTarget().Draw(t, "target")}
 			}
 			if e.Type == sla.Assigned {

@@ -35,3 +35,12 @@ func checkWidth(file string, source []byte, tree *ast.File, fset *token.FileSet)
 	}
 	return found
 }
+
+// endsInString reports whether an expression is a string literal, or a concatenation that ends in one.
+func endsInString(e ast.Expr) bool {
+	if sum, is := e.(*ast.BinaryExpr); is {
+		e = sum.Y
+	}
+	literal, is := e.(*ast.BasicLit)
+	return is && literal.Kind == token.STRING
+}

@@ -102,7 +102,9 @@ func NewID() record.ID { return uuid.Must(uuid.NewV7()) }
 type Decider struct{}
 
 // Decide implements node.Decider.
-func (Decider) Decide(_ context.Context, committed record.Reader, e *record.Edit, received clock.Stamp) (*record.Outcome, map[record.ID]*record.State, error) {
+func (Decider) Decide(
+	_ context.Context, committed record.Reader, e *record.Edit, received clock.Stamp,
+) (*record.Outcome, map[record.ID]*record.State, error) {
 	switch e.Action {
 	case ActionPanic:
 		panic("out of order")

@@ -10,7 +10,8 @@ import (
 
 // An entry is stored under its index (8 bytes, big-endian) as
 //
-//	type (1 byte) | term (uvarint) | appended at, Unix nanoseconds or 0 (varint) | bytes of extensions (uvarint) | extensions | data | CRC-32C (4 bytes)
+//	type (1 byte) | term (uvarint) | appended at, Unix nanoseconds or 0 (varint) | bytes of extensions (uvarint) |
+//	extensions | data | CRC-32C (4 bytes)
 //
 // The checksum covers the key too, so that an entry found under another index is refused.
 const (

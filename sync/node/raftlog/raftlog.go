@@ -88,8 +88,8 @@ func (s *Store) Close() error {
 	return wrapError(s.db.Close(), "raftlog.Close", s.path)
 }
 
-// Rewrite copies the file without its unused pages, so that nothing is left of entries that were deleted. Other calls wait. A crash leaves the old file or the
-// new.
+// Rewrite copies the file without its unused pages, so that nothing is left of entries that were deleted. Other calls wait. A crash
+// leaves the old file or the new.
 func (s *Store) Rewrite() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -217,7 +217,9 @@ func wrapError(err error, op, path string) error {
 	case err == nil || errors.As(err, &f):
 		return err
 	case errors.Is(err, bolterrors.ErrTimeout):
-		return fault.Wrap(err, fault.InUse, op, "Another Holdfast on this machine is using this node's log "+path+". Stop it, then try again.")
+		return fault.Wrap(
+			err, fault.InUse, op, "Another Holdfast on this machine is using this node's log "+path+". Stop it, then try again.",
+		)
 	case errors.Is(err, errDamaged),
 		errors.Is(err, bolterrors.ErrInvalid),
 		errors.Is(err, bolterrors.ErrChecksum),

@@ -46,7 +46,10 @@ func TestEntriesSurviveReopening(t *testing.T) {
 	whole := []*raft.Log{
 		{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: []byte("members")},
 		{Index: 2, Term: 1, Type: raft.LogNoop},
-		{Index: 3, Term: 1 << 60, Data: bytes.Repeat([]byte{0xA5}, 256<<10), Extensions: []byte{0, 1, 2}, AppendedAt: time.Unix(1_795_000_000, 123).UTC()},
+		{
+			Index: 3, Term: 1 << 60, Data: bytes.Repeat([]byte{0xA5}, 256<<10), Extensions: []byte{0, 1, 2},
+			AppendedAt: time.Unix(1_795_000_000, 123).UTC(),
+		},
 		{Index: 1 << 40, Term: 2, Data: []byte{}, AppendedAt: time.Date(1969, 1, 1, 0, 0, 0, 0, time.UTC)},
 	}
 	s := openAt(t, path)
@@ -78,13 +81,22 @@ func TestEdgesAndDeletedRanges(t *testing.T) {
 		{name: "empty", wantAbsent: []uint64{0, 1}},
 		{name: "delete from empty", deleted: [][2]uint64{{1, 100}}},
 		{name: "one", stored: [][2]uint64{{7, 7}}, wantFirst: 7, wantLast: 7, wantPresent: []uint64{7}, wantAbsent: []uint64{6, 8}},
-		{name: "head cut", stored: [][2]uint64{{1, 1000}}, deleted: [][2]uint64{{1, 600}}, wantFirst: 601, wantLast: 1000, wantPresent: []uint64{601}, wantAbsent: []uint64{1, 600}},
-		{name: "tail cut", stored: [][2]uint64{{1, 1000}}, deleted: [][2]uint64{{501, 1000}}, wantFirst: 1, wantLast: 500, wantPresent: []uint64{500}, wantAbsent: []uint64{501, 1000}},
+		{
+			name: "head cut", stored: [][2]uint64{{1, 1000}}, deleted: [][2]uint64{{1, 600}}, wantFirst: 601, wantLast: 1000,
+			wantPresent: []uint64{601}, wantAbsent: []uint64{1, 600},
+		},
+		{
+			name: "tail cut", stored: [][2]uint64{{1, 1000}}, deleted: [][2]uint64{{501, 1000}}, wantFirst: 1, wantLast: 500,
+			wantPresent: []uint64{500}, wantAbsent: []uint64{501, 1000},
+		},
 		{name: "all", stored: [][2]uint64{{5, 300}}, deleted: [][2]uint64{{5, 300}}, wantAbsent: []uint64{5, 300}},
 		{name: "beyond both ends", stored: [][2]uint64{{5, 300}}, deleted: [][2]uint64{{0, ^uint64(0) - 1}}},
 		{name: "upside down", stored: [][2]uint64{{5, 9}}, deleted: [][2]uint64{{9, 5}}, wantFirst: 5, wantLast: 9},
 		{name: "byte order", stored: [][2]uint64{{255, 257}, {65535, 65537}}, wantFirst: 255, wantLast: 65537},
-		{name: "gap after a restore", stored: [][2]uint64{{1, 10}, {5000, 5010}}, deleted: [][2]uint64{{1, 4999}}, wantFirst: 5000, wantLast: 5010},
+		{
+			name: "gap after a restore", stored: [][2]uint64{{1, 10}, {5000, 5010}}, deleted: [][2]uint64{{1, 4999}}, wantFirst: 5000,
+			wantLast: 5010,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := openAt(t, filepath.Join(t.TempDir(), "log"))

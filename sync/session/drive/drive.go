@@ -35,7 +35,9 @@ type FrameConn interface {
 // if the peer ended the session normally, ctx's error if ctx ended it (the peer is told), the session's error, or fault.Unavailable if
 // the connection broke. It leaves no goroutine running.
 func Run(ctx context.Context, conn FrameConn, s *session.Session, changes <-chan struct{}) error {
-	l := &loop{conn: conn, session: s, in: make(chan readResult), out: make(chan []byte), broken: make(chan error, 1), done: make(chan struct{})}
+	l := &loop{
+		conn: conn, session: s, in: make(chan readResult), out: make(chan []byte), broken: make(chan error, 1), done: make(chan struct{}),
+	}
 	l.start()
 	err := l.send(s.Start())
 	if err == nil {
@@ -220,5 +222,7 @@ func (l *loop) flush() {
 }
 
 func connectionLostError(err error) error {
-	return fault.Wrap(err, fault.Unavailable, "drive.Run", "The connection to the other device was cut. Nothing was lost; it is tried again.")
+	return fault.Wrap(
+		err, fault.Unavailable, "drive.Run", "The connection to the other device was cut. Nothing was lost; it is tried again.",
+	)
 }

@@ -193,7 +193,10 @@ func TestPeerThatNeverAcknowledgesTimesOut(t *testing.T) {
 		var talking sync.WaitGroup
 		talking.Go(func() {
 			defer right.Close()
-			hello := session.New(session.Config{Self: b.replica.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: b.roster}, b.replica).
+			hello := session.New(
+				session.Config{Self: b.replica.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation}, Devices: b.roster},
+				b.replica,
+			).
 				Start()
 			for _, m := range append(hello, slices.Repeat([]session.Message{&session.Progress{}}, 1000)...) {
 				frame, err := session.Encode(m)

@@ -108,7 +108,9 @@ func (r *Replica) buildEntry(name record.Space, n int) record.Entry {
 	defer r.mu.Unlock()
 	s := r.space(name)
 	r.clock++
-	entry := record.Entry{Format: record.EntryFormat, Space: name, EvaluatedAt: s.frontier.Commit, Generation: s.frontier.Generation, Time: r.clock}
+	entry := record.Entry{
+		Format: record.EntryFormat, Space: name, EvaluatedAt: s.frontier.Commit, Generation: s.frontier.Generation, Time: r.clock,
+	}
 	for _, tail := range s.tails() {
 		for at := tail.Committed; at < tail.Held && len(entry.Edits) < n; at++ {
 			sealed := s.edits[tail.Incarnation][at]
@@ -167,7 +169,8 @@ func (r *Replica) applyOne(entry record.Entry) (bool, error) {
 		s.frontier.Generation = entry.Generation
 		return true, nil
 	}
-	if entry.EvaluatedAt != s.frontier.Commit || entry.Before != (record.Hash{}) && entry.Before != s.frontier.Chain || entry.Generation != s.frontier.Generation {
+	if entry.EvaluatedAt != s.frontier.Commit || entry.Before != (record.Hash{}) && entry.Before != s.frontier.Chain ||
+		entry.Generation != s.frontier.Generation {
 		return false, nil
 	}
 	for i, encoded := range entry.Outcomes {

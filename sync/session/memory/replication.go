@@ -84,7 +84,9 @@ func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store
 }
 
 // Receive implements session.Replica.
-func (r *Replica) Receive(_ context.Context, keys func(record.DeviceID) ed25519.PublicKey, name record.Space, run []record.Sealed) (store.Received, error) {
+func (r *Replica) Receive(
+	_ context.Context, keys func(record.DeviceID) ed25519.PublicKey, name record.Space, run []record.Sealed,
+) (store.Received, error) {
 	const op = "memory.Receive"
 	var received store.Received
 	first, err := record.Open(run[0])

@@ -120,7 +120,9 @@ func TestSeparateChangesAlwaysMerge(t *testing.T) {
 
 func TestNormaliseIsStable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		text := rapid.OneOf(rapid.String(), texts(), rapid.StringOf(rapid.SampledFrom([]rune{'e', '\u0301', '\u0323', '\r', '\n'}))).Draw(t, "text")
+		text := rapid.OneOf(
+			rapid.String(), texts(), rapid.StringOf(rapid.SampledFrom([]rune{'e', '\u0301', '\u0323', '\r', '\n'})),
+		).Draw(t, "text")
 		once := textmerge.Normalise(text)
 		if strings.ContainsRune(once, '\r') || !norm.NFC.IsNormalString(once) || textmerge.Normalise(once) != once {
 			t.Fatalf("%q became %q", text, once)
@@ -159,7 +161,9 @@ func expectLines(t *rapid.T, got []string, text string) {
 }
 
 func TestDiffShowsAReplacedLine(t *testing.T) {
-	want := []textmerge.Line{{textmerge.Same, 1, 1, "a"}, {textmerge.Removed, 2, 0, "b"}, {textmerge.Added, 0, 2, "B"}, {textmerge.Same, 3, 3, "c"}}
+	want := []textmerge.Line{
+		{textmerge.Same, 1, 1, "a"}, {textmerge.Removed, 2, 0, "b"}, {textmerge.Added, 0, 2, "B"}, {textmerge.Same, 3, 3, "c"},
+	}
 	if got := textmerge.Diff("a\nb\nc\n", "a\nB\nc\n"); !slices.Equal(got, want) {
 		t.Fatalf("got %+v", got)
 	}

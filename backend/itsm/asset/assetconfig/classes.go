@@ -70,7 +70,9 @@ func classShape() config.Shape {
 		config.Required("label", config.Text("what people call one of them")),
 		config.Optional("parent", config.Text("the key of the class that it is a sort of: it has that one's attributes too")),
 		config.Optional("icon", config.OneOf("its picture in lists", asset.Icons()...)),
-		config.Optional("attributes", config.List("what is known of them beside the fields that all assets have", config.CustomFieldShape())),
+		config.Optional(
+			"attributes", config.List("what is known of them beside the fields that all assets have", config.CustomFieldShape()),
+		),
 		config.Optional(
 			"relations",
 			config.List(
@@ -92,8 +94,8 @@ type classFile struct {
 	Unused     bool                 `yaml:"unused"`
 }
 
-// loadClasses loads the built-in classes and the site's own class files, which replace or add to them. A site that was set up before classes
-// existed therefore has the built-in ones too.
+// loadClasses loads the built-in classes and the site's own class files, which replace or add to them. A site that was set up before
+// classes existed therefore has the built-in ones too.
 func loadClasses(l *config.Loader) []asset.Class {
 	tree, err := config.Starter()
 	if err != nil {
@@ -145,7 +147,8 @@ func checkParent(d *config.Document, classes []asset.Class, class asset.Class) {
 	if class.Parent == "" {
 		return
 	}
-	if d.CheckAllowed("parent", class.Parent, keysOf(classes), "class") && slices.Contains(asset.WithSubclasses(classes, class.Key), class.Parent) {
+	if d.CheckAllowed("parent", class.Parent, keysOf(classes), "class") &&
+		slices.Contains(asset.WithSubclasses(classes, class.Key), class.Parent) {
 		d.AddProblem("parent", fmt.Sprintf("%q is itself a sort of %q.", class.Parent, class.Key), nil)
 	}
 }
@@ -170,7 +173,10 @@ func addAttribute(l *config.Loader, d *config.Document, classes []asset.Class, p
 	unconditional := *existing
 	unconditional.ShownWhen = nil
 	if len(existing.ShownWhen) != 1 || existing.ShownWhen[0].Field != asset.FieldClass || !reflect.DeepEqual(unconditional, definition) {
-		d.AddProblem(path+".key", fmt.Sprintf("%q means something else elsewhere. Say the same there and here, or take another key.", attribute.Key), nil)
+		d.AddProblem(
+			path+".key", fmt.Sprintf("%q means something else elsewhere. Say the same there and here, or take another key.", attribute.Key),
+			nil,
+		)
 		return
 	}
 	for _, key := range subclasses {

@@ -19,7 +19,8 @@ func PlanOf(state *record.State, monthsOf func(class string) int, zone *time.Loc
 	if len(state.Shown(asset.FieldUsefulLifeMonths)) == 0 {
 		plan.Months = monthsOf(state.Shown(asset.FieldClass).AsText())
 	}
-	if status := state.Fields[asset.FieldStatus]; plan.Disposed.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
+	if status := state.Fields[asset.FieldStatus]; plan.Disposed.IsZero() && len(status.Values) > 0 &&
+		status.Values[0].Value.AsText() == asset.Disposed {
 		plan.Disposed = sla.DateOf(status.Values[0].Origin.When().Time().In(zone))
 	}
 	missing := []string{}

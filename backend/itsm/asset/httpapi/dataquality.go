@@ -90,7 +90,9 @@ func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body
 	slices.SortStableFunc(found, func(a, b DataQualityIssue) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return api.Respond(DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil)
+	return api.Respond(
+		DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil,
+	)
 }
 
 // findDuplicates returns the assets with the same tag or serial number as an older one, at any site.
@@ -178,7 +180,8 @@ func retiredAt(state *record.State) clock.Stamp {
 
 // unmergedFields are not copied by a merge, because they describe the record itself or are merged separately.
 var unmergedFields = []string{
-	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason, asset.FieldReportedAt,
+	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason,
+	asset.FieldReportedAt,
 }
 
 // mergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and
@@ -190,7 +193,9 @@ func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, f
 			continue
 		}
 		for _, element := range duplicate.Fields[field.Name].Elements {
-			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool { return own.Value.Equal(element.Value) }) {
+			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool {
+				return own.Value.Equal(element.Value)
+			}) {
 				fill = append(fill, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
 			}
 		}
@@ -222,7 +227,8 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	if duplicate.Kind != asset.Asset || survivor.Kind != asset.Asset || duplicate.ID == survivor.ID || duplicate.Archived || survivor.Archived {
+	if duplicate.Kind != asset.Asset || survivor.Kind != asset.Asset || duplicate.ID == survivor.ID || duplicate.Archived ||
+		survivor.Archived {
 		return nil, fault.New(fault.Invalid, op, "Choose two devices that are both there.")
 	}
 	links, err := v.Desk.Links(duplicate)
@@ -268,7 +274,8 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 // assetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
 func assetIdentifiers(v *api.Services, state *record.State) string {
 	names := []string{
-		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(), state.Shown(asset.FieldSerial).AsText(),
+		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(),
+		state.Shown(asset.FieldSerial).AsText(),
 	}
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " · ")
 }

@@ -96,8 +96,13 @@ type depreciationInput struct {
 }
 
 func (s routes) registerDepreciation(router huma.API) {
-	api.Handle(router, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums", s.listBookValues)
-	api.HandleDownload(router, "/assets/values/export", "export-values", "The same as a table, with all assets", "text/csv", s.exportBookValues)
+	api.Handle(
+		router, http.MethodGet, "/assets/values", "list-values", "What all assets are worth by the end of a fiscal year, with sums",
+		s.listBookValues,
+	)
+	api.HandleDownload(
+		router, "/assets/values/export", "export-values", "The same as a table, with all assets", "text/csv", s.exportBookValues,
+	)
 	api.Handle(router, http.MethodGet, "/assets/{id}/value", "get-value", "What an asset is worth, year by year", s.getDepreciationSchedule)
 }
 
@@ -129,7 +134,8 @@ func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInp
 	books := financeconfig.BooksOf(v.Config.Published().Configuration())
 	plan, missingFields := depreciation.PlanOf(state, books.DepreciationMonths, zone)
 	view := DepreciationSchedule{
-		MissingFields: missingFields, Currency: books.Currency, Price: plan.Price, Months: plan.Months, DisposedOn: api.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
+		MissingFields: missingFields, Currency: books.Currency, Price: plan.Price, Months: plan.Months,
+		DisposedOn: api.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
 	}
 	for _, entry := range plan.Schedule(books.YearBegins) {
 		view.Years = append(view.Years, depreciationYearView(entry))
@@ -179,7 +185,8 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 	}
 	sum := list.Total
 	rows = append(rows, []tabular.Cell{
-		{}, {Text: cmp.Or(words["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening), api.MoneyCell(sum.Depreciation), api.MoneyCell(sum.Closing),
+		{}, {Text: cmp.Or(words["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening),
+		api.MoneyCell(sum.Depreciation), api.MoneyCell(sum.Closing),
 	})
 	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
 	return in.Download("values-"+strings.ReplaceAll(list.Year, "/", "-"), headings, rows), nil
@@ -197,12 +204,13 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 		year = depreciation.FiscalYearStarting(in.Year, books.YearBegins)
 	}
 	list := BookValueReport{
-		Year: fiscalYearLabel(year), Begins: year.First.Year, First: api.FormatDate(year.First), Last: api.FormatDate(year.Last), Currency: books.Currency,
-		Classes: []BookValueTotal{}, Assets: []BookValueLine{},
+		Year: fiscalYearLabel(year), Begins: year.First.Year, First: api.FormatDate(year.First), Last: api.FormatDate(year.Last),
+		Currency: books.Currency, Classes: []BookValueTotal{}, Assets: []BookValueLine{},
 	}
 	table := v.Tables.For(asset.Asset)
 	bought := query.Request{
-		Order: query.OrderTitle, Ranges: map[string][]query.Range{asset.FieldPurchasedAt: {{To: clock.At(year.Last.Add(1).WindowStart(zone))}}},
+		Order:  query.OrderTitle,
+		Ranges: map[string][]query.Range{asset.FieldPurchasedAt: {{To: clock.At(year.Last.Add(1).WindowStart(zone))}}},
 	}
 	if in.Class != "" {
 		if bought.Filters, err = classFilter(v, in.Class); err != nil {
@@ -231,8 +239,10 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 			continue
 		}
 		line := BookValueLine{
-			Asset: v.RecordSummary(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: api.FormatDate(plan.Bought), Price: plan.Price,
-			Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue, Disposed: !plan.Disposed.IsZero() && !year.Last.Before(plan.Disposed),
+			Asset: v.RecordSummary(id), Class: state.Shown(asset.FieldClass).AsText(), Bought: api.FormatDate(plan.Bought),
+			Price:   plan.Price,
+			Opening: entry.OpeningValue, Depreciation: entry.Depreciation, Closing: entry.ClosingValue,
+			Disposed: !plan.Disposed.IsZero() && !year.Last.Before(plan.Disposed),
 		}
 		list.Assets = append(list.Assets, line)
 		if classes[line.Class] == nil {

@@ -82,8 +82,8 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 	direction := impact.Direction(in.Direction)
 	graph := impact.Walk(from, direction, v.Tables.Relations, impact.Limits{Steps: in.Depth, Records: impact.RecordsMax})
 	view := ImpactView{
-		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{}, Kinds: []api.FacetCount{},
-		Further: graph.DepthExceeded, Truncated: graph.Truncated,
+		Record: v.RecordSummary(state.ID), Direction: in.Direction, Depth: in.Depth, Nodes: []ImpactNode{}, Edges: []ImpactEdge{},
+		Kinds: []api.FacetCount{}, Further: graph.DepthExceeded, Truncated: graph.Truncated,
 	}
 	affected := map[string]bool{}
 	counts := map[string]int{}

@@ -28,7 +28,10 @@ type labelsInput struct {
 }
 
 func (s routes) registerLabels(router huma.API) {
-	api.HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF, s.printAssetLabels)
+	api.HandleDownload(
+		router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF,
+		s.printAssetLabels,
+	)
 }
 
 func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
@@ -55,7 +58,9 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	if len(ids) == 0 || len(ids) > maxLabels {
 		return nil, api.ProblemFrom(
-			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", maxLabels, len(ids)),
+			fault.Newf(
+				fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", maxLabels, len(ids),
+			),
 		)
 	}
 	labels := make([]pdf.Label, 0, len(ids))
@@ -64,9 +69,13 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := localizer.Translate("Labels")
-	p, err := pdf.Labels(pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels)
+	p, err := pdf.Labels(
+		pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels,
+	)
 	if err != nil {
-		return nil, api.ProblemFrom(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
+		return nil, api.ProblemFrom(fault.Wrap(
+			err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it.",
+		))
 	}
 	return api.DownloadPDF(title, p)
 }

@@ -79,7 +79,9 @@ func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.
 	for _, id := range devices {
 		row, here := v.Tables.Row(id)
 		if !here || row.Kind != asset.Asset {
-			return nil, fault.New(fault.NotFound, op, "One of these devices is not here. It may belong to a site that this one does not share.")
+			return nil, fault.New(
+				fault.NotFound, op, "One of these devices is not here. It may belong to a site that this one does not share.",
+			)
 		}
 		names = append(names, row.Title)
 		intents = append(intents, desk.Intent{Record: id, Mutations: handOverMutations(v, in, person.ID)})
@@ -139,7 +141,8 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
 	p.Title(localizer.Translate(what), person)
 	facts := []pdf.Field{
-		{Name: localizer.Translate("Date"), Value: localizer.Date(api.OriginTime(state.Created))}, {Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
+		{Name: localizer.Translate("Date"), Value: localizer.Date(api.OriginTime(state.Created))},
+		{Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldReturnBy).AsInstant(); until != 0 {
 		facts = append(facts, pdf.Field{Name: localizer.Translate("Back on"), Value: localizer.StoredDate(until.Time())})

@@ -100,8 +100,13 @@ func (s routes) registerStocktake(router huma.API) {
 		"Note that a device was seen in a stock-take. In somebody else's round it goes to one of one's own",
 		s.scanAsset,
 	)
-	api.Handle(router, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes)
-	api.HandleDownload(router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
+	api.Handle(
+		router, http.MethodGet, "/stocktakes", "list-stocktakes", "The stock-takes, each once however many took part", s.listStocktakes,
+	)
+	api.HandleDownload(
+		router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv",
+		s.exportStocktake,
+	)
 }
 
 // maxAssetsPerOutcome limits the assets listed for each outcome.
@@ -122,7 +127,10 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 	if of.Kind != stocktake.Round {
 		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
 	}
-	c := &stocktakeTally{Services: v, place: of.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{}, found: map[record.ID][]string{}}
+	c := &stocktakeTally{
+		Services: v, place: of.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
+		found: map[record.ID][]string{},
+	}
 	states := map[record.ID]*record.State{of.ID: of}
 	walks := []stocktake.RoundInfo{stocktake.RoundInfoOf(of)}
 	for _, id := range v.Tables.For(stocktake.Round).Matching(nil) {
@@ -219,7 +227,9 @@ func (c *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
 // expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
 func (c *stocktakeTally) expectedAssets() []record.ID {
 	table := c.Tables.For(asset.Asset)
-	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !stocktake.IsWithin(location, c.place) })
+	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool {
+		return !stocktake.IsWithin(location, c.place)
+	})
 	if len(places) == 0 {
 		return nil
 	}
@@ -277,7 +287,8 @@ func (c *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round), Seen: len(c.assetsSeenIn(round.ID)),
+			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round),
+			Seen: len(c.assetsSeenIn(round.ID)),
 		})
 	}
 	seen, expected := c.seenAssets(), c.expectedAssets()
@@ -332,7 +343,9 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 	}
 	code := stocktake.CleanCode(in.Body.Code)
 	if len([]rune(code)) > stocktake.MaxCodeLength || (code == "") == (in.Body.Asset == "") {
-		return nil, fault.Newf(fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.MaxCodeLength)
+		return nil, fault.Newf(
+			fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.MaxCodeLength,
+		)
 	}
 	c, err := loadTally(v, state)
 	if err != nil {
@@ -359,7 +372,9 @@ func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 		}
 	}
 	if !isOpen(c.Services, opened) {
-		return record.ID{}, fault.New(fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.")
+		return record.ID{}, fault.New(
+			fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.",
+		)
 	}
 	begun, err := c.Desk.Create(ctx, c.Actor, desk.Creation{
 		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(c.place)},
@@ -376,7 +391,9 @@ func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.Stat
 // recordScan records an asset or an unknown code in a round, unless the stock-take has it already.
 func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
 	scanned := ScanResult{Outcome: "unknown", Code: code, Round: round.String()}
-	intent := desk.Intent{Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknownCodes, Value: record.Text(code)}}}
+	intent := desk.Intent{
+		Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknownCodes, Value: record.Text(code)}},
+	}
 	if seen == (record.ID{}) {
 		scanned.Again = slices.ContainsFunc(c.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
 	} else {
@@ -385,7 +402,9 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 			return scanned, err
 		}
 		if state == nil || state.Kind != asset.Asset {
-			return scanned, fault.New(fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.")
+			return scanned, fault.New(
+				fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.",
+			)
 		}
 		by, was := c.seenAssets()[seen]
 		if !was {
@@ -393,7 +412,9 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 		}
 		one := countedAssetView(c.Services, seen, by)
 		scanned.Asset, scanned.Again, scanned.Outcome = &one, was, c.outcome(&one)
-		intent = desk.Intent{Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}}}
+		intent = desk.Intent{
+			Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}},
+		}
 	}
 	if scanned.Again {
 		return scanned, nil

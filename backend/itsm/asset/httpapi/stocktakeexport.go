@@ -31,7 +31,8 @@ func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (
 	add := func(outcome string, devices ...CountedAsset) {
 		for _, one := range devices {
 			rows = append(rows, []tabular.Cell{
-				{Text: localizer.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
+				{Text: localizer.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location},
+				{Text: one.User},
 				{Text: strings.Join(one.By, ", ")},
 			})
 		}

@@ -43,7 +43,9 @@ type bookInput struct {
 }
 
 func (s routes) registerSupplies(router huma.API) {
-	api.Handle(router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies)
+	api.Handle(
+		router, http.MethodGet, "/supplies", "list-supplies", "What the stores keep by the piece, and how much of it", s.listSupplies,
+	)
 	api.Handle(
 		router,
 		http.MethodPost,
@@ -76,7 +78,9 @@ func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyLi
 			}
 			return 1
 		}
-		return cmp.Or(cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)), cmp.Compare(a.Store, b.Store), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(
+			cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title)), cmp.Compare(a.Store, b.Store), cmp.Compare(a.ID, b.ID),
+		)
 	})
 	return api.Respond(list, nil)
 }
@@ -100,7 +104,9 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 	if state.Kind != supply.Supply || in.Body.Amount == 0 {
 		return nil, fault.New(fault.Invalid, op, "Say of which supply how many pieces come in or go out.")
 	}
-	intents := []desk.Intent{{Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}}}}
+	intents := []desk.Intent{{
+		Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}},
+	}}
 	if in.Body.For != "" {
 		_, usedFor, err := s.LoadRecord(ctx, op, in.Body.For)
 		if err != nil {
@@ -126,7 +132,9 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 	intent, name := desk.Intent{Record: usedFor.ID}, from.Shown(trait.FieldTitle).AsText()
 	if usedFor.Kind != visit.Visit {
 		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.HasComments) {
-			return intent, fault.New(fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.")
+			return intent, fault.New(
+				fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.",
+			)
 		}
 		text := fmt.Sprintf("%+d × %s", amount, name)
 		if store := from.Shown(supply.FieldLocation).AsText(); store != "" {
@@ -141,7 +149,9 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 	gone, now := visit.AdjustPart(visit.Read(usedFor).Parts, name, amount)
 	for _, part := range gone {
 		if part != now {
-			intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part)})
+			intent.Mutations = append(intent.Mutations, record.Mutation{
+				Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part),
+			})
 		}
 	}
 	if now != "" {

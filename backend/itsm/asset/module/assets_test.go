@@ -48,7 +48,8 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 	snipe, glpi := readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv")
 
 	imported := p.ImportDetected(t, snipe)
-	if imported.Result == nil || imported.Result.Create["asset"] != 13 || imported.Result.Create["person"] != 5 || imported.Result.Failed != 2 {
+	if imported.Result == nil || imported.Result.Create["asset"] != 13 || imported.Result.Create["person"] != 5 ||
+		imported.Result.Failed != 2 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	for i, want := range []string{`"HF7K2M2", as line 3 does`, `"13/2/26", which is no date`} {
@@ -68,8 +69,10 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 	})
 	for name, want := range map[string]map[string]string{
 		"lyo-nb-014": {
-			"asset_tag": "000217", "serial": "HF7K2M1", "class": "Laptop", "status": "In use", "user": "Maren Okafor", "price": "1249.00", "model": `Fenwick Book 14"`,
-			"purchased_at": "2025-03-12T00:00:00Z", "warranty_until": "2028-03-12T00:00:00Z", "order_number": "PO-8841", "manufacturer": "Fenwick", "location": "Lyon",
+			"asset_tag": "000217", "serial": "HF7K2M1", "class": "Laptop", "status": "In use", "user": "Maren Okafor", "price": "1249.00",
+			"model":        `Fenwick Book 14"`,
+			"purchased_at": "2025-03-12T00:00:00Z", "warranty_until": "2028-03-12T00:00:00Z", "order_number": "PO-8841",
+			"manufacturer": "Fenwick", "location": "Lyon",
 		},
 		"lyo-nb-015":       {"price": "1249.00", "user": "Sami Haddad"},
 		"ber-nb-004":       {"status": "In repair", "user": ""},
@@ -83,14 +86,16 @@ func TestAssetsAreImportedFromSnipeITAndGLPI(t *testing.T) {
 			}
 		}
 	}
-	if lent, placed := len(listAssets(t, p, "&filter=status:in_use")), len(listAssets(t, p, "&filter=status:in_use&filter=user:-")); lent != 10 || placed != 5 {
+	if lent, placed := len(listAssets(t, p, "&filter=status:in_use")),
+		len(listAssets(t, p, "&filter=status:in_use&filter=user:-")); lent != 10 || placed != 5 {
 		t.Errorf("%d are in use, %d of them by nobody", lent, placed)
 	}
 	notes := strings.Join(assetNotes(t, p, "ber-nb-004", "Phone Lena", "Tablet pump room"), "|")
 	if notes != "Screen cracked.\nSent to Kestrel on 1 December|+49 30 5550 0188|=rugged case, drop tested" {
 		t.Errorf("the notes are %q", notes)
 	}
-	if again := p.ImportDetected(t, snipe); again.Result != nil || again.Plan.Skip != 13 || again.Plan.Failed != 2 || len(again.Plan.Kept) > 0 {
+	if again := p.ImportDetected(t, snipe); again.Result != nil || again.Plan.Skip != 13 || again.Plan.Failed != 2 ||
+		len(again.Plan.Kept) > 0 {
 		t.Errorf("the same list would do %+v, kept %v", again.Plan, again.Plan.Kept)
 	}
 
@@ -143,7 +148,8 @@ func assetNotes(t *testing.T, p *apptest.App, names ...string) []string {
 func TestSnipeITListWithoutSerialNumbersIsImported(t *testing.T) {
 	p := apptest.New(t)
 	imported := p.ImportDetected(t, readTestdata(t, "snipe-it-list.csv"))
-	if imported.Result == nil || imported.Result.Create["asset"] != 10 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
+	if imported.Result == nil || imported.Result.Create["asset"] != 10 || imported.Result.Create["person"] != 1 ||
+		imported.Result.Failed > 0 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	var here map[string]map[string]string
@@ -151,7 +157,8 @@ func TestSnipeITListWithoutSerialNumbersIsImported(t *testing.T) {
 		here = listAssets(t, p, "")
 		return len(here)
 	})
-	if last := here["LT-009"]; last["user"] != "Tom Baker" || last["purchased_at"] != "2025-10-23T00:00:00Z" || last["price"] != "1299.00" || last["status"] != "In use" {
+	if last := here["LT-009"]; last["user"] != "Tom Baker" || last["purchased_at"] != "2025-10-23T00:00:00Z" ||
+		last["price"] != "1299.00" || last["status"] != "In use" {
 		t.Errorf("the last one is %v", last)
 	}
 }
@@ -165,7 +172,9 @@ func TestAssetWorkflowAndLinkRules(t *testing.T) {
 	laptop := post("/records/asset", apptest.CreateBody("name", "lyo-nb-020", "class", "laptop"))
 	host := post("/records/asset", apptest.CreateBody("name", "lyo-srv-03", "class", "server"))
 	guest := post("/records/asset", apptest.CreateBody("name", "vm-mail", "class", "virtual_machine"))
-	if status := p.Request(t, http.MethodPost, "/records/asset", apptest.CreateBody("name", "mail.example.org", "class", "certificate")).Code; status/100 == 2 {
+	if status := p.Request(
+		t, http.MethodPost, "/records/asset", apptest.CreateBody("name", "mail.example.org", "class", "certificate"),
+	).Code; status/100 == 2 {
 		t.Error("a certificate is made that never expires")
 	}
 	p.WaitCommitted(t)
@@ -204,7 +213,8 @@ func TestAssetWorkflowAndLinkRules(t *testing.T) {
 		links = apptest.Get[api.LinkList](t, p, "/records/"+host.ID+"/links")
 		return links.Links, len(links.Links) > 0
 	})
-	if len(links.Links) != 1 || links.Links[0].As != "hosts" || slices.ContainsFunc(links.Meanings, func(m api.LinkType) bool { return m.As == "runs_on" }) {
+	if len(links.Links) != 1 || links.Links[0].As != "hosts" ||
+		slices.ContainsFunc(links.Meanings, func(m api.LinkType) bool { return m.As == "runs_on" }) {
 		t.Errorf("the server is linked as %+v", links)
 	}
 }

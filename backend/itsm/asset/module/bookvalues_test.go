@@ -9,7 +9,9 @@ import (
 func TestTheExportOfBookValuesHonoursYearAndClass(t *testing.T) {
 	p := apptest.New(t)
 	for _, class := range []string{"laptop", "screen"} {
-		p.Create(t, "asset", apptest.Fields{"name": "old-" + class, "class": class, "purchased_at": "2020-03-01T00:00:00Z", "price": 120000})
+		p.Create(t, "asset", apptest.Fields{
+			"name": "old-" + class, "class": class, "purchased_at": "2020-03-01T00:00:00Z", "price": 120000,
+		})
 	}
 	p.Settle(t)
 	_, laptops := p.Fetch(t, "/assets/values/export?year=2020&class=laptop")

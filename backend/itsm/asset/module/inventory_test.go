@@ -32,7 +32,8 @@ func laptopInventory(name, model string, programs ...string) []byte {
 	}
 	listed, _ := json.Marshal(software)
 	return fmt.Appendf(nil, `{"deviceid": "agent", "content": {"hardware": {"name": %[1]q, "chassis_type": "Notebook"},
-		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`, name, model, listed)
+		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`,
+		name, model, listed)
 }
 
 func assetNamed(t *testing.T, p *apptest.App, name string) *record.State {
@@ -75,11 +76,13 @@ func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 	post(address, []byte("<REQUEST><QUERY>INVENTORY</QUERY></REQUEST>"), http.StatusBadRequest)
 	post(address, laptopInventory("nb-1", "Book", "Editor", "Game", "Zip"), http.StatusOK)
 	text := func(name string) string { return asset.Program{Name: name}.Text() }
-	apptest.Post[api.RecordView](t, p, "/records/"+assetNamed(t, p, "nb-1").ID.String()+"/changes", map[string]any{"changes": []map[string]any{
-		{"op": "set", "field": "model", "value": "Book, repaired"},
-		{"op": "add", "field": "software", "value": text("Portable")},
-		{"op": "remove", "field": "software", "value": text("Game")},
-	}})
+	apptest.Post[api.RecordView](t, p, "/records/"+assetNamed(t, p, "nb-1").ID.String()+"/changes", map[string]any{
+		"changes": []map[string]any{
+			{"op": "set", "field": "model", "value": "Book, repaired"},
+			{"op": "add", "field": "software", "value": text("Portable")},
+			{"op": "remove", "field": "software", "value": text("Game")},
+		},
+	})
 
 	later := laptopInventory("nb-1", "Book", "Editor", "Game", "Mail")
 	post(address, later, http.StatusOK)
@@ -89,7 +92,8 @@ func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 		programs = append(programs, element.Value.AsText())
 	}
 	slices.Sort(programs)
-	if !slices.Equal(programs, []string{text("Editor"), text("Mail"), text("Portable")}) || laptop.Shown("model").AsText() != "Book, repaired" {
+	if !slices.Equal(programs, []string{text("Editor"), text("Mail"), text("Portable")}) ||
+		laptop.Shown("model").AsText() != "Book, repaired" {
 		t.Errorf("it is a %s with %q", laptop.Shown("model").AsText(), programs)
 	}
 	if !laptop.Shown("own_virus_guard_current").Equal(record.Flag(false)) {
@@ -135,7 +139,9 @@ func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 	if assetNamed(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != laptop.ID {
 		t.Error("the screen is not part of it")
 	}
-	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt"}) {
+	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{
+		"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt",
+	}) {
 		t.Errorf("put away are %q", away)
 	}
 }

@@ -57,12 +57,16 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 		}
 	}
 	expectAssets(t, p, 10, map[string]map[string]string{
-		"sw-hall":      {"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7"},
-		"pc1":          {"class": "Laptop", "serial": "PF77K1", "asset_tag": ""},
-		"pc2":          {"class": "Laptop", "serial": "PF77K2", "asset_tag": ""},
-		"glpixps":      {"class": "Laptop", "serial": "640HP72", "model": "XPS 13 9350", "own_disk": "256", "own_memory": "8"},
-		"COMP1":        {"asset_tag": "COMP1", "serial": "2FAGP34"},
-		"HP-2530-48G":  {"serial": "CN5BFP62CP", "own_firmware": "YA.15.12.0015", "own_ports": "52", "own_mac_address": "b0:5a:da:10:10:80"},
+		"sw-hall": {
+			"class": "Network device", "serial": "FX100A", "model": "M1", "manufacturer": "Maker", "own_ip_address": "192.0.2.7",
+		},
+		"pc1":     {"class": "Laptop", "serial": "PF77K1", "asset_tag": ""},
+		"pc2":     {"class": "Laptop", "serial": "PF77K2", "asset_tag": ""},
+		"glpixps": {"class": "Laptop", "serial": "640HP72", "model": "XPS 13 9350", "own_disk": "256", "own_memory": "8"},
+		"COMP1":   {"asset_tag": "COMP1", "serial": "2FAGP34"},
+		"HP-2530-48G": {
+			"serial": "CN5BFP62CP", "own_firmware": "YA.15.12.0015", "own_ports": "52", "own_mac_address": "b0:5a:da:10:10:80",
+		},
 		"DGS-3420-52T": {"serial": "R3843D1000001", "location": "WOB Serverraum", "manufacturer": "D-Link"},
 		"NPIF2BE10":    {"class": "Printer", "serial": "PHCVN191TG", "model": "HP LaserJet M507", "own_ip_address": "10.59.29.175"},
 		"MX5970":       {"class": "Printer", "serial": "SDFSDF9874"},

@@ -15,7 +15,10 @@ import (
 
 func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetapi.DataQualityIssue {
 	t.Helper()
-	return slices.DeleteFunc(apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found, func(one assetapi.DataQualityIssue) bool { return one.What != what })
+	return slices.DeleteFunc(
+		apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found,
+		func(one assetapi.DataQualityIssue) bool { return one.What != what },
+	)
 }
 
 func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
@@ -42,8 +45,10 @@ func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
 	}
 
 	p.CommitEdit(t, laptop.Shown(asset.FieldUser).AsRef().String(), map[string]any{"op": "set", "field": "archived", "value": true})
-	waittest.Equal(t, "the number of assets of a leaver", 2, func() int { return len(dataQualityFindings(t, p, "left")) }) // with her screen
-	if listed, untidy := listAssets(t, p, "")["lyo-nb-014"]["user"], dataQualityFindings(t, p, "left")[0].Other.Title; listed != "Maren Okafor" || untidy != listed {
+	// with her screen
+	waittest.Equal(t, "the number of assets of a leaver", 2, func() int { return len(dataQualityFindings(t, p, "left")) })
+	if listed, untidy := listAssets(t, p, "")["lyo-nb-014"]["user"],
+		dataQualityFindings(t, p, "left")[0].Other.Title; listed != "Maren Okafor" || untidy != listed {
 		t.Errorf("once archived she is called %q and %q", listed, untidy)
 	}
 	assertReimportChangesNothing()
@@ -51,9 +56,13 @@ func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
 	p.CommitEdit(t, laptop.ID.String(), map[string]any{"op": "set", "field": "model", "value": "Mine"})
 	var differences []string
 	for _, one := range importFile(strings.Replace(files[1], "Room 2.16", "Room 9", 1)).Differences {
-		differences = append(differences, strings.Join([]string{one.Record.Title, one.Here, one.There, map[bool]string{true: "kept"}[one.Kept]}, "|"))
+		differences = append(
+			differences, strings.Join([]string{one.Record.Title, one.Here, one.There, map[bool]string{true: "kept"}[one.Kept]}, "|"),
+		)
 	}
-	if !slices.Equal(differences, []string{"lyo-nb-014|Mine|Book 14|kept", "lyo-nb-015|Lyon > Floor 2 > Room 2.16|Lyon > Floor 2 > Room 9|"}) {
+	if !slices.Equal(differences, []string{
+		"lyo-nb-014|Mine|Book 14|kept", "lyo-nb-015|Lyon > Floor 2 > Room 2.16|Lyon > Floor 2 > Room 9|",
+	}) {
 		t.Errorf("the dry run tells %q", differences)
 	}
 	if plan := importFile(files[1]); plan.Change != 1 {

@@ -44,10 +44,13 @@ func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 func TestDevicesAreLentAndReturned(t *testing.T) {
 	p := apptest.New(t)
 	who := p.Create(t, "person", map[string]any{"title": "Nadia"})
-	laptop, screen := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop"}), p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen"})
+	laptop, screen := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop"}),
+		p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen"})
 	waittest.Equal(t, "the number of assets", 2, func() int { return len(listAssets(t, p, "")) })
 	receipt := "01940000-0000-7000-8000-000000000001"
-	request := map[string]any{"id": receipt, "direction": "out", "person": who, "devices": []string{laptop, screen}, "until": "2027-01-15T00:00:00Z"}
+	request := map[string]any{
+		"id": receipt, "direction": "out", "person": who, "devices": []string{laptop, screen}, "until": "2027-01-15T00:00:00Z",
+	}
 	for range 2 {
 		if got := apptest.Post[api.RecordView](t, p, "/assets/hand-over", request); got.ID != receipt || got.Title != "nb-1, scr-1" {
 			t.Fatalf("the receipt is %s, %q", got.ID, got.Title)
@@ -55,7 +58,8 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 	}
 	waittest.For(t, "the laptop to be on loan", func() (any, bool) {
 		one := listAssets(t, p, "")["nb-1"]
-		return one, one["status"] == "In use" && one["user"] == "Nadia" && one["lent_until"] == "2027-01-15T00:00:00Z" && one["lent_by"] == "Ana"
+		return one, one["status"] == "In use" && one["user"] == "Nadia" && one["lent_until"] == "2027-01-15T00:00:00Z" &&
+			one["lent_by"] == "Ana"
 	})
 	text := p.PDFText(t, "/records/"+receipt+"/receipt?language=de", "receipt")
 	for _, want := range []string{"Ausgegeben", "Nadia", "nb-1", "scr-1", "15.01.2027"} {
@@ -63,7 +67,9 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 			t.Errorf("the receipt does not say %q: %s", want, text)
 		}
 	}
-	apptest.Post[api.RecordView](t, p, "/assets/hand-over", map[string]any{"direction": "back", "person": who, "devices": []string{laptop}, "location": "Store"})
+	apptest.Post[api.RecordView](t, p, "/assets/hand-over", map[string]any{
+		"direction": "back", "person": who, "devices": []string{laptop}, "location": "Store",
+	})
 	waittest.For(t, "the laptop to be back in stock", func() (any, bool) {
 		one := listAssets(t, p, "")["nb-1"]
 		return one, one["status"] == "In stock" && one["user"] == "" && one["lent_until"] == "" && one["location"] == "Store"
@@ -74,9 +80,13 @@ func TestDevicesAreLentAndReturned(t *testing.T) {
 func TestDuplicateAssetsAreMerged(t *testing.T) {
 	p := apptest.New(t)
 	first := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop", "serial": "SN-1"})
-	second := p.Create(t, "asset", map[string]any{"name": "nb-one", "class": "laptop", "serial": "SN-1", "asset_tag": "A-1", "location": "Room 2"})
+	second := p.Create(t, "asset", map[string]any{
+		"name": "nb-one", "class": "laptop", "serial": "SN-1", "asset_tag": "A-1", "location": "Room 2",
+	})
 	left := p.Create(t, "person", map[string]any{"title": "Emil", "active": false})
-	p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z", "warranty_until": "2025-03-01T00:00:00Z"})
+	p.Create(t, "asset", map[string]any{
+		"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z", "warranty_until": "2025-03-01T00:00:00Z",
+	})
 	findings := func() map[string]string {
 		found := map[string]string{}
 		for _, one := range apptest.Get[assetapi.DataQualityIssues](t, p, "/assets/untidy").Found {
@@ -92,7 +102,8 @@ func TestDuplicateAssetsAreMerged(t *testing.T) {
 	apptest.Post[api.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
 	waittest.For(t, "the merged asset", func() (any, bool) {
 		here := listAssets(t, p, "")
-		return here, len(here) == 2 && here["nb-1"]["asset_tag"] == "A-1" && here["nb-1"]["serial"] == "SN-1" && here["nb-1"]["location"] == "Room 2" &&
+		return here, len(here) == 2 && here["nb-1"]["asset_tag"] == "A-1" && here["nb-1"]["serial"] == "SN-1" &&
+			here["nb-1"]["location"] == "Room 2" &&
 			findings()["duplicate"] == ""
 	})
 	if gone := apptest.Get[api.RecordView](t, p, "/records/"+second); !gone.Archived {

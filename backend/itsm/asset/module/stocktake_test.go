@@ -40,7 +40,8 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 			"changes": []map[string]any{{"op": "transition", "to": step, "with": map[string]any{"status_reason": "Worn out"}}},
 		})
 	}
-	first, second := p.Create(t, "stocktake", map[string]any{"location": "Building 1"}), p.Create(t, "stocktake", map[string]any{"location": "building 1"})
+	first, second := p.Create(t, "stocktake", map[string]any{"location": "Building 1"}),
+		p.Create(t, "stocktake", map[string]any{"location": "building 1"})
 	current := func() assetapi.Stocktake {
 		return apptest.Get[assetapi.Stocktake](t, p, "/records/"+first+"/stocktake")
 	}
@@ -50,10 +51,12 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 	})
 
 	for _, scan := range []struct{ round, code, outcome string }{
-		{first, "A-1", "found"}, {second, " a-1\r\n", "found"}, {second, "sn-3", "elsewhere"}, {first, "Aß4", "elsewhere"}, {first, "A-5", "retired"},
-		{first, "X-9", "unknown"}, {second, "x-9", "unknown"},
+		{first, "A-1", "found"}, {second, " a-1\r\n", "found"}, {second, "sn-3", "elsewhere"}, {first, "Aß4", "elsewhere"},
+		{first, "A-5", "retired"}, {first, "X-9", "unknown"}, {second, "x-9", "unknown"},
 	} {
-		if got := apptest.Post[assetapi.ScanResult](t, p, "/records/"+scan.round+"/scans", map[string]any{"code": scan.code}); got.Outcome != scan.outcome {
+		if got := apptest.Post[assetapi.ScanResult](
+			t, p, "/records/"+scan.round+"/scans", map[string]any{"code": scan.code},
+		); got.Outcome != scan.outcome {
 			t.Errorf("%q is %s, want %s", scan.code, got.Outcome, scan.outcome)
 		}
 		waittest.For(t, "a found asset", func() (any, bool) {
@@ -61,12 +64,15 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 			return view, view.Found.Total > 0
 		})
 	}
-	want := map[string][]string{"found": {"here"}, "missing": {"unseen"}, "elsewhere": {"nowhere", "next door"}, "retired": {"old"}, "unknown": {"X-9"}}
+	want := map[string][]string{
+		"found": {"here"}, "missing": {"unseen"}, "elsewhere": {"nowhere", "next door"}, "retired": {"old"}, "unknown": {"X-9"},
+	}
 	var got map[string][]string
 	waittest.For(t, "two assets elsewhere and one retired", func() (any, bool) {
 		view := current()
 		got = map[string][]string{
-			"found": titles(view.Found), "missing": titles(view.Missing), "elsewhere": titles(view.Elsewhere), "retired": titles(view.Retired),
+			"found": titles(view.Found), "missing": titles(view.Missing), "elsewhere": titles(view.Elsewhere),
+			"retired": titles(view.Retired),
 		}
 		for _, one := range view.Unknown {
 			got["unknown"] = append(got["unknown"], one.Code)
@@ -82,7 +88,8 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 	apptest.Post[assetapi.ScanResult](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
 	waittest.For(t, "all three assets to be found", func() (any, bool) {
 		view := current()
-		return view, len(view.Unknown) == 0 && view.Missing.Total == 0 && slices.Equal(titles(view.Found), []string{"new", "unseen", "here"})
+		return view, len(view.Unknown) == 0 && view.Missing.Total == 0 &&
+			slices.Equal(titles(view.Found), []string{"new", "unseen", "here"})
 	})
 	if answer := p.Request(t, "POST", "/records/"+first+"/scans", map[string]any{"code": " "}); answer.Code != 422 && answer.Code != 400 {
 		t.Errorf("an empty scan answered %d", answer.Code)
@@ -97,7 +104,9 @@ func TestStocktakeReportsNeitherLoansNorDuplicatesAsMissing(t *testing.T) {
 		p.Create(t, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X999", "location": "Lyon"})
 		p.CommitEdit(t, round, map[string]any{"op": "transition", "to": "finished"})
 	}
-	lent := p.Create(t, "asset", map[string]any{"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": "2027-01-15T00:00:00Z"})
+	lent := p.Create(t, "asset", map[string]any{
+		"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": "2027-01-15T00:00:00Z",
+	})
 	p.CommitEdit(t, lent, map[string]any{"op": "transition", "to": "in_use"})
 	waittest.For(t, "one asset on loan and one found", func() (any, bool) {
 		view := apptest.Get[assetapi.Stocktake](t, p, "/records/"+round+"/stocktake")

@@ -34,10 +34,14 @@ func Kinds() []record.Kind {
 				{Name: FieldContacts, Label: "Contacts", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 				{Name: identity.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 				{Name: FieldGroups, Label: "Departments or mail domains", Rule: record.RuleSet, Type: record.TypeText},
-			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
+			}, trait.EffectiveDated(trait.FieldChargedFrom)...)}, trait.Titled, trait.Owned, trait.HasReviewDate, trait.HasComments,
+			trait.Linked),
 		trait.Compose(record.Kind{Name: Review, Label: "Service review", Shared: true, Title: trait.FieldTitle,
 			Like: catalog.Service, Curated: true, Fields: []record.Definition{
-				{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
+				{
+					Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
+					Facet: true,
+				},
 				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
 				{Name: FieldMinutes, Label: "Minutes of the review", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			}}, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
@@ -49,10 +53,15 @@ func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Review,
 		States: []workflow.State{
-			{Key: "planned", Label: "Planned", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldOwner, trait.FieldReviewOn}},
+			{
+				Key: "planned", Label: "Planned", Phase: workflow.Open, Initial: true,
+				Required: []string{trait.FieldOwner, trait.FieldReviewOn},
+			},
 			{Key: "held", Label: "Held", Phase: workflow.Closed, Required: []string{FieldMinutes}},
 			{Key: "cancelled", Label: "Cancelled", Phase: workflow.Closed},
 		},
-		Transitions: []workflow.Transition{{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"}},
+		Transitions: []workflow.Transition{
+			{From: "planned", To: "held", Label: "It was held"}, {From: "planned", To: "cancelled", Label: "Cancel"},
+		},
 	}}
 }

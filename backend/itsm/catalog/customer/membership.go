@@ -29,10 +29,14 @@ type Affiliation struct {
 func CustomersOf(customers, persons []*record.State) map[string]string {
 	memberships, affiliations := make([]Membership, len(customers)), make([]Affiliation, len(persons))
 	for i, state := range customers {
-		memberships[i] = Membership{ID: state.ID, People: state.Refs(identity.FieldMembers, FieldContacts), Groups: state.Texts(FieldGroups)}
+		memberships[i] = Membership{
+			ID: state.ID, People: state.Refs(identity.FieldMembers, FieldContacts), Groups: state.Texts(FieldGroups),
+		}
 	}
 	for i, state := range persons {
-		affiliations[i] = Affiliation{ID: state.ID, Department: state.Text(identity.FieldDepartment), Email: state.Text(identity.FieldEmail)}
+		affiliations[i] = Affiliation{
+			ID: state.ID, Department: state.Text(identity.FieldDepartment), Email: state.Text(identity.FieldEmail),
+		}
 	}
 	return Assign(memberships, affiliations)
 }

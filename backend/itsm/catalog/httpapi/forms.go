@@ -86,7 +86,10 @@ type requestInput struct {
 
 func (s routes) registerForms(router huma.API) {
 	api.Handle(router, http.MethodGet, "/forms", "list-forms", "What can be asked for with a service", s.listForms)
-	api.Handle(router, http.MethodPost, "/forms/{key}/check", "check-form", "Which questions are asked, what is wrong, and what it costs", s.checkForm)
+	api.Handle(
+		router, http.MethodPost, "/forms/{key}/check", "check-form", "Which questions are asked, what is wrong, and what it costs",
+		s.checkForm,
+	)
 	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Ask for it", s.submitForm)
 }
 
@@ -121,7 +124,9 @@ func offersForm(v *api.Services, service *record.State, f *form.Form) bool {
 func formView(f *form.Form) RequestForm {
 	view := RequestForm{Key: f.Key, Label: f.Label, Description: f.Description, Questions: []FormQuestion{}}
 	for _, q := range f.Questions {
-		question := FormQuestion{Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.FormatPrice(q.Price)}
+		question := FormQuestion{
+			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: string(q.Type), Required: q.Required, Price: f.FormatPrice(q.Price),
+		}
 		question.Min, question.Max = q.Min, q.Max
 		for _, option := range q.Options {
 			question.Choices = append(question.Choices, FormChoice{option.Key, option.Label, f.FormatPrice(option.Price)})
@@ -226,7 +231,9 @@ func BuildRequest(v *api.Services, service *record.State, key string, requester 
 	filled := f.Fill(given)
 	for _, q := range f.Questions {
 		if filled.Errors[q.Key] != "" {
-			return desk.Creation{}, fault.Newf(workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Errors[q.Key])
+			return desk.Creation{}, fault.Newf(
+				workflow.FieldMissing, op, "%q needs another answer (%s). Nothing was sent.", q.Label, filled.Errors[q.Key],
+			)
 		}
 	}
 	c := desk.Creation{Kind: ticket.Request, Fields: map[string]record.Value{

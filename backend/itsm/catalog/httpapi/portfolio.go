@@ -44,12 +44,17 @@ type TeamLoad struct {
 }
 
 func (s routes) registerPortfolio(router huma.API) {
-	api.Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", api.WithReadContext(s.Server, api.Localized(getPortfolio)))
+	api.Handle(
+		router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired",
+		api.WithReadContext(s.Server, api.Localized(getPortfolio)),
+	)
 }
 
 func getPortfolio(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
-	spent, err := reportingapi.ComputeReport(ctx, r, "cost", reportingapi.ReportParams{Period: "12m", By: trait.FieldService}, reportingapi.DrillDown{}, localizer)
+	spent, err := reportingapi.ComputeReport(
+		ctx, r, "cost", reportingapi.ReportParams{Period: "12m", By: trait.FieldService}, reportingapi.DrillDown{}, localizer,
+	)
 	costs, efforts := map[string]string{}, map[string]int64{}
 	for _, row := range spent.Rows {
 		costs[row.Key] = row.Text
@@ -57,16 +62,23 @@ func getPortfolio(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, 
 	for _, stage := range r.Choices(catalog.Service, catalog.FieldStage) {
 		column := PortfolioStage{stage.Label, []PortfolioService{}}
 		for _, value := range append(r.Choices(catalog.Service, catalog.FieldValue), api.Choice{Key: query.None}) {
-			for _, one := range r.Cache.Find(catalog.Service, map[string][]string{catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key}}) {
+			for _, one := range r.Cache.Find(catalog.Service, map[string][]string{
+				catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key},
+			}) {
 				risk, effort := r.Label(one.Kind, catalog.FieldRisk, one.Text(catalog.FieldRisk)), one.Integer(catalog.FieldEffort)
 				efforts[stage.Key+one.Ref(catalog.FieldTeam).String()] += effort
-				column.Services = append(column.Services, PortfolioService{*r.Ref(one.ID), value.Label, risk, costs[one.ID.String()], effort})
+				column.Services = append(column.Services, PortfolioService{
+					*r.Ref(one.ID), value.Label, risk, costs[one.ID.String()], effort,
+				})
 			}
 		}
 		board.Stages = append(board.Stages, column)
 	}
 	for _, team := range r.Cache.Find(identity.Team, nil) {
-		load := TeamLoad{*r.Ref(team.ID), team.Integer(identity.FieldCapacity), efforts[catalog.StageLive+team.ID.String()], efforts[catalog.StagePipeline+team.ID.String()]}
+		load := TeamLoad{
+			*r.Ref(team.ID), team.Integer(identity.FieldCapacity), efforts[catalog.StageLive+team.ID.String()],
+			efforts[catalog.StagePipeline+team.ID.String()],
+		}
 		if load.Capacity+load.Live+load.Pipeline > 0 {
 			board.Teams = append(board.Teams, load)
 		}

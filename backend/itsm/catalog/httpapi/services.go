@@ -35,7 +35,8 @@ func (s routes) getService(ctx context.Context, in *api.ByID) (*api.Body[Service
 		return nil, err
 	}
 	view := ServiceView{RecordView: v.RecordView(state), Gate: GoLiveGate{Missing: []api.NamedID{}}, HTML: map[string]string{
-		"description": v.RenderMarkdown(state.Shown(catalog.FieldDescription).AsText()), "features": v.RenderMarkdown(state.Shown("features").AsText()),
+		"description": v.RenderMarkdown(state.Shown(catalog.FieldDescription).AsText()),
+		"features":    v.RenderMarkdown(state.Shown("features").AsText()),
 	}}
 	kind, _ := v.Kinds.Kind(catalog.Service)
 	for _, name := range catalog.MissingForGoLive(func(field string) bool { return len(state.Shown(field)) > 0 }) {

@@ -40,7 +40,9 @@ func transition(t *testing.T, p *apptest.App, id record.ID, status string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.Mutate(t, id, record.Mutation{Op: record.OpTransition, Field: "status", From: state.Shown("status").AsText(), Value: record.Text(status)})
+	p.Mutate(t, id, record.Mutation{
+		Op: record.OpTransition, Field: "status", From: state.Shown("status").AsText(), Value: record.Text(status),
+	})
 }
 
 func reprice(t *testing.T, p *apptest.App, id record.ID, price string) {
@@ -90,7 +92,8 @@ func TestEditedRequestNeedsNewApproval(t *testing.T) {
 	p.WaitCommitted(t)
 	reprice(t, p, id, "90,000")
 	q.WaitForStatus(t, id.String(), "awaiting_approval")
-	if changed := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String()).SinceDecided; len(changed) != 1 || changed[0].Then != "9,000" ||
+	if changed := apptest.Get[ticketapi.TicketView](t, q, "/tickets/"+id.String()).SinceDecided; len(changed) != 1 ||
+		changed[0].Then != "9,000" ||
 		changed[0].Now != "90,000" {
 		t.Errorf("since the approval, it says, this changed: %+v", changed)
 	}

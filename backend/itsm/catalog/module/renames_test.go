@@ -55,13 +55,17 @@ func TestFormsAndTheirApproversSurviveRenames(t *testing.T) {
 	p.Create(t, "person", apptest.Fields{"title": "Ben Miller", "roles": []string{"service-owner"}})
 	p.Clock.Advance(time.Minute)
 	p.PublishFile(t, "forms/mouse.yaml", badge)
-	p.PublishFile(t, "forms/badge.yaml", badge+"description: Edited later\napproval:\n  groups: [{label: Security, people: [Ben Miller]}]\n")
+	p.PublishFile(
+		t, "forms/badge.yaml", badge+"description: Edited later\napproval:\n  groups: [{label: Security, people: [Ben Miller]}]\n",
+	)
 	for id, want := range map[string][]string{service: {"badge", "laptop"}, successor: {"mouse"}} {
 		if got := formKeys(t, p, id); !slices.Equal(got, want) {
 			t.Errorf("%s offers %v, want %v", p.Record(t, id).Text("title"), got, want)
 		}
 	}
-	request := apptest.Post[ticketapi.TicketView](t, p, "/forms/badge/request", apptest.Fields{"service": service, "answers": apptest.Fields{"why": "New"}})
+	request := apptest.Post[ticketapi.TicketView](t, p, "/forms/badge/request", apptest.Fields{
+		"service": service, "answers": apptest.Fields{"why": "New"},
+	})
 	p.WaitForStatus(t, request.ID, "awaiting_approval")
 	p.WaitCommitted(t)
 	if got := fmt.Sprint(p.Record(t, request.ID).Refs("deciders")); got != "["+ben+"]" {
@@ -90,7 +94,8 @@ func TestRulesMacrosTemplatesAgreementsAndBlackoutsSurviveRenames(t *testing.T) 
 		p.Set(t, id, "title", name)
 	}
 	p.Clock.Advance(time.Minute)
-	otherTeam, otherRouter := p.Create(t, "team", apptest.Fields{"title": "Network"}), p.Create(t, "asset", apptest.Fields{"title": "rt-1", "class": "server"})
+	otherTeam, otherRouter := p.Create(t, "team", apptest.Fields{"title": "Network"}),
+		p.Create(t, "asset", apptest.Fields{"title": "rt-1", "class": "server"})
 	p.WaitCommitted(t)
 	p.AwaitLists(t.Context())
 

@@ -16,14 +16,20 @@ import (
 func periodShape() config.Shape {
 	return config.Object("",
 		config.Required("label", config.Text("what people call it")),
-		config.Optional("blackout", config.Flag("whether nothing is changed then; left out: it is the time for maintenance, and changes belong into it")),
+		config.Optional(
+			"blackout",
+			config.Flag("whether nothing is changed then; left out: it is the time for maintenance, and changes belong into it"),
+		),
 		config.Optional("calendar", config.Text("a calendar's key: its open time is meant")),
 		config.Optional("times", config.List("instead of a calendar, for single times", config.Object("",
 			config.Required("from", config.Text("such as 2026-12-18 or 2026-12-18 22:00")),
 			config.Required("to", config.Text("the last day, or the instant at which it ends")),
 		))),
 		config.Optional("every", config.OneOf("instead of a calendar, for times that come back", automation.Periods()...)),
-		config.Optional("days", config.List("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", config.Text("a day"))),
+		config.Optional(
+			"days",
+			config.List("with every. Of a week: sunday; of a month: 15, last, second tuesday; of a year: 12-24", config.Text("a day")),
+		),
 		config.Optional("hours", config.Text("with every: such as 22:00-02:00; left out: the whole day")),
 		config.Optional("zone", config.Text("the IANA time zone of these times; left out: that of the calendar office")),
 		config.Optional("classes", config.List("only for assets of these classes", config.Text("a class's key"))),
@@ -61,13 +67,17 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		Classes: content.Classes, Assets: content.Assets, Services: content.Services,
 	}
 	d.CheckAllAllowed("classes", content.Classes, assetconfig.ClassKeys(l.Configuration()), "class")
-	ways := slices.DeleteFunc([]bool{content.Calendar != "", len(content.Times) > 0, content.Every != ""}, func(given bool) bool { return !given })
+	ways := slices.DeleteFunc([]bool{
+		content.Calendar != "", len(content.Times) > 0, content.Every != "",
+	}, func(given bool) bool { return !given })
 	switch {
 	case len(ways) != 1:
 		d.AddProblem("label", "Say when it is in one way: with every, with single times, or with a calendar.", nil)
 		return change.Period{}, false
 	case content.Every != "":
-		period.Times = parseRecurrence(d, automation.Recurrence{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone))
+		period.Times = parseRecurrence(
+			d, automation.Recurrence{Every: content.Every, Days: content.Days}, content.Hours, resolveZone(l, d, content.Zone),
+		)
 	case content.Calendar != "":
 		calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 		if calendar == nil {

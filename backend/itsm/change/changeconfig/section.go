@@ -86,12 +86,21 @@ func rulesShape() config.Shape {
 			config.Required("weight", config.Integer("how much it counts, from 1 to 10")),
 			config.Required("answers", config.List("four, from the most harmless to the gravest", config.Text("an answer"))),
 		))),
-		config.Optional("conditions", config.List("the first that fits raises the risk, whatever the answers say; left out: two usual ones", config.Object("",
-			config.Required("label", config.Text("what people read as the reason")),
-			config.Optional("if", config.MapOf("each field named has one of these; service_class is the continuity class of any affected service", config.List("", config.Text("a choice's key, yes or no")))),
-			config.Optional("notice_hours", config.Integer("only when it begins sooner than this after somebody wrote it down")),
-			config.Required("risk", config.OneOf("at least", changeRisks...)),
-		))),
+		config.Optional("conditions", config.List(
+			"the first that fits raises the risk, whatever the answers say; left out: two usual ones",
+			config.Object("",
+				config.Required("label", config.Text("what people read as the reason")),
+				config.Optional(
+					"if",
+					config.MapOf(
+						"each field named has one of these; service_class is the continuity class of any affected service",
+						config.List("", config.Text("a choice's key, yes or no")),
+					),
+				),
+				config.Optional("notice_hours", config.Integer("only when it begins sooner than this after somebody wrote it down")),
+				config.Required("risk", config.OneOf("at least", changeRisks...)),
+			),
+		)),
 	)
 }
 

@@ -54,8 +54,13 @@ type periodTimesInput struct {
 }
 
 func (s routes) registerChangeCalendar(router huma.API) {
-	api.HandleDownload(router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
-	api.Handle(router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.readPeriodTimes)
+	api.HandleDownload(
+		router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar",
+		s.changeCalendar,
+	)
+	api.Handle(
+		router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.readPeriodTimes,
+	)
 }
 
 func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResponse, error) {
@@ -97,8 +102,8 @@ func calendarEvent(v *api.Services, row *query.Row, planned *change.Planned) ica
 		certainty = icalendar.Cancelled
 	}
 	return icalendar.Event{
-		UID: row.ID.String() + "@holdfast", Summary: cmp.Or(row.Number, row.Provisional) + " " + row.Title, Description: strings.Join(lines, "\n"),
-		Status: certainty, From: planned.Start, To: planned.End, Changed: row.Edited.Time(),
+		UID: row.ID.String() + "@holdfast", Summary: cmp.Or(row.Number, row.Provisional) + " " + row.Title,
+		Description: strings.Join(lines, "\n"), Status: certainty, From: planned.Start, To: planned.End, Changed: row.Edited.Time(),
 		Sequence: max(int(row.Edited.Time().Sub(row.Created.Time())/time.Second), 0),
 	}
 }

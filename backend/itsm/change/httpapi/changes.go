@@ -92,7 +92,10 @@ type riskInput struct {
 }
 
 func (s routes) registerChanges(router huma.API) {
-	api.Handle(router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something", s.listConflictingChanges)
+	api.Handle(
+		router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something",
+		s.listConflictingChanges,
+	)
 	api.Handle(router, http.MethodGet, "/changes/schedule", "change-schedule",
 		"Changes of a span of time, by what they are about, with the times for maintenance and the blackouts", s.getSchedule)
 	api.Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.listConflicts)
@@ -122,10 +125,14 @@ func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Bod
 		planned.End = in.End
 	}
 	list := ScheduleConflicts{Clashes: []ScheduleConflict{}}
-	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
+	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) ||
+		state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return api.Respond(list, nil)
 	}
-	schedule := changeservice.ScheduleContextOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Published().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	schedule := changeservice.ScheduleContextOf(
+		v.Desk, v.Tables, changeconfig.Rules(v.Config.Published().Configuration()),
+		slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare),
+	)
 	for _, conflict := range schedule.Conflicts(planned) {
 		list.Clashes = append(list.Clashes, conflictView(v, &conflict))
 	}
@@ -138,7 +145,9 @@ func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Bod
 }
 
 func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
-	view := ScheduleConflict{Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset)}
+	view := ScheduleConflict{
+		Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset),
+	}
 	if c.Other != (record.ID{}) {
 		other := v.RecordSummary(c.Other)
 		view.Other = &other
@@ -165,7 +174,8 @@ func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 	case change.SameAsset:
 		view.Reason = other + " changes " + title(view.Asset) + " at the same time, for " + during + "."
 	case change.RelatedAsset:
-		view.Reason = other + " changes " + title(view.Touches) + ", which hangs together with " + title(view.Asset) + ", at the same time, for " + during + "."
+		view.Reason = other + " changes " + title(view.Touches) + ", which hangs together with " + title(view.Asset) +
+			", at the same time, for " + during + "."
 	case change.SamePerson:
 		view.Reason = "The same person carries out " + other + " at that time, for " + during + "."
 	case change.OutsideWindow:
@@ -216,7 +226,10 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	values := v.Desk.DerivationInputOf(state)
 	facts := change.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
 	found := scale.Assess(answers, facts)
-	view := RiskView{Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum, Condition: found.Condition}
+	view := RiskView{
+		Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum,
+		Condition: found.Condition,
+	}
 	if found.Score >= 0 {
 		view.Score = &found.Score
 	}

@@ -54,9 +54,14 @@ type attendInput struct {
 }
 
 func (s routes) registerMeetings(router huma.API) {
-	api.Handle(router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.getAgenda)
+	api.Handle(
+		router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.getAgenda,
+	)
 	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
-	api.Handle(router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
+	api.Handle(
+		router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it",
+		s.attend,
+	)
 }
 
 func (s routes) loadMeeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
@@ -88,7 +93,9 @@ func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 		return nil, err
 	}
 	linked := map[record.ID]bool{}
-	for _, id := range v.Tables.For(change.Change).Matching(map[string][]string{trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review}}) {
+	for _, id := range v.Tables.For(change.Change).Matching(map[string][]string{
+		trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review},
+	}) {
 		linked[id] = false
 	}
 	for _, one := range links {
@@ -149,5 +156,7 @@ func (s routes) attend(ctx context.Context, in *attendInput) (*api.Body[api.Reco
 	if in.Body.Present {
 		chair, action = cab.Shown(meeting.FieldChair).AsRef(), "attend"
 	}
-	return v.Edit(ctx, cab.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.AttendanceEntry(chair)})
+	return v.Edit(ctx, cab.ID, action, record.Mutation{
+		Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.AttendanceEntry(chair),
+	})
 }

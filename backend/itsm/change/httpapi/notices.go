@@ -41,8 +41,14 @@ type sendNoticeInput struct {
 }
 
 func (s routes) registerNotices(router huma.API) {
-	api.Handle(router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved", s.draftNotice)
-	api.Handle(router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work", s.sendNotice)
+	api.Handle(
+		router, http.MethodGet, "/changes/{id}/notice", "draft-notice", "What to tell those whom a change affects. Nothing is saved",
+		s.draftNotice,
+	)
+	api.Handle(
+		router, http.MethodPost, "/changes/{id}/notice", "send-notice", "Tell those whom a change affects; they find it in My work",
+		s.sendNotice,
+	)
 }
 
 func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[ChangeNotice], error) {
@@ -51,7 +57,10 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 		return nil, err
 	}
 	localizer, err := in.Localizer(v)
-	view := ChangeNotice{When: change.NoticePhase(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{}, Sent: change.IsNoticeCurrent(state)}
+	view := ChangeNotice{
+		When: change.NoticePhase(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{},
+		Sent: change.IsNoticeCurrent(state),
+	}
 	if err != nil || view.When == "" {
 		return api.Respond(view, err)
 	}
@@ -101,7 +110,9 @@ func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, er
 			return nil, err
 		}
 		if hit != nil {
-			ids = append(ids, hit.Shown(asset.FieldUser).AsRef(), hit.Shown(trait.FieldOwner).AsRef(), hit.Shown(catalog.FieldDeputy).AsRef())
+			ids = append(
+				ids, hit.Shown(asset.FieldUser).AsRef(), hit.Shown(trait.FieldOwner).AsRef(), hit.Shown(catalog.FieldDeputy).AsRef(),
+			)
 		}
 	}
 	seen := map[record.ID]bool{{}: true, v.Actor.Person: true}

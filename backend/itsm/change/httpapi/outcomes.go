@@ -57,9 +57,17 @@ type successInput struct {
 }
 
 func (s routes) registerOutcomes(router huma.API) {
-	api.Handle(router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.getChangeOutcome)
-	api.Handle(router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.listRecentChanges)
-	api.Handle(router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.listDueReviews)
+	api.Handle(
+		router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.getChangeOutcome,
+	)
+	api.Handle(
+		router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket",
+		s.listRecentChanges,
+	)
+	api.Handle(
+		router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review",
+		s.listDueReviews,
+	)
 	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.getSuccessRate)
 }
 
@@ -121,7 +129,8 @@ func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[C
 		return api.Respond(view, err)
 	}
 	incidents, err := api.AllIDs(v.Tables.For(ticket.Incident), query.Request{
-		Order: query.OrderCreated, Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.IncidentAttributionWindow)}}},
+		Order:  query.OrderCreated,
+		Ranges: map[string][]query.Range{query.OrderCreated: {{From: began, To: ended.Add(change.IncidentAttributionWindow)}}},
 	})
 	if err != nil {
 		return nil, err
@@ -164,9 +173,12 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 		needed = append(needed, id.String())
 	}
 	reported, table := state.Created.When(), v.Tables.For(change.Change)
-	for _, id := range changesReferencing(v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices) {
+	for _, id := range changesReferencing(
+		v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices,
+	) {
 		row, _ := table.Row(id)
-		if row.Edited.Add(change.IncidentAttributionWindow) < reported && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
+		if row.Edited.Add(change.IncidentAttributionWindow) < reported &&
+			!slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
 			continue
 		}
 		one, err := v.Store.View(id)
@@ -210,7 +222,9 @@ func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueRev
 		return nil, err
 	}
 	due := DueReviews{Reviews: []DueReview{}}
-	for _, id := range changesReferencing(v, []string{v.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer) {
+	for _, id := range changesReferencing(
+		v, []string{v.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer,
+	) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -245,12 +259,15 @@ func trackRecord(v *api.Services, ids []record.ID) (past change.TrackRecord) {
 func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRecord, by string) {
 	worst := -1
 	for _, same := range [][2]string{
-		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()}, {trait.FieldTeam, state.Shown(trait.FieldTeam).AsRef().String()},
+		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()},
+		{trait.FieldTeam, state.Shown(trait.FieldTeam).AsRef().String()},
 	} {
 		if len(state.Shown(same[0])) == 0 {
 			continue
 		}
-		ids := slices.DeleteFunc(changesReferencing(v, same[1:], []string{change.Review, change.Closed}, same[0]), func(id record.ID) bool { return id == state.ID })
+		ids := slices.DeleteFunc(changesReferencing(
+			v, same[1:], []string{change.Review, change.Closed}, same[0],
+		), func(id record.ID) bool { return id == state.ID })
 		one := trackRecord(v, ids[:min(len(ids), change.MaxHistory)])
 		if answer, known := one.SuggestedAnswer(); known && answer > worst {
 			past, by, worst = one, same[0], answer
@@ -265,9 +282,12 @@ func (s routes) getSuccessRate(_ context.Context, in *successInput) (*api.Body[T
 		return nil, err
 	}
 	table, since := v.Tables.For(change.Change), v.Now().AddDate(0, 0, -in.Days)
-	ended := slices.DeleteFunc(table.Matching(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}), func(id record.ID) bool {
-		row, listed := table.Row(id)
-		return !listed || clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
-	})
+	ended := slices.DeleteFunc(
+		table.Matching(map[string][]string{trait.FieldStatus: {change.Review, change.Closed}}),
+		func(id record.ID) bool {
+			row, listed := table.Row(id)
+			return !listed || clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).Before(since)
+		},
+	)
 	return api.Respond(TrackRecordView(trackRecord(v, ended)), nil)
 }

@@ -24,7 +24,10 @@ type notesInput struct {
 }
 
 func (s routes) registerReleases(router huma.API) {
-	api.Handle(router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes", "Notes written from what a release contains. Nothing is saved", s.draftNotes)
+	api.Handle(
+		router, http.MethodGet, "/releases/{id}/notes", "draft-release-notes",
+		"Notes written from what a release contains. Nothing is saved", s.draftNotes,
+	)
 }
 
 func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[ReleaseNotesDraft], error) {

@@ -74,7 +74,10 @@ func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Sch
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
 	rules := changeconfig.Rules(v.Config.Published().Configuration())
-	schedule := Schedule{Rows: scheduleRows(v, in, changeservice.ScheduleContextOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{}, Holidays: []ScheduleHoliday{}}
+	schedule := Schedule{
+		Rows: scheduleRows(v, in, changeservice.ScheduleContextOf(v.Desk, v.Tables, rules, in.From)), Periods: []SchedulePeriod{},
+		Holidays: []ScheduleHoliday{},
+	}
 	zone := v.Zone()
 	for noon := in.From.Add(12 * time.Hour); noon.Before(in.To); noon = noon.Add(24 * time.Hour) {
 		day := sla.DateOf(noon.In(zone))
@@ -121,7 +124,8 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Schedule) [
 	byKey := map[string]*ScheduleRow{}
 	for row, planned := range changesBetween(v, in.From, in.To) {
 		scheduled := ScheduledChange{
-			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
+			RecordSummary: v.RecordSummary(row.ID), Start: planned.Start, End: planned.End,
+			Outage:  slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
 			Clashes: conflictCounts[row.ID],
 		}
 		if scheduled.Status == change.Cancelled {
@@ -139,7 +143,8 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Schedule) [
 			line := byKey[key]
 			line.Changes = append(line.Changes, scheduled)
 			for place, window := range around.Windows {
-				if !slices.Contains(line.Periods, place) && (window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
+				if !slices.Contains(line.Periods, place) &&
+					(window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
 					line.Periods = append(line.Periods, place)
 				}
 			}

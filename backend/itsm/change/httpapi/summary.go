@@ -20,7 +20,8 @@ func scheduleContext(r *api.ReadContext) *change.Schedule {
 // changeSummary summarises a change for its approvers.
 func changeSummary(r *api.ReadContext, state *record.State) *api.ChangeSummary {
 	brief := &api.ChangeSummary{
-		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown), Start: api.TimeOrNil(state.Shown(trait.FieldStart).AsInstant()),
+		Risk: state.Shown(change.FieldRisk).AsText(), Emergency: change.IsEmergency(state.Shown),
+		Start: api.TimeOrNil(state.Shown(trait.FieldStart).AsInstant()),
 	}
 	if state.Shown(trait.FieldStatus).AsText() == change.Authorize {
 		brief.Clashes = len(scheduleContext(r).Conflicts(change.ScheduleOf(state, state.Shown)))

@@ -28,8 +28,10 @@ type Topic struct {
 // TopicOf returns the topic for a change record.
 func TopicOf(state *record.State) *Topic {
 	return &Topic{
-		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldClosureCode).AsText(),
-		Risk: change.Risk(state.Shown(change.FieldRisk).AsText()), Services: state.Refs(change.FieldServices), OnHold: state.Shown(change.FieldOnHold).AsFlag(),
+		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(),
+		CloseCode: state.Shown(change.FieldClosureCode).AsText(),
+		Risk:      change.Risk(state.Shown(change.FieldRisk).AsText()), Services: state.Refs(change.FieldServices),
+		OnHold: state.Shown(change.FieldOnHold).AsFlag(),
 	}
 }
 
@@ -38,7 +40,9 @@ func TopicOf(state *record.State) *Topic {
 func AgendaSection(meeting *record.State, topic *Topic, linked bool) string {
 	state := meeting.Shown(trait.FieldStatus).AsText()
 	services := meeting.Fields[FieldServices].Elements
-	concerned := len(services) == 0 || slices.ContainsFunc(services, func(e record.Element) bool { return slices.Contains(topic.Services, e.Value.AsRef()) })
+	concerned := len(services) == 0 || slices.ContainsFunc(services, func(e record.Element) bool {
+		return slices.Contains(topic.Services, e.Value.AsRef())
+	})
 	belowMinRisk := topic.Type != change.Emergency && topic.Risk.Below(change.Risk(meeting.Shown(FieldMinRisk).AsText()))
 	switch {
 	case state == Held, state == Cancelled, topic.OnHold, !concerned && !linked:

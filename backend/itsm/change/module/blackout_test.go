@@ -12,7 +12,8 @@ const yearEndBlackout = "label: Year end\nblackout: true\ntimes: [{from: 2026-12
 
 func rescheduleBody(day string) apptest.Fields {
 	return apptest.Fields{"changes": []any{
-		apptest.Fields{"op": "set", "field": "start", "value": day + "T10:00:00Z"}, apptest.Fields{"op": "set", "field": "end", "value": day + "T11:00:00Z"},
+		apptest.Fields{"op": "set", "field": "start", "value": day + "T10:00:00Z"},
+		apptest.Fields{"op": "set", "field": "end", "value": day + "T11:00:00Z"},
 	}}
 }
 

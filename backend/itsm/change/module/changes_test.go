@@ -27,8 +27,9 @@ func createChange(t *testing.T, p *apptest.App, kind, service string, more map[s
 	t.Helper()
 	start := p.Clock.Now().Add(30 * time.Hour)
 	fields := apptest.Fields{
-		"title": "New firmware", "type": kind, "services": []string{service}, "start": start, "end": start.Add(time.Hour), "implementer": p.Actor().Person,
-		"risk": "high", "plan": "Load it", "test_plan": "Call", "backout_plan": "Load the old one", "outage": true, "clash_reason": "Known",
+		"title": "New firmware", "type": kind, "services": []string{service}, "start": start, "end": start.Add(time.Hour),
+		"implementer": p.Actor().Person, "risk": "high", "plan": "Load it", "test_plan": "Call", "backout_plan": "Load the old one",
+		"outage": true, "clash_reason": "Known",
 	}
 	maps.Copy(fields, more)
 	return p.Create(t, "change", fields)
@@ -43,7 +44,8 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	ana.Transition(t, meeting, "in_session")
 	ben.WaitForStatus(t, meeting, "in_session")
 	cem.WaitForStatus(t, meeting, "in_session")
-	lowRisk, highRisk := createChange(t, ben, "normal", service, map[string]any{"risk": "low"}), createChange(t, ben, "normal", service, nil)
+	lowRisk, highRisk := createChange(t, ben, "normal", service, map[string]any{"risk": "low"}),
+		createChange(t, ben, "normal", service, nil)
 	ben.Transition(t, lowRisk, "assess", "authorize")
 	ben.Transition(t, highRisk, "assess", "authorize")
 	ben.WaitCommitted(t)
@@ -51,11 +53,14 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	agenda := func() changeapi.Agenda {
 		return apptest.Get[changeapi.Agenda](t, ana, "/meetings/"+meeting+"/agenda")
 	}
-	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != highRisk || items[0].Part != "decide" || len(items[0].SpeakFor) > 0 {
+	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != highRisk || items[0].Part != "decide" ||
+		len(items[0].SpeakFor) > 0 {
 		t.Fatalf("the agenda is %+v", items)
 	}
 	forCem := func(id string) error {
-		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(meeting)})
+		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{
+			Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(meeting),
+		})
 		return err
 	}
 	if !fault.Is(forCem(highRisk), fault.Forbidden) {
@@ -68,7 +73,8 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 	ana.Transition(t, meeting, "held")
 	ana.WaitForStatus(t, highRisk, "scheduled")
 	ben.WaitForStatus(t, highRisk, "scheduled")
-	if items := agenda().Items; len(items) != 1 || items[0].Part != "discussed" || !slices.Equal(items[0].Minutes, []string{"Agreed: at night"}) {
+	if items := agenda().Items; len(items) != 1 || items[0].Part != "discussed" ||
+		!slices.Equal(items[0].Minutes, []string{"Agreed: at night"}) {
 		t.Errorf("the minutes are %+v", items)
 	}
 	if !fault.Is(forCem(lowRisk), fault.Forbidden) {
@@ -96,7 +102,9 @@ func TestOverdueApprovalIsEscalated(t *testing.T) {
 	ana.WaitCommitted(t)
 	ana.WaitForStatus(t, id, "scheduled")
 
-	ana.Edit(t, id, map[string]any{"op": "add", "field": "assets", "value": ana.Create(t, "asset", map[string]any{"name": "pbx", "class": "server"})})
+	ana.Edit(t, id, map[string]any{
+		"op": "add", "field": "assets", "value": ana.Create(t, "asset", map[string]any{"name": "pbx", "class": "server"}),
+	})
 	ana.WaitForStatus(t, id, "authorize")
 	if since := apptest.Get[api.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
 		t.Errorf("as the difference it shows %+v", since)
@@ -105,7 +113,10 @@ func TestOverdueApprovalIsEscalated(t *testing.T) {
 
 func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	p.PublishFile(t, "templates/kinds/disk.yaml", "label: Disk\nkind: change\nfields: {type: standard, reason: One has failed}\ntasks: [{title: Swap it}]\n")
+	p.PublishFile(
+		t, "templates/kinds/disk.yaml",
+		"label: Disk\nkind: change\nfields: {type: standard, reason: One has failed}\ntasks: [{title: Swap it}]\n",
+	)
 	p.Publish(t)
 	mia := p.Create(t, "person", map[string]any{"title": "Mia", "email": "mia@example.org"})
 	service := p.Create(t, "service", map[string]any{"title": "Files"})
@@ -124,11 +135,15 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 		return id
 	}
 	disk := func() string {
-		return createChange(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early"})
+		return createChange(t, p, "standard", service, map[string]any{
+			"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early",
+		})
 	}
 	incident(0)
 	id := disk()
-	for _, step := range [][2]string{{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"}} {
+	for _, step := range [][2]string{
+		{"scheduled", "Not available meanwhile: Files.\n\nWhy: One has failed"}, {"implement", "has begun"}, {"review", "is done"},
+	} {
 		p.Transition(t, id, step[0])
 		notice := apptest.Get[changeapi.ChangeNotice](t, p, "/changes/"+id+"/notice")
 		if notice.Sent || !strings.Contains(notice.Text, step[1]) || !slices.Equal(notice.Addresses, []string{"mia@example.org"}) {
@@ -163,9 +178,13 @@ func TestIncidentCausedByChangeRaisesRiskOfTheNext(t *testing.T) {
 
 func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
-	p.PublishFile(t, "changes/periods/night.yaml", "label: Night\nevery: month\ndays: [last sunday]\nhours: 01:00-04:00\nzone: Europe/Berlin\n")
+	p.PublishFile(
+		t, "changes/periods/night.yaml", "label: Night\nevery: month\ndays: [last sunday]\nhours: 01:00-04:00\nzone: Europe/Berlin\n",
+	)
 	p.Publish(t)
-	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), map[string]any{"cancel_reason": "Not needed"})
+	id := createChange(
+		t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), map[string]any{"cancel_reason": "Not needed"},
+	)
 	p.Transition(t, id, "cancelled")
 	p.WaitForStatus(t, id, "cancelled")
 	answer, err := http.Get(p.ServeGateway(t, map[string]http.Handler{"changes.ics": gateway.ChangeCalendar(p.Handler())})["changes.ics"])
@@ -199,12 +218,18 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 		t.Helper()
 		refused("/records/"+id+"/changes", map[string]any{"changes": []any{map[string]any{"op": "transition", "to": to}}}, want)
 	}
-	refused("/records/change", apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
+	refused(
+		"/records/change",
+		apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"),
+		"before the start",
+	)
 	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	if mine := apptest.Get[changeapi.ScheduleConflicts](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
 		t.Fatalf("it is planned into %+v", mine)
 	}
-	rollout := p.Create(t, "release", map[string]any{"title": "5.2", "changes": []string{id}, "start": p.Clock.Now(), "end": p.Clock.Now(), "backout_plan": "5.1"})
+	rollout := p.Create(t, "release", map[string]any{
+		"title": "5.2", "changes": []string{id}, "start": p.Clock.Now(), "end": p.Clock.Now(), "backout_plan": "5.1",
+	})
 	p.Transition(t, rollout, release.Build, release.Test, release.Approve, release.Ready)
 	step(rollout, release.Deploy, "approved first, or taken out: New firmware.")
 	p.Transition(t, id, "assess", "authorize", "scheduled")
@@ -261,7 +286,9 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 		waittest.Equal(t, "the configuration in force", configurationCommit(ana), func() string { return configurationCommit(p) })
 	}
 	ana.GoOffline(t)
-	id := createChange(t, ben, "emergency", service, map[string]any{"start": ana.Clock.Now(), "end": ana.Clock.Now().Add(time.Hour), "close_code": "successful"})
+	id := createChange(t, ben, "emergency", service, map[string]any{
+		"start": ana.Clock.Now(), "end": ana.Clock.Now().Add(time.Hour), "close_code": "successful",
+	})
 	ben.Transition(t, id, "authorize")
 	cem.ApprovePending(t)
 	cem.WaitForStatus(t, id, "authorize")
@@ -281,7 +308,8 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 	if detail := apptest.Get[api.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
 		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
 	}
-	if due := apptest.Get[changeapi.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 || due[0].By.Format(time.DateOnly) != "2026-10-30" {
+	if due := apptest.Get[changeapi.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 ||
+		due[0].By.Format(time.DateOnly) != "2026-10-30" {
 		t.Errorf("to be reviewed are %+v", due)
 	}
 }

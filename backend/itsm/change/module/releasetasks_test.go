@@ -45,7 +45,8 @@ func TestAReleaseIsNotDeployedWhileAMandatoryTaskIsOpen(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := step(state.ID, "deploy"); err == nil || !strings.Contains(err.Error(), "It works") || strings.Contains(err.Error(), "Tell everybody") {
+	if err := step(state.ID, "deploy"); err == nil || !strings.Contains(err.Error(), "It works") ||
+		strings.Contains(err.Error(), "Tell everybody") {
 		t.Fatalf("with an open check: %v", err)
 	}
 	tasks, err := h.Checklists().Tasks(state.ID)

@@ -19,11 +19,15 @@ func withChangeRules(t *testing.T) *desktest.Harness {
 	t.Helper()
 	h := desktest.New(t)
 	scale := change.DefaultRiskModel()
-	h.Rules.Derived = map[string]func(desk.DerivationInput) map[string]record.Value{change.Change: func(said desk.DerivationInput) map[string]record.Value {
+	h.Rules.Derived = map[string]func(desk.DerivationInput) map[string]record.Value{change.Change: func(
+		said desk.DerivationInput,
+	) map[string]record.Value {
 		rules := change.Rules{RiskModel: scale}
 		return rules.DeriveRisk(said.Value, change.FactsOf(said.Value, said.Elements, said.Lookup, said.Created))
 	}}
-	h.Rules.Approvals = map[string]*approval.Policy{change.Change: {Groups: []approval.GroupRule{{Label: "Board", People: []string{"Ana"}, Quorum: approval.All}}}}
+	h.Rules.Approvals = map[string]*approval.Policy{
+		change.Change: {Groups: []approval.GroupRule{{Label: "Board", People: []string{"Ana"}, Quorum: approval.All}}},
+	}
 	return h
 }
 
@@ -37,7 +41,8 @@ func newPlannedChange(h *desktest.Harness, kind string) record.ID {
 	state, err := h.Create(h.T.Context(), desktest.Technician, desk.Creation{
 		Kind: change.Change,
 		Fields: map[string]record.Value{
-			"title": record.Text("New firmware"), "type": record.Text(kind), "start": record.Instant(clock.At(saturdayNight)), "end": record.Instant(clock.At(saturdayNight.Add(time.Hour))),
+			"title": record.Text("New firmware"), "type": record.Text(kind), "start": record.Instant(clock.At(saturdayNight)),
+			"end": record.Instant(clock.At(saturdayNight.Add(time.Hour))),
 		},
 		Elements: map[string][]record.Value{"services": {record.Ref(service)}},
 	})
@@ -90,7 +95,8 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 	if risk := h.States[id].Shown("risk").AsText(); risk != string(change.Moderate) {
 		t.Errorf("18 of 54 points are a risk that is %q", risk)
 	}
-	desktest.Must(t, h.TryTransition(id, change.Authorize, record.Pair{Field: "implementer", Value: record.Ref(desktest.Ben)}, desktest.TextPair("plan", "Install it"), desktest.TextPair("test_plan", "Ping it"),
+	desktest.Must(t, h.TryTransition(id, change.Authorize, record.Pair{Field: "implementer", Value: record.Ref(desktest.Ben)},
+		desktest.TextPair("plan", "Install it"), desktest.TextPair("test_plan", "Ping it"),
 		desktest.TextPair("backout_plan", "Install the old one"), record.Pair{Field: "outage", Value: record.Flag(false)}))
 	h.Expect(record.Applied, "")
 	h.ExpectApproval(id, change.Authorize, 1)
@@ -103,7 +109,8 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 		h.Device = "b"
 	}
 	approve()
-	h.MustEdit(desktest.Technician, id, record.Mutation{Op: record.OpText, Field: "plan", Value: record.Text("Install another one"), Base: record.Text("Install it"),
+	h.MustEdit(desktest.Technician, id, record.Mutation{Op: record.OpText, Field: "plan", Value: record.Text("Install another one"),
+		Base: record.Text("Install it"),
 		Seen: h.States[id].SeenIn("plan")})
 	h.Expect(record.Applied, "")
 	h.ExpectApproval(id, change.Authorize, 1)
@@ -124,13 +131,17 @@ func TestAnApprovalIsBoundToWhatWasApproved(t *testing.T) {
 	h.ExpectApproval(id, change.New, 0)
 }
 
-var emergencyFields = []record.Pair{{Field: "implementer", Value: record.Ref(desktest.Ben)}, desktest.TextPair("backout_plan", "Install the old one")}
+var emergencyFields = []record.Pair{
+	{Field: "implementer", Value: record.Ref(desktest.Ben)}, desktest.TextPair("backout_plan", "Install the old one"),
+}
 
 func TestAnEmergencyThatIsDoneAlreadyGoesFromApprovalToReview(t *testing.T) {
 	h := withChangeRules(t)
 	id := newPlannedChange(h, change.Emergency)
 	defer h.SwitchDevice("b")()
-	h.MustEdit(desktest.Technician, id, record.Mutation{Op: record.OpSet, Field: change.FieldRecorded, Value: record.Text(change.Afterwards)})
+	h.MustEdit(desktest.Technician, id, record.Mutation{
+		Op: record.OpSet, Field: change.FieldRecorded, Value: record.Text(change.Afterwards),
+	})
 	if err := h.TryTransition(id, change.Authorize, emergencyFields...); !fault.Is(err, workflow.FieldMissing) {
 		t.Fatalf("nobody asks how it went: %v", err)
 	}
@@ -144,7 +155,9 @@ func TestAHoldBlocksEverythingButCancellingAndSuspendsApprovals(t *testing.T) {
 	id := newPlannedChange(h, change.Emergency)
 	defer h.SwitchDevice("b")()
 	hold := func(on bool) {
-		h.MustEdit(desktest.Technician, id, record.Mutation{Op: record.OpSet, Field: change.FieldOnHold, Value: record.Flag(on), Seen: h.States[id].SeenIn(change.FieldOnHold)})
+		h.MustEdit(desktest.Technician, id, record.Mutation{
+			Op: record.OpSet, Field: change.FieldOnHold, Value: record.Flag(on), Seen: h.States[id].SeenIn(change.FieldOnHold),
+		})
 	}
 	desktest.Must(t, h.TryTransition(id, change.Authorize, emergencyFields...))
 	hold(true)

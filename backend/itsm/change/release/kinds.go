@@ -41,7 +41,10 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.WithApprovedFields(trait.Compose(record.Kind{
 		Name: Release, Label: "Release", Prefix: "REL", Title: trait.FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
-			{Name: change.FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true, Judged: true},
+			{
+				Name: change.FieldServices, Label: "Affected services", Rule: set, Type: record.TypeRef, Target: "service", Facet: true,
+				Judged: true,
+			},
 			{Name: FieldChanges, Label: "Changes", Rule: set, Type: record.TypeRef, Target: change.Change, Filter: true, Judged: true},
 			{Name: FieldFixes, Label: "Problems that it solves", Rule: set, Type: record.TypeRef, Target: "problem", Filter: true},
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Judged: true},
@@ -53,7 +56,8 @@ func Kinds() []record.Kind {
 			text(change.FieldResult, "Result and lessons"),
 			change.ClosureCodeField(),
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked, trait.HasApprovals),
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked,
+		trait.HasApprovals),
 		trait.FieldTitle, trait.FieldDescription, change.FieldPlan, change.FieldBackoutPlan)}
 }
 
@@ -66,7 +70,10 @@ func Workflows() []workflow.Definition {
 			{Key: Plan, Label: "In planning", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
 			{Key: Build, Label: "Being built", Phase: workflow.Open, Required: []string{trait.FieldOwner}},
 			{Key: Test, Label: "In test", Phase: workflow.Open},
-			{Key: Approve, Label: "Approval", Phase: workflow.Open, Required: []string{trait.FieldStart, trait.FieldEnd, change.FieldBackoutPlan}},
+			{
+				Key: Approve, Label: "Approval", Phase: workflow.Open,
+				Required: []string{trait.FieldStart, trait.FieldEnd, change.FieldBackoutPlan},
+			},
 			{Key: Ready, Label: "Approved", Phase: workflow.Open},
 			{Key: Deploy, Label: "Being rolled out", Phase: workflow.Open, TasksDone: workflow.CompulsoryTasks},
 			{Key: Review, Label: "Review", Phase: workflow.Open, Required: []string{change.FieldClosureCode}},

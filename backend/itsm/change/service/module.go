@@ -26,9 +26,13 @@ func Module() desk.Module {
 					Represented: meeting.RepresentedBy,
 				},
 			},
-			release.Release: {Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.DefaultApproval, OwnerRequests: true}},
+			release.Release: {
+				Objection: releaseObjection, Approval: desk.ApprovalRules{Default: release.DefaultApproval, OwnerRequests: true},
+			},
 		},
-		Fields:  desk.FieldRules{SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."}},
+		Fields: desk.FieldRules{
+			SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."},
+		},
 		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
 		Actions: map[string]desk.SystemAction{actionUnschedule: {IsObsolete: isUnschedulingObsolete}},
 		Facts:   map[string]func(*desk.FactContext, *metrics.Fact) error{change.Change: changeFact},

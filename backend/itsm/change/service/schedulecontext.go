@@ -29,7 +29,8 @@ func ScheduleContextOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, 
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Matching(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
-		if listed && clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
+		if listed && clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) &&
+			!slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
 			around.Others = append(around.Others, PlannedRow(table, &row))
 		}
 	}
@@ -73,7 +74,9 @@ func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 func relatedItems(tables *query.Tables, of record.ID) []record.ID {
 	var all []record.ID
 	for _, direction := range []impact.Direction{impact.Breaks, impact.Needs} {
-		graph := impact.Walk([]record.ID{of}, direction, tables.Relations, impact.Limits{Steps: conflictDistance, Records: impact.RecordsMax})
+		graph := impact.Walk([]record.ID{of}, direction, tables.Relations, impact.Limits{
+			Steps: conflictDistance, Records: impact.RecordsMax,
+		})
 		for _, node := range graph.Nodes {
 			if node.ID != of {
 				all = append(all, node.ID)
@@ -103,7 +106,9 @@ func periodAppliesTo(d *desk.Desk, tables *query.Tables, period *change.Period, 
 	if len(period.Services) == 0 {
 		return false
 	}
-	graph := impact.Walk([]record.ID{id}, impact.Breaks, tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
+	graph := impact.Walk([]record.ID{id}, impact.Breaks, tables.Relations, impact.Limits{
+		Steps: impact.DepthMax, Records: impact.RecordsMax,
+	})
 	return slices.ContainsFunc(graph.Nodes, func(node impact.Node) bool {
 		service, here := tables.Row(node.ID)
 		return here && service.Kind == catalog.Service && d.Refers(records.Get(node.ID), period.File, period.Services...)

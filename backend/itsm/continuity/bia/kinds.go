@@ -60,12 +60,19 @@ func Kinds() []record.Kind {
 	}
 	for _, category := range impactCategories {
 		fields = append(fields,
-			record.Definition{Name: category.name + serious, Label: category.serious, Rule: register, Type: record.TypeChoice, Choices: horizons},
-			record.Definition{Name: category.name + unbearable, Label: category.unbearable, Rule: register, Type: record.TypeChoice, Choices: horizons},
+			record.Definition{
+				Name: category.name + serious, Label: category.serious, Rule: register, Type: record.TypeChoice, Choices: horizons,
+			},
+			record.Definition{
+				Name: category.name + unbearable, Label: category.unbearable, Rule: register, Type: record.TypeChoice, Choices: horizons,
+			},
 		)
 	}
 	return []record.Kind{trait.Compose(
-		record.Kind{Name: Kind, Label: "Impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: fields},
+		record.Kind{
+			Name: Kind, Label: "Impact analysis", Prefix: "BIA", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: fields,
+		},
 		trait.Numbered, trait.Titled, trait.Owned, trait.HasComments, trait.Linked,
 	)}
 }

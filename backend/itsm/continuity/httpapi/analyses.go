@@ -35,7 +35,10 @@ type ObjectiveConflict struct {
 }
 
 func (s routes) registerAnalyses(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", api.WithReadContext(s.Server, getImpactAnalysis))
+	api.Handle(
+		router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it",
+		api.WithReadContext(s.Server, getImpactAnalysis),
+	)
 }
 
 func getImpactAnalysis(ctx context.Context, r *api.ReadContext, in *api.ByID) (ImpactAnalysis, error) {
@@ -62,7 +65,9 @@ func rpoOf(objective bia.Objective) *int {
 func objectiveConflicts(r *api.ReadContext, analysis *record.State, needs []record.ID) []ObjectiveConflict {
 	views := []ObjectiveConflict{}
 	for _, found := range bia.Contradictions(analysis, needs, continuityservice.RecoveryObjectives(r.Cache)) {
-		views = append(views, ObjectiveConflict{Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.Dependency), Wanted: found.Required, Promised: found.Actual})
+		views = append(views, ObjectiveConflict{
+			Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.Dependency), Wanted: found.Required, Promised: found.Actual,
+		})
 	}
 	return views
 }

@@ -50,8 +50,14 @@ type confirmInput struct {
 }
 
 func (s routes) registerContacts(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", api.WithReadContext(s.Server, getCallTree))
-	api.Handle(router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", api.WithReadContext(s.Server, confirmContact))
+	api.Handle(
+		router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency",
+		api.WithReadContext(s.Server, getCallTree),
+	)
+	api.Handle(
+		router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached",
+		api.WithReadContext(s.Server, confirmContact),
+	)
 }
 
 func getCallTree(_ context.Context, r *api.ReadContext, _ *api.None) (CallTree, error) {
@@ -79,7 +85,10 @@ func roleContact(r *api.ReadContext, id record.ID) *RoleContact {
 	if !there {
 		return nil
 	}
-	return &RoleContact{Role: *r.Ref(id), Holder: emergencyContact(r, role.Holder), Deputy: emergencyContact(r, role.Deputy), Hotline: role.Hotline, CalledBy: r.Ref(role.CalledBy)}
+	return &RoleContact{
+		Role: *r.Ref(id), Holder: emergencyContact(r, role.Holder), Deputy: emergencyContact(r, role.Deputy), Hotline: role.Hotline,
+		CalledBy: r.Ref(role.CalledBy),
+	}
 }
 
 func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
@@ -95,7 +104,9 @@ func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
 
 func confirmContact(ctx context.Context, r *api.ReadContext, in *confirmInput) (api.RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
-		return api.RecordView{}, fault.New(fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.")
+		return api.RecordView{}, fault.New(
+			fault.Invalid, "api.confirmContact", "Give the number at which you are reached when the office is not.",
+		)
 	}
 	me, err := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	if err != nil {

@@ -44,7 +44,10 @@ type DueExercise struct {
 const exerciseReminderLead = 30 * 24 * time.Hour
 
 func (s routes) registerEmergencies(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them", api.WithReadContext(s.Server, listEmergencies))
+	api.Handle(
+		router, http.MethodGet, "/continuity/now", "emergencies", "Events and major incidents that run, and your part in them",
+		api.WithReadContext(s.Server, listEmergencies),
+	)
 }
 
 func listEmergencies(_ context.Context, r *api.ReadContext, _ *api.None) (Emergencies, error) {

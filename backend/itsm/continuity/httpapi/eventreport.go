@@ -65,8 +65,11 @@ func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID,
 		if line.Step > 0 {
 			step = view.Steps[line.Step-1].numberedTitle()
 		}
-		what, entered := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[line.What]), step), localizer.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
-		p.Text(api.JoinNonEmpty(" · ", localizer.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered))
+		what, entered := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[line.What]), step),
+			localizer.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
+		p.Text(api.JoinNonEmpty(
+			" · ", localizer.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered,
+		))
 	}
 	return api.DownloadPDF(letter.Title, p)
 }
@@ -91,7 +94,10 @@ func compareWithRTO(s api.Localizer, actual, rto int) string {
 }
 
 func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer api.Localizer) {
-	facts := []pdf.Field{{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)}, {Name: localizer.Translate("End"), Value: localizer.TimeOfDay(&view.Ended, time.Time{})}}
+	facts := []pdf.Field{
+		{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)},
+		{Name: localizer.Translate("End"), Value: localizer.TimeOfDay(&view.Ended, time.Time{})},
+	}
 	switch {
 	case view.Ended.IsZero():
 		p.Text(localizer.Translate("It still runs: what is not done yet is a forecast."))
@@ -115,7 +121,9 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 		if one.RPO != nil && view.DataLost != nil {
 			rpo = compareWithObjective(localizer, *view.DataLost, *one.RPO)
 		}
-		services.Rows = append(services.Rows, []string{one.Service.Title, localizer.Minutes(one.Back), compareWithRTO(localizer, one.Back, one.RTO), rpo})
+		services.Rows = append(services.Rows, []string{
+			one.Service.Title, localizer.Minutes(one.Back), compareWithRTO(localizer, one.Back, one.RTO), rpo,
+		})
 	}
 	if len(services.Rows) > 0 {
 		p.Table(services)
@@ -135,7 +143,9 @@ func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 			}
 		}
 		waited := localizer.Duration(int64(max(step.Begin-step.Ready, 0)))
-		late.Rows = append(late.Rows, []string{step.numberedTitle(), api.JoinTitles(step.People), localizer.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...)})
+		late.Rows = append(late.Rows, []string{
+			step.numberedTitle(), api.JoinTitles(step.People), localizer.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...),
+		})
 	}
 	if len(late.Rows) > 0 {
 		p.Heading(localizer.Translate("What was late, and why"))

@@ -70,10 +70,22 @@ type stepUpdateInput struct {
 }
 
 func (s routes) registerEvents(router huma.API) {
-	api.Handle(router, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already", api.WithReadContext(s.Server, startEvent))
-	api.Handle(router, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline", api.WithReadContext(s.Server, getEvent))
-	api.Handle(router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step", api.WithReadContext(s.Server, updateStep))
-	api.HandleDownload(router, "/continuity/events/{id}/report", "event-report", "How an event went", api.MediaPDF, api.WithDocument(s.Server, eventReport))
+	api.Handle(
+		router, http.MethodPost, "/plans/{id}/start", "start-event", "Start a plan, or get the event that runs already",
+		api.WithReadContext(s.Server, startEvent),
+	)
+	api.Handle(
+		router, http.MethodGet, "/continuity/events/{id}", "get-event", "An event's steps, forecast and timeline",
+		api.WithReadContext(s.Server, getEvent),
+	)
+	api.Handle(
+		router, http.MethodPost, "/continuity/events/{id}/ticks", "tick", "Begin, finish or comment on a step",
+		api.WithReadContext(s.Server, updateStep),
+	)
+	api.HandleDownload(
+		router, "/continuity/events/{id}/report", "event-report", "How an event went", api.MediaPDF,
+		api.WithDocument(s.Server, eventReport),
+	)
 }
 
 func startEvent(ctx context.Context, r *api.ReadContext, in *startEventInput) (api.RecordView, error) {
@@ -121,7 +133,9 @@ func updateStep(ctx context.Context, r *api.ReadContext, in *stepUpdateInput) (E
 	}
 	id, _ := api.ParseID(in.Body.ID) // the desk generates an id if there is none
 	by, _ := api.ParseID(in.Body.By)
-	tick := plan.TimelineEntry{ID: id, By: by, Step: in.Body.Step, Action: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At}
+	tick := plan.TimelineEntry{
+		ID: id, By: by, Step: in.Body.Step, Action: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At,
+	}
 	if err := continuityservice.AddTimelineEntry(ctx, r.Desk, r.Actor, event, tick, r.AsOf); err != nil {
 		return EventView{}, err
 	}
@@ -134,8 +148,9 @@ func eventView(r *api.ReadContext, event *plan.Event) EventView {
 	roles := plan.RolesOf(r.Cache, event.Steps)
 	forecast := event.Forecast(roles, cmp.Or(event.Ended, r.AsOf))
 	view := EventView{
-		RecoverySchedule: buildSchedule(r, forecast, event.RTO, event.Services), Records: r.RecordSummaries(event.Records), Start: event.Start, Ended: event.Ended,
-		Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real, Free: r.Refs(forecast.IdlePeople(roles)),
+		RecoverySchedule: buildSchedule(r, forecast, event.RTO, event.Services), Records: r.RecordSummaries(event.Records),
+		Start: event.Start, Ended: event.Ended, Real: event.Records[0].Shown(plan.FieldOccasion).AsText() == plan.Real,
+		Free: r.Refs(forecast.IdlePeople(roles)),
 	}
 	slices.SortFunc(view.Free, func(a, b api.Ref) int { return cmp.Compare(a.Title, b.Title) })
 	for i := range forecast.Steps {
@@ -152,7 +167,9 @@ func eventView(r *api.ReadContext, event *plan.Event) EventView {
 func eventTimeline(r *api.ReadContext, event *plan.Event) (lines []TimelineLine) {
 	for _, state := range event.Records {
 		add := func(id record.ID, origin record.Origin, what, text string) {
-			lines = append(lines, TimelineLine{ID: id.String(), At: origin.When().Time(), By: r.Ref(origin.Author), What: what, Text: text, Record: state.ID.String()})
+			lines = append(lines, TimelineLine{
+				ID: id.String(), At: origin.When().Time(), By: r.Ref(origin.Author), What: what, Text: text, Record: state.ID.String(),
+			})
 		}
 		add(state.ID, state.Created, "started", "")
 		for _, file := range attachment.Of(state) {

@@ -55,7 +55,9 @@ func listMajorCandidates(_ context.Context, r *api.ReadContext, _ *api.None) (Ma
 		among = min(among, page.Total)
 		for i := range page.Rows {
 			if row := &page.Rows[i]; len(majorReasons(r, row)) > 0 && findMajorIncident(r, row.ID) == nil {
-				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.RecordSummary(row.ID), Reasons: majorReasons(r, row)})
+				found.Candidates = append(found.Candidates, MajorCandidate{
+					Incident: r.RecordSummary(row.ID), Reasons: majorReasons(r, row),
+				})
 			}
 		}
 	}

@@ -61,16 +61,33 @@ type majorUpdateInput struct {
 }
 
 func (s routes) registerMajors(router huma.API) {
-	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReadContext(s.Server, listMajorCandidates))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReadContext(s.Server, getMajorCandidate))
-	api.Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", api.WithReadContext(s.Server, proposeMajor))
-	api.Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", api.WithReadContext(s.Server, getMajor))
-	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReadContext(s.Server, postMajorUpdate))
+	api.Handle(
+		router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major",
+		api.WithReadContext(s.Server, listMajorCandidates),
+	)
+	api.Handle(
+		router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be",
+		api.WithReadContext(s.Server, getMajorCandidate),
+	)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one",
+		api.WithReadContext(s.Server, proposeMajor),
+	)
+	api.Handle(
+		router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates",
+		api.WithReadContext(s.Server, getMajor),
+	)
+	api.Handle(
+		router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands",
+		api.WithReadContext(s.Server, postMajorUpdate),
+	)
 }
 
 func openMajor(r *api.ReadContext, state *record.State) OpenMajor {
 	words := r.Config.Published()
-	view := OpenMajor{Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state)}
+	view := OpenMajor{
+		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state),
+	}
 	if resolved := major.InStateSince(state, major.Resolved); !resolved.IsZero() {
 		view.ReviewDue = changeconfig.Rules(words.Configuration()).ReviewDue(resolved)
 	}
@@ -85,12 +102,20 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 		return MajorView{}, err
 	}
 	incident := state.Shown(major.FieldIncident).AsRef()
-	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(one *record.State) bool { return one.ID == state.ID })
-	view := MajorView{OpenMajor: openMajor(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{}}
-	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(one *record.State) bool { return !outage.FromRecord(one).HasEnded(r.AsOf) })
+	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(one *record.State) bool {
+		return one.ID == state.ID
+	})
+	view := MajorView{
+		OpenMajor: openMajor(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{},
+	}
+	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(one *record.State) bool {
+		return !outage.FromRecord(one).HasEnded(r.AsOf)
+	})
 	for _, one := range append(others, state) {
 		for _, u := range major.Updates(one) {
-			view.Updates = append(view.Updates, MajorUpdate{At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others})
+			view.Updates = append(view.Updates, MajorUpdate{
+				At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others,
+			})
 		}
 	}
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
@@ -114,7 +139,8 @@ func postMajorUpdate(ctx context.Context, r *api.ReadContext, in *majorUpdateInp
 	}
 	update := continuityservice.MajorUpdate{
 		Update:       major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
-		ToRequesters: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
+		ToRequesters: in.Body.Callers, Heading: in.Body.Heading,
+		Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Published().Configuration()).Interval(state)),
 	}
 	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
 		return api.RecordView{}, err

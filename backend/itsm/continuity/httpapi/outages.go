@@ -67,12 +67,17 @@ func alertedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(alert.Kind)
 	for _, service := range ServicesInUse(r) {
 		var own []knownOutage
-		for _, id := range table.Matching(map[string][]string{alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical}}) {
+		for _, id := range table.Matching(map[string][]string{
+			alert.FieldService: {service.ID.String()}, alert.FieldSeverity: {alert.Critical},
+		}) {
 			row, listed := table.Row(id)
 			if !listed {
 				continue
 			}
-			one := outage.Outage{Extent: outage.Down, From: clock.TimeOrZero(table.Date(&row, trait.FieldStart)), To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd))}
+			one := outage.Outage{
+				Extent: outage.Down, From: clock.TimeOrZero(table.Date(&row, trait.FieldStart)),
+				To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd)),
+			}
 			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
 				one.Extent, one.Announced = outage.Maintenance, true
 			}

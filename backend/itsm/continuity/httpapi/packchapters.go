@@ -51,7 +51,10 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	}
 	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
-		d.Title(p.localizer.Labelled("As of", p.localizer.DateTimeWithZone(p.AsOf)), api.JoinNonEmpty(" · ", p.localizer.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()))
+		d.Title(
+			p.localizer.Labelled("As of", p.localizer.DateTimeWithZone(p.AsOf)),
+			api.JoinNonEmpty(" · ", p.localizer.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()),
+		)
 		d.Text(p.localizer.Translate("Call people, choose the plan, note the time of each step."))
 		d.Heading(p.localizer.Translate("Contents"))
 		d.Contents(titles)
@@ -90,7 +93,9 @@ func (p *packBuilder) addContacts() {
 	}
 	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
 	for _, one := range callTreeContacts(p.ReadContext) {
-		table.Rows = append(table.Rows, []string{one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
+		table.Rows = append(table.Rows, []string{
+			one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty(),
+		})
 	}
 	p.addTable("Call tree", table)
 }
@@ -133,7 +138,10 @@ func printPlan(ctx context.Context, r *api.ReadContext, d api.Document, state *r
 }
 
 func (p *packBuilder) writeSchedule(d api.Document, course RecoverySchedule) {
-	d.Text(p.localizer.Labelled("Back after", p.localizer.Minutes(course.Recovery)) + " · " + p.localizer.Labelled("Objective", p.localizer.Duration(int64(course.RTO))))
+	d.Text(
+		p.localizer.Labelled("Back after", p.localizer.Minutes(course.Recovery)) + " · " +
+			p.localizer.Labelled("Objective", p.localizer.Duration(int64(course.RTO))),
+	)
 	for _, step := range course.Steps {
 		p.writeStep(d, step)
 	}
@@ -148,7 +156,10 @@ func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	if p.isForSelectedRole(step) {
 		marks = append(marks, translate("YOUR STEP"))
 	}
-	marks = append(marks, p.localizer.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")), fact("Only if", strings.Join(step.OnlyIf, ", ")))
+	marks = append(
+		marks, p.localizer.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")),
+		fact("Only if", strings.Join(step.OnlyIf, ", ")),
+	)
 	if step.Slack == 0 {
 		marks = append(marks, translate("Critical path"))
 	}
@@ -181,7 +192,9 @@ func (p *packBuilder) addRunbooks(named []string) {
 		if strings.HasPrefix(text, "# ") { // the chapter already has a title
 			_, text, _ = strings.Cut(text, "\n")
 		}
-		p.chapters = append(p.chapters, chapter{what: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) }})
+		p.chapters = append(p.chapters, chapter{
+			what: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
+		})
 	}
 }
 
@@ -194,7 +207,9 @@ var (
 // addAssets lists the network equipment and all other assets except workplace equipment, including spares in stock.
 func (p *packBuilder) addAssets() {
 	wanted := map[string][]string{
-		asset.FieldClass:  slices.DeleteFunc(p.Tables.For(asset.Asset).Keys(asset.FieldClass), func(class string) bool { return slices.Contains(workplaceClasses, class) }),
+		asset.FieldClass: slices.DeleteFunc(p.Tables.For(asset.Asset).Keys(asset.FieldClass), func(class string) bool {
+			return slices.Contains(workplaceClasses, class)
+		}),
 		asset.FieldStatus: {asset.InUse, asset.InStock, asset.InRepair},
 	}
 	if len(wanted[asset.FieldClass]) == 0 {
@@ -219,7 +234,9 @@ func (p *packBuilder) addAssets() {
 			text(asset.FieldName) + "\n" + p.Label(asset.Asset, asset.FieldClass, class),
 			api.JoinNonEmpty("\n", text(record.CustomFieldPrefix+"ip_address"), text(record.CustomFieldPrefix+"mac_address")),
 			api.JoinNonEmpty("\n", text(asset.FieldLocation), api.JoinTitles(p.Refs(hosts))),
-			api.JoinNonEmpty("\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(text(asset.FieldModel), maker+" ")), text(asset.FieldSerial)),
+			api.JoinNonEmpty(
+				"\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(text(asset.FieldModel), maker+" ")), text(asset.FieldSerial),
+			),
 		})
 	}
 	slices.SortFunc(network.Rows, slices.Compare)

@@ -27,10 +27,22 @@ type PackSettings struct {
 }
 
 func (s routes) registerPacks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack", api.WithReadContext(s.Server, getPackSettings))
-	api.Handle(router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current", api.WithReadContext(s.Server, putPackSettings))
-	api.HandleDownload(router, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", api.MediaPDF, api.WithDocument(s.Server, downloadPackPDF))
-	api.HandleDownload(router, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", api.MediaHTML, api.WithDocument(s.Server, downloadPackHTML))
+	api.Handle(
+		router, http.MethodGet, "/continuity/pack", "get-pack-order", "What goes into the emergency pack",
+		api.WithReadContext(s.Server, getPackSettings),
+	)
+	api.Handle(
+		router, http.MethodPut, "/continuity/pack", "order-pack", "Say what goes into it, and where it is kept current",
+		api.WithReadContext(s.Server, putPackSettings),
+	)
+	api.HandleDownload(
+		router, "/continuity/pack/paper", "pack-paper", "The emergency pack to print, never encrypted", api.MediaPDF,
+		api.WithDocument(s.Server, downloadPackPDF),
+	)
+	api.HandleDownload(
+		router, "/continuity/pack/page", "pack-page", "The emergency pack as one file for any browser", api.MediaHTML,
+		api.WithDocument(s.Server, downloadPackHTML),
+	)
 }
 
 func packStatus(v *api.Services) PackSettings {
@@ -95,7 +107,9 @@ func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.
 	return renderPack(ctx, v.NewReadContext(), settings, localizer)
 }
 
-func renderPack(ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer) (emergencypack.Files, error) {
+func renderPack(
+	ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer,
+) (emergencypack.Files, error) {
 	letter, err := r.Letterhead(localizer.Translate("Emergency pack"), settings.Site, localizer)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err

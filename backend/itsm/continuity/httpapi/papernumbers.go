@@ -22,8 +22,14 @@ type PaperNumberIssuer struct {
 }
 
 func (s routes) registerPaperNumbers(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReadContext(s.Server, getPaperNumberIssuer))
-	api.HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF, api.WithDocument(s.Server, printPaperNumbers))
+	api.Handle(
+		router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here",
+		api.WithReadContext(s.Server, getPaperNumberIssuer),
+	)
+	api.HandleDownload(
+		router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF,
+		api.WithDocument(s.Server, printPaperNumbers),
+	)
 }
 
 func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (PaperNumberIssuer, error) {
@@ -32,7 +38,8 @@ func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (P
 	for _, peer := range r.Sync.Status().Peers {
 		id, _ := api.ParseID(peer.Device) // an invalid id matches no record
 		device := r.Cache.Get(id)
-		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
+		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site &&
+			len(device.Shown(identity.FieldPerson)) > 0 {
 			desktops = append(desktops, id)
 		}
 	}

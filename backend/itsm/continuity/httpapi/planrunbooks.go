@@ -40,7 +40,10 @@ func listPlanRunbooks(ctx context.Context, r *api.ReadContext, _ *api.None) (api
 			return api.Runbooks{}, err
 		}
 		heading, _, _ := strings.Cut(text, "\n")
-		all = append(all, api.Runbook{Path: builtInRunbookPrefix + name + ".md", Title: "Holdfast: " + strings.Trim(heading, "# \r"), Text: text, HTML: renderer.HTML(text)})
+		all = append(all, api.Runbook{
+			Path: builtInRunbookPrefix + name + ".md", Title: "Holdfast: " + strings.Trim(heading, "# \r"), Text: text,
+			HTML: renderer.HTML(text),
+		})
 	}
 	return api.Runbooks{Runbooks: all}, nil
 }

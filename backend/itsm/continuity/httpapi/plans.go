@@ -86,9 +86,18 @@ type PlanFinding struct {
 }
 
 func (s routes) registerPlans(router huma.API) {
-	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReadContext(s.Server, getPlanSchedule))
-	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReadContext(s.Server, listPlanRunbooks))
-	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReadContext(s.Server, createPlanFromRunbook))
+	api.Handle(
+		router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults",
+		api.WithReadContext(s.Server, getPlanSchedule),
+	)
+	api.Handle(
+		router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own",
+		api.WithReadContext(s.Server, listPlanRunbooks),
+	)
+	api.Handle(
+		router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook",
+		api.WithReadContext(s.Server, createPlanFromRunbook),
+	)
 }
 
 func getPlanSchedule(ctx context.Context, r *api.ReadContext, in *api.ByID) (PlanView, error) {
@@ -99,10 +108,14 @@ func getPlanSchedule(ctx context.Context, r *api.ReadContext, in *api.ByID) (Pla
 	course, findings := plannedSchedule(r, state)
 	view := PlanView{RecoverySchedule: withRenderedInstructions(r, course), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
-		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocking, About: r.Ref(finding.About)})
+		view.Findings = append(view.Findings, PlanFinding{
+			Sentence: finding.Sentence, Blocks: finding.Blocking, About: r.Ref(finding.About),
+		})
 	}
 	for _, step := range r.Cache.Referring(plan.KindStep, plan.FieldPlan, state.ID) {
-		view.Own = append(view.Own, DirectStep{ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.DecisionAnswers(step)...)})
+		view.Own = append(view.Own, DirectStep{
+			ID: step.ID.String(), Title: step.Shown(trait.FieldTitle).AsText(), Answers: append([]string{}, plan.DecisionAnswers(step)...),
+		})
 	}
 	return view, nil
 }
@@ -123,7 +136,8 @@ func buildSchedule(r *api.ReadContext, forecast *plan.Forecast, rto int, objecti
 	}
 	for id, at := range forecast.RestoredAt {
 		course.Services = append(course.Services, ServiceRecovery{
-			Service: *cmp.Or(r.Ref(id), &api.Ref{}), Back: plan.Minutes(at.Sub(forecast.Start)), RTO: objectives[id].RTO, RPO: rpoOf(objectives[id]),
+			Service: *cmp.Or(r.Ref(id), &api.Ref{}), Back: plan.Minutes(at.Sub(forecast.Start)), RTO: objectives[id].RTO,
+			RPO: rpoOf(objectives[id]),
 		})
 	}
 	slices.SortFunc(course.Services, func(a, b ServiceRecovery) int {
@@ -139,10 +153,14 @@ func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, num
 		people = []record.ID{p.Person}
 	}
 	step := RecoveryStep{
-		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: roleContact(r, p.Role), People: r.Refs(people),
-		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.GivenAnswers...), OnlyIf: []string{}, Status: string(p.Status),
-		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)), End: plan.Minutes(p.End.Sub(start)),
-		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy, Mine: slices.Contains(people, r.Actor.Person),
+		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: roleContact(r, p.Role),
+		People: r.Refs(people),
+		After:  []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.GivenAnswers...), OnlyIf: []string{},
+		Status:  string(p.Status),
+		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)),
+		End:  plan.Minutes(p.End.Sub(start)),
+		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy,
+		Mine: slices.Contains(people, r.Actor.Person),
 	}
 	if p.ToDeputy && step.Role.Holder != nil { // the role's holder can still take the step
 		step.Mine = step.Mine || step.Role.Holder.Person.ID == r.Actor.Person.String()
@@ -156,7 +174,8 @@ func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, num
 	}
 	if state := r.Cache.Get(p.Record()); state != nil {
 		row, _ := r.Tables.Row(state.ID)
-		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(), row.Conflicts > 0
+		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(),
+			row.Conflicts > 0
 		for _, id := range state.Refs(plan.FieldContacts) {
 			if contact := roleContact(r, id); contact != nil {
 				step.Contacts = append(step.Contacts, *contact)

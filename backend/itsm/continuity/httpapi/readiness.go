@@ -47,7 +47,10 @@ type UntestedService struct {
 }
 
 func (s routes) registerReadiness(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised", api.WithReadContext(s.Server, ComputeReadiness))
+	api.Handle(
+		router, http.MethodGet, "/continuity/readiness", "readiness", "Plans, exercises that are due, and what was never exercised",
+		api.WithReadContext(s.Server, ComputeReadiness),
+	)
 }
 
 func plansInUse(r *api.ReadContext) []*record.State {
@@ -61,7 +64,10 @@ func ServicesInUse(r *api.ReadContext) []*record.State {
 }
 
 func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readiness, error) {
-	view := Readiness{Plans: []PlanReadiness{}, Unproven: []UntestedService{}, Contradictions: []ObjectiveConflict{}, StaleContacts: countStaleContacts(r)}
+	view := Readiness{
+		Plans: []PlanReadiness{}, Unproven: []UntestedService{}, Contradictions: []ObjectiveConflict{},
+		StaleContacts: countStaleContacts(r),
+	}
 	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
 	var elsewhere []PlanReadiness
 	for _, state := range plansInUse(r) {
@@ -75,8 +81,10 @@ func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readi
 			proven[service] = true
 		}
 		one := PlanReadiness{
-			Plan: r.RecordSummary(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()), Here: r.Cache.AppliesToSite(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
-			Recovery: forecast.RecoveryMinutes(), RTO: plan.RTO(state, services, continuityservice.RecoveryObjectives(r.Cache)), Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
+			Plan: r.RecordSummary(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()),
+			Here: r.Cache.AppliesToSite(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
+			Recovery: forecast.RecoveryMinutes(), RTO: plan.RTO(state, services, continuityservice.RecoveryObjectives(r.Cache)),
+			Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
 		if one.Here && one.Plan.Status == plan.InForce {
 			view.Plans = append(view.Plans, one)
@@ -92,7 +100,9 @@ func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readi
 	}
 	slices.SortStableFunc(view.Unproven, func(a, b UntestedService) int { return cmp.Compare(a.RTO, b.RTO) })
 	for _, analysis := range r.Cache.Find(bia.Kind, nil) {
-		view.Contradictions = append(view.Contradictions, objectiveConflicts(r, analysis, bia.Dependencies(analysis, r.Tables.Relations))...)
+		view.Contradictions = append(
+			view.Contradictions, objectiveConflicts(r, analysis, bia.Dependencies(analysis, r.Tables.Relations))...,
+		)
 	}
 	return view, nil
 }

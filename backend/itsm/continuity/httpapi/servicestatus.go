@@ -62,9 +62,18 @@ type statusInput struct {
 }
 
 func (s routes) registerServiceStatus(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReadContext(s.Server, getServiceStatus))
-	api.HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML, api.WithDocument(s.Server, downloadStatusHTML))
-	api.HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF, api.WithDocument(s.Server, downloadStatusPDF))
+	api.Handle(
+		router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability",
+		api.WithReadContext(s.Server, getServiceStatus),
+	)
+	api.HandleDownload(
+		router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML,
+		api.WithDocument(s.Server, downloadStatusHTML),
+	)
+	api.HandleDownload(
+		router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF,
+		api.WithDocument(s.Server, downloadStatusPDF),
+	)
 }
 
 func getServiceStatus(_ context.Context, r *api.ReadContext, in *statusInput) (StatusBoard, error) {
@@ -86,7 +95,8 @@ func buildStatusBoard(r *api.ReadContext, days int) *StatusBoard {
 
 // FillOutages adds to board the outages that had not ended by from, and returns them by affected service.
 func FillOutages(r *api.ReadContext, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
-	dependants, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return dependentServices(r, service) }), map[record.ID][]outage.Outage{}
+	dependants, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return dependentServices(r, service) }),
+		map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
 		var affected []record.ID
 		for _, named := range one.services {

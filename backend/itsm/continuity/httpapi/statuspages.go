@@ -32,7 +32,8 @@ func StatusHTML(v *api.Services, german bool, zone *time.Location) (html string,
 
 // extentLabels pairs each label with a symbol, since the printed page has no colours.
 var extentLabels = map[string]struct{ sign, word string }{
-	extentOperational: {"✓", "Works"}, outage.Impaired: {"△", "Works in part"}, outage.Maintenance: {"◇", "Maintenance"}, outage.Down: {"✗", "Does not work"},
+	extentOperational: {"✓", "Works"}, outage.Impaired: {"△", "Works in part"}, outage.Maintenance: {"◇", "Maintenance"},
+	outage.Down: {"✗", "Does not work"},
 }
 
 // describe returns the extent and times of an outage as sentences.
@@ -50,13 +51,21 @@ func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
 	if o.Expected.Before(now) {
 		until = localizer.Translate("We do not know yet how long it takes.")
 	}
-	return api.JoinNonEmpty(" ", api.JoinNonEmpty(": ", localizer.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until, timed("Next update: %s.", o.NextUpdate))
+	return api.JoinNonEmpty(
+		" ", api.JoinNonEmpty(": ", localizer.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until,
+		timed("Next update: %s.", o.NextUpdate),
+	)
 }
 
 func (b *StatusBoard) plainText(localizer api.Localizer) string {
 	paragraphs := []string{localizer.Translate("IT status") + ", " + localizer.DateTimeWithZone(b.At)}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
-		paragraphs = append(paragraphs, api.JoinNonEmpty("\n", one.Outage.Title, one.describe(b.At, localizer), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
+		paragraphs = append(
+			paragraphs,
+			api.JoinNonEmpty(
+				"\n", one.Outage.Title, one.describe(b.At, localizer), strings.NewReplacer("**", "", "`", "").Replace(one.Message),
+			),
+		)
 	}
 	if len(b.Current) == 0 {
 		paragraphs = slices.Insert(paragraphs, 1, localizer.Translate("No outage is known."))
@@ -80,7 +89,10 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 		services.Headings = append(services.Headings, fmt.Sprintf(localizer.Translate("Available in %d days"), b.Days))
 	}
 	for _, one := range b.Services {
-		row := []string{one.Service.Title, extentLabels[one.Extent].sign + " " + localizer.Translate(extentLabels[one.Extent].word), localizer.Percent(one.Availability)}
+		row := []string{
+			one.Service.Title, extentLabels[one.Extent].sign + " " + localizer.Translate(extentLabels[one.Extent].word),
+			localizer.Percent(one.Availability),
+		}
 		services.Rows = append(services.Rows, row[:len(services.Headings)])
 	}
 	if len(b.Services) > 0 {
@@ -92,7 +104,9 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	}
 	past := localizer.NewTable("Outage", "Services", "Start", "End")
 	for _, one := range b.Past {
-		past.Rows = append(past.Rows, []string{one.Outage.Title, api.JoinTitles(one.Services), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start)})
+		past.Rows = append(past.Rows, []string{
+			one.Outage.Title, api.JoinTitles(one.Services), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
+		})
 	}
 	d.Heading(localizer.Translate("Past outages"))
 	d.Table(past)

@@ -41,8 +41,12 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Kind, Label: "Major incident", Prefix: "MAJ", Title: trait.FieldTitle, Like: "ticket",
 		Fields: []record.Definition{
-			{Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident, Required: true, Filter: true},
-			role(FieldLead, "Incident lead"), role(FieldTechnical, "Technical lead"), role(FieldCommunication, "Communication"), role(FieldScribe, "Scribe"),
+			{
+				Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident,
+				Required: true, Filter: true,
+			},
+			role(FieldLead, "Incident lead"), role(FieldTechnical, "Technical lead"), role(FieldCommunication, "Communication"),
+			role(FieldScribe, "Scribe"),
 			{Name: FieldUpdateMinutes, Label: "Minutes between updates", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldUpdates, Label: "Updates", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true},
 			{Name: FieldResult, Label: "Result and lessons", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
@@ -56,7 +60,10 @@ func Workflows() []workflow.Definition {
 		Kind: Kind,
 		States: []workflow.State{
 			{Key: Candidate, Label: "Proposed", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle}},
-			{Key: Active, Label: "Active", Phase: workflow.Open, Required: []string{FieldLead, FieldTechnical, FieldCommunication, FieldScribe}},
+			{
+				Key: Active, Label: "Active", Phase: workflow.Open,
+				Required: []string{FieldLead, FieldTechnical, FieldCommunication, FieldScribe},
+			},
 			{Key: Resolved, Label: "Review due", Phase: workflow.Open},
 			{Key: Reviewed, Label: "Reviewed", Phase: workflow.Open, Required: []string{FieldResult}},
 			{Key: Closed, Label: "Closed", Phase: workflow.Closed, TasksDone: workflow.AllTasks},

@@ -23,7 +23,9 @@ type Update struct {
 
 // Value encodes a new update as an item of FieldUpdates.
 func (u *Update) Value() record.Value {
-	named := map[string]record.Value{trait.ItemText: record.Text(u.Text), "tickets": record.Integer(int64(u.Tickets)), "public": record.Flag(u.Public)}
+	named := map[string]record.Value{
+		trait.ItemText: record.Text(u.Text), "tickets": record.Integer(int64(u.Tickets)), "public": record.Flag(u.Public),
+	}
 	if u.Others != "" {
 		named["others"] = record.Text(u.Others)
 	}

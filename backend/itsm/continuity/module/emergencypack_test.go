@@ -19,7 +19,9 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	plan := p.Create(t, "plan", apptest.Fields{"title": "Power", "lead_role": role})
 	createPlanStep(t, p, plan, "Pull the lever", 5, apptest.Fields{"step_runbook": "holdfast/lost-node.md"})
 	berlin := p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
-	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Flood", "lead_role": role, "applies_at": berlin}), "Of another site", 5, nil)
+	createPlanStep(
+		t, p, p.Create(t, "plan", apptest.Fields{"title": "Flood", "lead_role": role, "applies_at": berlin}), "Of another site", 5, nil,
+	)
 	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Press"}), "Of another role", 5, nil)
 	p.Create(t, "asset", apptest.Fields{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
 	order := apptest.Fields{"site": p.Actor().Site, "role": role, "folder": drive}
@@ -30,7 +32,10 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 		content, _ := os.ReadFile(filepath.Join(drive, name)) // a missing file reads as empty
 		return string(content)
 	}
-	apptest.AssertContains(t, pdftest.Text([]byte(fileAfter(0, emergencypack.PDFName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
+	apptest.AssertContains(
+		t, pdftest.Text([]byte(fileAfter(0, emergencypack.PDFName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP",
+		"One node is lost", "192.0.2.7",
+	)
 	createPlanStep(t, p, plan, "Open the window", 5, nil)
 	if page := fileAfter(6, emergencypack.HTMLName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
 		t.Error("the pack has too much, or was written before its time")

@@ -19,7 +19,9 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	p.Publish(t)
 	me, service := p.Actor().Person, p.Create(t, "service", apptest.Fields{"title": "Mail", "continuity_class": "critical"})
 	reportIncident := func() string {
-		return p.Create(t, "incident", apptest.Fields{"title": "Secret", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service})
+		return p.Create(t, "incident", apptest.Fields{
+			"title": "Secret", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service,
+		})
 	}
 	incident := reportIncident()
 	for range 2 {
@@ -41,10 +43,13 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 		t.Error("its ticket would close by itself")
 	}
 	postUpdate := func(text string) continuityapi.MajorView {
-		apptest.Post[api.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": text, "callers": true, "public": true, "heading": "<b>No mail"})
+		apptest.Post[api.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{
+			"text": text, "callers": true, "public": true, "heading": "<b>No mail",
+		})
 		return apptest.Get[continuityapi.MajorView](t, p, "/majors/"+id)
 	}
-	if view := postUpdate("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
+	if view := postUpdate("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 ||
+		view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
 		t.Errorf("%+v", view)
 	}
 	page := p.Body(t, "/continuity/status/page?language=de")
@@ -59,7 +64,8 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 	if view := postUpdate("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
 		t.Errorf("%+v", view)
 	}
-	if board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 || *board.Services[0].Availability != 99.861 {
+	if board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 ||
+		*board.Services[0].Availability != 99.861 {
 		t.Errorf("%+v", board)
 	}
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "reviewed", "with": apptest.Fields{"result": "The disk was full"}})

@@ -38,10 +38,16 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	basics := createPlanStep(t, p, outer, "Basics", 0, apptest.Fields{"includes": inner, "step_after": []string{declare}})
 	database := createPlanStep(t, p, outer, "Database", 140, apptest.Fields{"step_after": []string{basics}})
 
-	p.AssertRefused(t, "/records/"+declare+"/changes", apptest.EditBody(apptest.Fields{"op": "add", "field": "step_after", "value": database}),
+	p.AssertRefused(t, "/records/"+declare+"/changes",
+		apptest.EditBody(apptest.Fields{"op": "add", "field": "step_after", "value": database}),
 		"Database → Basics → Declare → Database. Do not let “Declare” wait for “Database”.")
-	p.AssertRefused(t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "All", "of_plan": inner, "includes": outer}}, "These plans include each other")
-	p.AssertRefused(t, "/records/"+outer+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "in_force"}), "holds the role “Servers”")
+	p.AssertRefused(
+		t, "/records/plan_step", apptest.Fields{"fields": apptest.Fields{"title": "All", "of_plan": inner, "includes": outer}},
+		"These plans include each other",
+	)
+	p.AssertRefused(
+		t, "/records/"+outer+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "in_force"}), "holds the role “Servers”",
+	)
 	p.Edit(t, role, apptest.Fields{"op": "set", "field": "held_by", "value": me})
 	p.Transition(t, outer, "in_force")
 	view := apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course")
@@ -51,7 +57,8 @@ func TestPlanValidationReportsCyclesAndGaps(t *testing.T) {
 	apptest.AssertContains(t, view.Findings[1].Sentence, "has both “Network” and “Storage”, which waits 60 min")
 
 	p.Edit(t, basics, apptest.Fields{"op": "archive"})
-	if view = apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 || !slices.Equal(view.Steps[1].After, []int{1}) {
+	if view = apptest.Get[continuityapi.PlanView](t, p, "/plans/"+outer+"/course"); view.Recovery != 155 ||
+		!slices.Equal(view.Steps[1].After, []int{1}) {
 		t.Errorf("without the step between: %+v", view)
 	}
 
@@ -68,9 +75,12 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ana, ben, cem := apptest.NewOffice(t)
 	service := ana.Create(t, "service", apptest.Fields{"title": "Shop", "continuity_class": "critical"})
 	role := ana.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": ben.Actor().Person})
-	plan := ana.Create(t, "plan", apptest.Fields{"title": "Power", "owner": ana.Actor().Person, "lead_role": role, "restores": []string{service}})
+	plan := ana.Create(t, "plan", apptest.Fields{
+		"title": "Power", "owner": ana.Actor().Person, "lead_role": role, "restores": []string{service},
+	})
 	call, boot := createPlanStep(t, ana, plan, "Call", 10, nil), createPlanStep(t, ana, plan, "Boot", 30, nil)
-	if unproven := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 || !unproven[0].Planned {
+	if unproven := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 ||
+		!unproven[0].Planned {
 		t.Errorf("never exercised: %+v", unproven)
 	}
 	ana.Transition(t, plan, "in_force")
@@ -87,7 +97,9 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	extra := createPlanStep(t, cem, plan, "Air the room", 70, nil)
 	tick := func(p *apptest.App, event, step, text string, after time.Duration) {
 		ana.Clock.Advance(after)
-		apptest.Post[continuityapi.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{"step": step, "what": "done", "text": text})
+		apptest.Post[continuityapi.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{
+			"step": step, "what": "done", "text": text,
+		})
 	}
 	bens := startExercise(t, ben, plan)
 	tick(ben, bens, call, "", 10*time.Minute)
@@ -100,7 +112,8 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	cem.WaitCommitted(t)
 
 	view := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems)
-	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || startExercise(t, ana, plan) != bens {
+	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 ||
+		startExercise(t, ana, plan) != bens {
 		t.Fatalf("%+v", view)
 	}
 	ana.Transition(t, bens, "cancelled")
@@ -114,19 +127,25 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	ana.WaitForStatus(t, bens, "closed")
 	apptest.AssertContains(t, pdftest.Text(ana.Request(t, "GET", "/continuity/events/"+bens+"/report", nil).Body.Bytes()),
 		"1 h 5 min", "1 h, missed by 5 min", "2. Boot Ben 25 min", "No key for the rack", "Hang a key by the door")
-	if ready := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 || ready.Plans[0].Due.Year() != ana.Clock.Now().Year()+1 {
+	if ready := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness"); len(ready.Unproven) > 0 ||
+		ready.Plans[0].Due.Year() != ana.Clock.Now().Year()+1 {
 		t.Errorf("after the exercise: %+v", ready)
 	}
 
 	// The cycle that the two offline edits created is reported, but does not block the plan.
-	apptest.AssertContains(t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other")
+	apptest.AssertContains(
+		t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other",
+	)
 	ana.Clock.Advance(time.Hour)
-	if next := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+startExercise(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
+	if next := apptest.Get[continuityapi.EventView](
+		t, ana, "/continuity/events/"+startExercise(t, ana, plan),
+	); len(next.Records) != 1 || next.Open != 3 {
 		t.Errorf("the next event: %+v", next)
 	}
 
 	apptest.Post[api.RecordView](t, ana, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"})
-	if current := apptest.Get[continuityapi.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 || current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
+	if current := apptest.Get[continuityapi.StatusBoard](t, ana, "/continuity/status").Current; len(current) != 1 ||
+		current[0].Expected.Sub(current[0].Start) != 110*time.Minute {
 		t.Errorf("the status in an exercise and an emergency: %+v", current)
 	}
 
@@ -147,7 +166,10 @@ func TestPlanActivatedOnTwoOfflineDevicesIsOneEvent(t *testing.T) {
 	apptest.Post[api.RecordView](t, ben, "/continuity/contacts/confirm", apptest.Fields{"phone": "0170 555"})
 	ben.WaitCommitted(t)
 	after := asksBen()
-	cem.AssertRefused(t, "/records/"+ben.Actor().Person.String()+"/changes", apptest.EditBody(apptest.Fields{"op": "set", "field": "emergency_phone", "value": "1"}), "forbidden")
+	cem.AssertRefused(
+		t, "/records/"+ben.Actor().Person.String()+"/changes",
+		apptest.EditBody(apptest.Fields{"op": "set", "field": "emergency_phone", "value": "1"}), "forbidden",
+	)
 	ana.Clock.Advance(185 * 24 * time.Hour)
 	if !before || after || !asksBen() {
 		t.Errorf("Ben is asked for his number at first: %v, then: %v, after half a year: %v", before, after, asksBen())

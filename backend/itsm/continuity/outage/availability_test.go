@@ -60,7 +60,8 @@ func TestAvailabilityExamples(t *testing.T) {
 
 func TestAvailabilityEdgeCases(t *testing.T) {
 	month := 720 * time.Hour
-	if mttr, mtbf := (outage.Availability{Agreed: month, Down: 6 * time.Hour, Failures: 3}).MeanTimes(); mttr != 2*time.Hour || mtbf != 238*time.Hour {
+	if mttr, mtbf := (outage.Availability{Agreed: month, Down: 6 * time.Hour, Failures: 3}).MeanTimes(); mttr != 2*time.Hour ||
+		mtbf != 238*time.Hour {
 		t.Errorf("MTTR %v, MTBF %v", mttr, mtbf)
 	}
 	if share, _ := (outage.Availability{Agreed: month, Down: time.Second}).MilliPercent(); share != 99_999 {

@@ -60,7 +60,10 @@ type Outage struct {
 // FromRecord reads an outage record. Without a start time, the outage began when the record was created.
 func FromRecord(state *record.State) Outage {
 	created := state.Created.When().Time()
-	o := Outage{Extent: cmp.Or(state.Shown(FieldExtent).AsText(), Down), From: cmp.Or(state.Time(trait.FieldStart), created), To: state.Time(trait.FieldEnd)}
+	o := Outage{
+		Extent: cmp.Or(state.Shown(FieldExtent).AsText(), Down), From: cmp.Or(state.Time(trait.FieldStart), created),
+		To: state.Time(trait.FieldEnd),
+	}
 	o.Announced = o.Extent == Maintenance && created.Before(o.From)
 	return o
 }

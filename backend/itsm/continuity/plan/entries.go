@@ -37,7 +37,8 @@ type TimelineEntry struct {
 // Value encodes a new timeline entry.
 func (t *TimelineEntry) Value() record.Value {
 	named := map[string]record.Value{
-		"step": record.Text(t.Step), "what": record.Text(t.Action), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": encodeIDs(t.Undoes...),
+		"step": record.Text(t.Step), "what": record.Text(t.Action), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text),
+		"undoes": encodeIDs(t.Undoes...),
 	}
 	if t.By != (record.ID{}) {
 		named["for"] = encodeIDs(t.By)
@@ -73,9 +74,10 @@ func EncodeSteps(steps []Step) []record.Value {
 			conditions = append(conditions, condition.Decision+" "+condition.Answer)
 		}
 		entries[i] = entryValue(map[string]record.Value{
-			"place": record.Integer(int64(i)), "key": record.Text(step.Key), trait.ItemText: record.Text(step.Title), "from": record.Text(step.From),
-			trait.ItemMinutes: record.Integer(int64(step.Minutes)), "role": encodeIDs(step.Role), "after": encodeLines(step.After),
-			"restores": encodeIDs(step.Restores...), "answers": encodeLines(step.Answers), "only_if": encodeLines(conditions),
+			"place": record.Integer(int64(i)), "key": record.Text(step.Key), trait.ItemText: record.Text(step.Title),
+			"from": record.Text(step.From), trait.ItemMinutes: record.Integer(int64(step.Minutes)), "role": encodeIDs(step.Role),
+			"after": encodeLines(step.After), "restores": encodeIDs(step.Restores...), "answers": encodeLines(step.Answers),
+			"only_if": encodeLines(conditions),
 		})
 	}
 	return entries
@@ -87,8 +89,10 @@ func decodeSteps(event *record.State) (steps []Step) {
 	for _, item := range event.Fields[FieldStepSnapshot].Items {
 		named := item.Value.AsNamed()
 		step := Step{
-			Key: named["key"].AsText(), Title: named[trait.ItemText].AsText(), From: named["from"].AsText(), Minutes: boundedMinutes(named[trait.ItemMinutes]),
-			Role: cmp.Or(decodeIDs(named["role"])...), After: decodeLines(named["after"]), Restores: decodeIDs(named["restores"]), Answers: decodeLines(named["answers"]),
+			Key: named["key"].AsText(), Title: named[trait.ItemText].AsText(), From: named["from"].AsText(),
+			Minutes: boundedMinutes(named[trait.ItemMinutes]),
+			Role:    cmp.Or(decodeIDs(named["role"])...), After: decodeLines(named["after"]), Restores: decodeIDs(named["restores"]),
+			Answers: decodeLines(named["answers"]),
 		}
 		for _, line := range decodeLines(named["only_if"]) {
 			decision, answer, _ := strings.Cut(line, " ")
@@ -112,7 +116,9 @@ func EncodeObjective(service record.ID, objective bia.Objective) record.Value {
 
 func decodeObjective(value record.Value) (service record.ID, objective bia.Objective) {
 	named := value.AsNamed()
-	return cmp.Or(decodeIDs(named["service"])...), bia.Objective{RTO: boundedMinutes(named["rto"]), RPO: boundedMinutes(named["rpo"]), HasRPO: len(named["rpo"]) > 0}
+	return cmp.Or(decodeIDs(named["service"])...), bia.Objective{
+		RTO: boundedMinutes(named["rto"]), RPO: boundedMinutes(named["rpo"]), HasRPO: len(named["rpo"]) > 0,
+	}
 }
 
 // entryValue encodes a map without its empty values.

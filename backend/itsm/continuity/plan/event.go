@@ -36,7 +36,8 @@ func GroupEventRecords(states []*record.State) (events [][]*record.State) {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {
 			first := max(slices.IndexFunc(event, isNotCancelled), 0)
 			ended := EndOf(event[first : first+1])
-			return event[0].Shown(FieldOccasion).Equal(state.Shown(FieldOccasion)) && (ended.IsZero() || state.Created.When().Time().Before(ended))
+			return event[0].Shown(FieldOccasion).Equal(state.Shown(FieldOccasion)) &&
+				(ended.IsZero() || state.Created.When().Time().Before(ended))
 		})
 		if at < 0 {
 			events = append(events, []*record.State{state})
@@ -87,7 +88,10 @@ func EventOf(states []*record.State) *Event {
 	first := states[0]
 	e := &Event{
 		Records: states, Declared: first.Created.When().Time(), Ended: EndOf(states), RTO: boundedMinutes(first.Shown(bia.FieldRTO)),
-		AcknowledgeTimeout: cmp.Or(time.Duration(boundedMinutes(first.Shown(FieldAcknowledgeMinutes)))*time.Minute, defaultAcknowledgeTimeout), Services: map[record.ID]bia.Objective{},
+		AcknowledgeTimeout: cmp.Or(
+			time.Duration(boundedMinutes(first.Shown(FieldAcknowledgeMinutes)))*time.Minute, defaultAcknowledgeTimeout,
+		),
+		Services: map[record.ID]bia.Objective{},
 	}
 	e.Start = e.Declared
 	known := map[string]bool{}

@@ -15,7 +15,9 @@ const defaultExerciseMonths = 12
 // countsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done.
 func countsAsExercise(states []*record.State) bool {
 	worked := func(state *record.State) bool {
-		return slices.ContainsFunc(state.Fields[FieldTimeline].Items, func(item record.Item) bool { return decodeTimelineEntry(item).Action == Done })
+		return slices.ContainsFunc(state.Fields[FieldTimeline].Items, func(item record.Item) bool {
+			return decodeTimelineEntry(item).Action == Done
+		})
 	}
 	return !EndOf(states).IsZero() && !IsCancelled(states) && slices.ContainsFunc(states, worked)
 }

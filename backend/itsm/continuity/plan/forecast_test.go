@@ -32,7 +32,9 @@ func exampleEvent() (*Event, map[record.ID]Role) {
 }
 
 func (e *Event) addEntry(step int, what string, at int) *TimelineEntry {
-	e.Timeline = append(e.Timeline, TimelineEntry{ID: uuid.New(), By: record.ID{byte(step)}, Step: strconv.Itoa(step), Action: what, At: minute(at)})
+	e.Timeline = append(e.Timeline, TimelineEntry{
+		ID: uuid.New(), By: record.ID{byte(step)}, Step: strconv.Itoa(step), Action: what, At: minute(at),
+	})
 	return &e.Timeline[len(e.Timeline)-1]
 }
 
@@ -89,7 +91,8 @@ func TestUnstartedStepPassesToTheDeputy(t *testing.T) {
 	roles[holder] = Role{Holder: holder, Deputy: deputy}
 	e.Declared = minute(30) // nobody could have started earlier
 	for now, want := range map[int]record.ID{44: holder, 45: deputy} {
-		if f := e.Forecast(roles, minute(now)); f.Steps[0].Person != want || slices.Contains(f.IdlePeople(roles), want) || f.RecoveryMinutes() != now+215 {
+		if f := e.Forecast(roles, minute(now)); f.Steps[0].Person != want || slices.Contains(f.IdlePeople(roles), want) ||
+			f.RecoveryMinutes() != now+215 {
 			t.Errorf("after %d minutes: %+v", now, f.Steps[0])
 		}
 	}
@@ -154,7 +157,9 @@ func TestAnyPlanKeepsItsOrderAndGivesNobodyTwoStepsAtOnce(t *testing.T) {
 
 func TestRolesThatCallEachOtherStayInTheCallTree(t *testing.T) {
 	var got []string
-	for _, call := range CallTree([]Role{{ID: record.ID{1}, CalledBy: record.ID{2}}, {ID: record.ID{2}, CalledBy: record.ID{1}}, {ID: record.ID{3}}}) {
+	for _, call := range CallTree([]Role{
+		{ID: record.ID{1}, CalledBy: record.ID{2}}, {ID: record.ID{2}, CalledBy: record.ID{1}}, {ID: record.ID{3}},
+	}) {
 		got = append(got, fmt.Sprint(call.ID[0], call.Depth))
 	}
 	if want := []string{"3 0", "1 0", "2 1"}; !slices.Equal(got, want) {

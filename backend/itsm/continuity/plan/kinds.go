@@ -80,9 +80,15 @@ const (
 // Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
-	restores := record.Definition{Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true}
-	ofPlan := record.Definition{Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true}
-	acknowledgeMinutes := record.Definition{Name: FieldAcknowledgeMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
+	restores := record.Definition{
+		Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true,
+	}
+	ofPlan := record.Definition{
+		Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true,
+	}
+	acknowledgeMinutes := record.Definition{
+		Name: FieldAcknowledgeMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger,
+	}
 	return []record.Kind{
 		trait.Compose(record.Kind{
 			Name: KindPlan, Label: "Continuity plan", Prefix: "PLN", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,

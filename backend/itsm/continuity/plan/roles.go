@@ -24,7 +24,8 @@ func RoleOf(records Records, id record.ID) (Role, bool) {
 		return record.ID{}
 	}
 	role := Role{
-		ID: id, Holder: working(FieldHolder), CalledBy: state.Shown(FieldCalledBy).AsRef(), Title: titleOf(state), Hotline: state.Shown(FieldHotline).AsText(),
+		ID: id, Holder: working(FieldHolder), CalledBy: state.Shown(FieldCalledBy).AsRef(), Title: titleOf(state),
+		Hotline: state.Shown(FieldHotline).AsText(),
 	}
 	if deputy := working(FieldDeputy); deputy != role.Holder {
 		role.Deputy = deputy

@@ -133,7 +133,8 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 func (x *expander) readStep(state *record.State, place *Step, ends map[record.ID][]string) Step {
 	step := Step{
 		Key: place.Key + state.ID.String(), Title: titleOf(state), From: place.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
-		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state), OnlyIf: slices.Clip(place.OnlyIf),
+		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
+		OnlyIf: slices.Clip(place.OnlyIf),
 	}
 	for _, id := range prerequisites(state) {
 		step.After = append(step.After, ends[id]...)

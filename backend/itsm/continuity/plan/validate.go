@@ -33,7 +33,9 @@ func Validate(records Records, plan *record.State) (*Forecast, []Finding) {
 	findings = append(findings, staffingFindings(steps, roles)...)
 	for i := range forecast.Steps {
 		if step := &steps[i]; len(step.Answers) == 1 {
-			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf("“%s” has only one answer. Enter each by itself.", step.Title)})
+			findings = append(findings, Finding{
+				About: step.Record(), Sentence: fmt.Sprintf("“%s” has only one answer. Enter each by itself.", step.Title),
+			})
 		}
 		if step := &forecast.Steps[i]; step.BlockedBy != nil && step.Slack == 0 {
 			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf(
@@ -63,7 +65,9 @@ func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Findin
 			sentence := fmt.Sprintf("Nobody who works here holds the role “%s”. Name somebody for it.", role.Title)
 			findings = append(findings, Finding{Sentence: sentence, Blocking: true, About: role.ID})
 		case role.Deputy == record.ID{}:
-			findings = append(findings, Finding{Sentence: fmt.Sprintf("The role “%s” has no deputy. Name a second person.", role.Title), About: role.ID})
+			findings = append(findings, Finding{
+				Sentence: fmt.Sprintf("The role “%s” has no deputy. Name a second person.", role.Title), About: role.ID,
+			})
 		}
 		reported[step.Role] = true
 	}
@@ -136,15 +140,24 @@ func stepCycleFinding(cycle []*record.State) Finding {
 }
 
 func planCycleFinding(cycle []*record.State) Finding {
-	return Finding{Blocking: true, Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle))}
+	return Finding{
+		Blocking: true,
+		Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle)),
+	}
 }
 
 func missingPlanFinding(step *record.State) Finding {
-	return Finding{Blocking: true, About: step.ID, Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step))}
+	return Finding{
+		Blocking: true, About: step.ID,
+		Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step)),
+	}
 }
 
 func missingAnswerFinding(step *record.State) Finding {
-	return Finding{Blocking: true, About: step.ID, Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step))}
+	return Finding{
+		Blocking: true, About: step.ID,
+		Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step)),
+	}
 }
 
 func tooManyStepsFinding() Finding {

@@ -30,7 +30,9 @@ type objectivesKey struct{}
 // StartEvent activates a plan for an outage that began at start, or returns the event that is already running for the same occasion.
 // Any plan with at least one step can be activated, because an outage is no time to correct it. It fails with fault.Invalid or
 // fault.Forbidden.
-func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time) (*record.State, error) {
+func StartEvent(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time,
+) (*record.State, error) {
 	records := d.Records()
 	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
@@ -50,7 +52,8 @@ func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.
 		Fields: map[string]record.Value{
 			trait.FieldTitle: of.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(of.ID), plan.FieldOccasion: record.Text(occasion),
 			trait.FieldStart: record.Instant(clock.At(start)), plan.FieldAcknowledgeMinutes: of.Shown(plan.FieldAcknowledgeMinutes),
-			trait.FieldDescription: of.Shown(trait.FieldDescription), bia.FieldRTO: record.Integer(int64(plan.RTO(of, services, objectives))),
+			trait.FieldDescription: of.Shown(trait.FieldDescription),
+			bia.FieldRTO:           record.Integer(int64(plan.RTO(of, services, objectives))),
 		},
 	}
 	for _, service := range services {
@@ -61,7 +64,9 @@ func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.
 
 // AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
 // entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
-func AddTimelineEntry(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.TimelineEntry, now time.Time) error {
+func AddTimelineEntry(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.TimelineEntry, now time.Time,
+) error {
 	if slices.ContainsFunc(event.Timeline, func(known plan.TimelineEntry) bool { return known.ID == tick.ID }) {
 		return nil
 	}
@@ -70,13 +75,16 @@ func AddTimelineEntry(ctx context.Context, d *desk.Desk, actor desk.Actor, event
 		return fault.New(fault.Invalid, "desk.Tick", why)
 	}
 	_, err := d.Edit(ctx, actor, desk.Intent{
-		Record: event.Records[0].ID, Action: "tick", Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTimeline, Item: tick.ID, Value: tick.Value()}},
+		Record: event.Records[0].ID, Action: "tick",
+		Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTimeline, Item: tick.ID, Value: tick.Value()}},
 	})
 	return err
 }
 
 // cascadeEventStatus returns the edits that move the other records of an event to the same new state.
-func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
+func cascadeEventStatus(
+	d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation,
+) (drafts []record.Draft, err error) {
 	given := desk.ValuesSetBy(mutations)[state.ID]
 	if to := given[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
 		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates

@@ -39,10 +39,13 @@ func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutat
 	}
 	incident, err := d.Store().View(state.Shown(major.FieldIncident).AsRef())
 	marked := to != major.Rejected
-	if incident == nil || incident.Kind != ticket.Incident || d.PhaseOf(incident) == desk.PhaseMoved || incident.Shown(ticket.FieldMajor).AsFlag() == marked {
+	if incident == nil || incident.Kind != ticket.Incident || d.PhaseOf(incident) == desk.PhaseMoved ||
+		incident.Shown(ticket.FieldMajor).AsFlag() == marked {
 		return nil, err
 	}
-	return d.EditDrafts(actor, desk.Intent{Record: incident.ID, Mutations: []record.Mutation{incident.SetMutation(ticket.FieldMajor, record.Flag(marked))}})
+	return d.EditDrafts(actor, desk.Intent{
+		Record: incident.ID, Mutations: []record.Mutation{incident.SetMutation(ticket.FieldMajor, record.Flag(marked))},
+	})
 }
 
 // MajorUpdate is a status update of a major incident, with its audience.
@@ -81,7 +84,8 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 		drafts = append(drafts, public...)
 	}
 	noted, err := d.EditDrafts(actor, desk.Intent{
-		Record: state.ID, Action: "update", Mutations: []record.Mutation{{Op: record.OpAppend, Field: major.FieldUpdates, Value: update.Value()}},
+		Record: state.ID, Action: "update",
+		Mutations: []record.Mutation{{Op: record.OpAppend, Field: major.FieldUpdates, Value: update.Value()}},
 	})
 	if err == nil {
 		_, err = d.Store().Append(ctx, append(drafts, noted...)...)
@@ -136,8 +140,12 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 
 // statusPageDrafts returns the edits that publish an update on the outages of a major incident. The first update creates an outage.
 // Once the incident is over, its outages get its end time.
-func statusPageDrafts(d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate) (drafts []record.Draft, err error) {
-	fields := map[string]record.Value{outage.FieldMessage: record.Text(update.Text), outage.FieldNextUpdate: record.Instant(clock.At(update.Next))}
+func statusPageDrafts(
+	d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate,
+) (drafts []record.Draft, err error) {
+	fields := map[string]record.Value{
+		outage.FieldMessage: record.Text(update.Text), outage.FieldNextUpdate: record.Instant(clock.At(update.Next)),
+	}
 	resolved := major.InactiveSince(state)
 	if !resolved.IsZero() {
 		fields[trait.FieldEnd] = record.Instant(clock.At(resolved))

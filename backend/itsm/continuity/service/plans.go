@@ -62,10 +62,13 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	const op = "desk.PlanFromRunbook"
 	overview, steps := plan.ParseRunbook(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.MaxSteps {
-		return nil, fault.Newf(fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.MaxSteps, len(steps))
+		return nil, fault.Newf(
+			fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.MaxSteps, len(steps),
+		)
 	}
 	draft, id, err := d.CreationDraft(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(overview.Title), trait.FieldDescription: record.Text(overview.Text), trait.FieldOwner: record.Ref(actor.Person),
+		trait.FieldTitle: record.Text(overview.Title), trait.FieldDescription: record.Text(overview.Text),
+		trait.FieldOwner: record.Ref(actor.Person),
 	}})
 	if err != nil {
 		return nil, err

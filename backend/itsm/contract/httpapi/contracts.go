@@ -55,7 +55,10 @@ type termsInput struct {
 }
 
 func (s routes) registerContracts(router huma.API) {
-	api.Handle(router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.listReminders)
+	api.Handle(
+		router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near",
+		s.listReminders,
+	)
 	api.Handle(
 		router,
 		http.MethodGet,
@@ -66,7 +69,10 @@ func (s routes) registerContracts(router huma.API) {
 	)
 	api.Handle(router, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
 		"Make the contract that takes the place of one; where there is one already, that is given", s.renewContract)
-	api.Handle(router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.snoozeReminder)
+	api.Handle(
+		router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step",
+		s.snoozeReminder,
+	)
 }
 
 // loadContract loads a record and fails with fault.Invalid unless it is a contract.
@@ -100,8 +106,9 @@ func termsView(v *api.Services, state *record.State, today sla.Date, zone *time.
 	}
 	notice := terms.NoticeDeadline()
 	view := TermsView{
-		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice), NoticeGiven: api.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
-		Yearly: state.Shown(contract.FieldAnnualCost).AsInteger(), Currency: books.Currency, Chain: []api.RecordSummary{},
+		End: api.FormatDate(terms.End), NoticeUntil: api.FormatDate(notice),
+		NoticeGiven: api.FormatDate(sla.FieldDate(state, contract.FieldNoticeGiven, zone)),
+		Yearly:      state.Shown(contract.FieldAnnualCost).AsInteger(), Currency: books.Currency, Chain: []api.RecordSummary{},
 	}
 	if !notice.IsZero() {
 		view.SendBy, view.DaysLeft = api.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
@@ -164,8 +171,8 @@ func linkedContract(v *api.Services, state *record.State, as string) (*record.St
 
 // renewalFields are copied to the renewal of a contract.
 var renewalFields = []string{
-	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice, contract.FieldNoticeUnit,
-	contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
+	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice,
+	contract.FieldNoticeUnit, contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
 }
 
 func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
@@ -183,7 +190,9 @@ func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[ap
 		}
 		return api.Respond(v.RecordView(next), nil)
 	}
-	creation := desk.Creation{Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
+	creation := desk.Creation{
+		Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{},
+	}
 	for _, field := range renewalFields {
 		if value := state.Shown(field); len(value) > 0 {
 			creation.Fields[field] = value

@@ -111,7 +111,8 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 		rows[i] = []tabular.Cell{
 			{
 				Text: cmp.Or(words[what], what),
-			}, {Text: one.Record.Number}, {Text: one.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner}, api.MoneyCell(one.Cost),
+			}, {Text: one.Record.Number}, {Text: one.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner},
+			api.MoneyCell(one.Cost),
 		}
 	}
 	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
@@ -186,8 +187,9 @@ func expiryView(v *api.Services, state *record.State, what, date string, today s
 	}
 	last := sla.FieldDate(state, date, zone)
 	one := &Expiry{
-		Record: v.RecordSummary(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last), Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
-		Cost: state.Shown("price").AsInteger(),
+		Record: v.RecordSummary(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last),
+		Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
+		Cost:  state.Shown("price").AsInteger(),
 	}
 	switch what {
 	case "contract":

@@ -137,7 +137,8 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.ZonePar
 		needs[i] = licence.Use{Seats: use.Seats, Edition: use.Edition, Version: use.Version}
 	}
 	count := licence.ComputePosition(owned, needs, today)
-	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare, count.Shortfall
+	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare,
+		count.Shortfall
 	for i := range uses {
 		uses[i].Uncovered = count.Uncovered[i]
 	}
@@ -254,7 +255,8 @@ func installations(v *api.Services, program string) ([]installation, error) {
 		seen[device.ID] = true
 		found = append(found, installation{
 			LicenceUse: LicenceUse{
-				Device: v.Ref(device.ID), Person: v.Ref(device.Shown(asset.FieldUser).AsRef()), Version: one.Version, Edition: one.Edition, Seats: 1,
+				Device: v.Ref(device.ID), Person: v.Ref(device.Shown(asset.FieldUser).AsRef()), Version: one.Version, Edition: one.Edition,
+				Seats: 1,
 			},
 			processors: int(device.Shown(fieldProcessors).AsInteger()), cores: int(device.Shown(fieldCores).AsInteger()),
 		})
@@ -291,7 +293,9 @@ func installations(v *api.Services, program string) ([]installation, error) {
 		add(device, one)
 	}
 	slices.SortFunc(found, func(a, b installation) int {
-		return cmp.Or(strings.Compare(strings.ToLower(a.Device.Title), strings.ToLower(b.Device.Title)), strings.Compare(a.Device.ID, b.Device.ID))
+		return cmp.Or(
+			strings.Compare(strings.ToLower(a.Device.Title), strings.ToLower(b.Device.Title)), strings.Compare(a.Device.ID, b.Device.ID),
+		)
 	})
 	return found, nil
 }

@@ -78,7 +78,9 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sup
 		return nil, err
 	}
 	books := financeconfig.BooksOf(v.Config.Published().Configuration())
-	view := SupplierScorecard{Contacts: []ticketapi.Contact{}, Targets: []api.AgreementTarget{}, Contracts: []api.RecordSummary{}, Currency: books.Currency}
+	view := SupplierScorecard{
+		Contacts: []ticketapi.Contact{}, Targets: []api.AgreementTarget{}, Contracts: []api.RecordSummary{}, Currency: books.Currency,
+	}
 	for _, element := range state.Fields[supplier.FieldContacts].Elements {
 		person, err := v.Store.View(element.Value.AsRef())
 		if err != nil {
@@ -86,7 +88,8 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sup
 		}
 		if person != nil {
 			view.Contacts = append(view.Contacts, ticketapi.Contact{
-				Person: person.ID.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: person.Shown(identity.FieldPhone).AsText(),
+				Person: person.ID.String(), Name: person.Shown(identity.FieldTitle).AsText(),
+				Phone: person.Shown(identity.FieldPhone).AsText(),
 				Email: person.Shown(identity.FieldEmail).AsText(),
 			})
 		}
@@ -107,15 +110,18 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sup
 func ScoreTickets(v *api.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
 	name := v.Ref(team).Title
 	itself := v.Desk.Records().Get(team)
-	if agreed := v.Config.Published().Agreements(func(file, party string) bool { return v.Desk.Refers(itself, file, party) }); agreed != nil {
+	if agreed := v.Config.Published().Agreements(func(file, party string) bool {
+		return v.Desk.Refers(itself, file, party)
+	}); agreed != nil {
 		view.Targets = agreed
 	}
 	table := v.Tables.For(ticket.Incident)
 	var minutes []int
 	for offset := 0; offset < maxScored; offset += scorePageSize {
 		page, err := table.List(query.Request{
-			Filters: map[string][]string{trait.FieldTeam: {team.String()}}, Ranges: map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}},
-			Order: query.OrderCreated, Descending: true, Offset: offset, Limit: scorePageSize,
+			Filters: map[string][]string{trait.FieldTeam: {team.String()}},
+			Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}}, Order: query.OrderCreated, Descending: true,
+			Offset: offset, Limit: scorePageSize,
 		})
 		if err != nil {
 			return err
@@ -167,7 +173,9 @@ func median(values []int) *int {
 }
 
 // ScoreDeliveries adds to view the delivery times of the assets that name a supplier.
-func ScoreDeliveries(ctx context.Context, v *api.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location) error {
+func ScoreDeliveries(
+	ctx context.Context, v *api.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location,
+) error {
 	table := v.Tables.For(asset.Asset)
 	spellings := slices.DeleteFunc(
 		table.Keys(asset.FieldSupplier),
@@ -176,7 +184,9 @@ func ScoreDeliveries(ctx context.Context, v *api.Services, view *SupplierScoreca
 	if len(spellings) == 0 || name == "" {
 		return nil
 	}
-	ids, err := api.AllIDs(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: spellings}, Order: query.OrderCreated, Descending: true})
+	ids, err := api.AllIDs(table, query.Request{
+		Filters: map[string][]string{asset.FieldSupplier: spellings}, Order: query.OrderCreated, Descending: true,
+	})
 	if err != nil {
 		return err
 	}

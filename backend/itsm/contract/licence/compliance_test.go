@@ -64,8 +64,9 @@ func TestOlderVersionsAreCoveredWhereTheLicenceSaysSo(t *testing.T) {
 func TestSeatsGoWhereTheyAreNeeded(t *testing.T) {
 	owned := []licence.Entitlement{{Seats: 2}, {Seats: 2, Version: "2021", Rule: licence.AndOlder}, {Seats: 1, Edition: "Pro"}}
 	uses := []licence.Use{
-		{Seats: 1, Version: "2021", Edition: "Home"}, {Seats: 1, Version: "2021", Edition: "Pro"}, {Seats: 1, Version: "2021", Edition: "Home"},
-		{Seats: 1, Version: "2026", Edition: "Home"}, {Seats: 1, Version: "2026", Edition: "Home"},
+		{Seats: 1, Version: "2021", Edition: "Home"}, {Seats: 1, Version: "2021", Edition: "Pro"},
+		{Seats: 1, Version: "2021", Edition: "Home"}, {Seats: 1, Version: "2026", Edition: "Home"},
+		{Seats: 1, Version: "2026", Edition: "Home"},
 	}
 	if got := licence.ComputePosition(owned, uses, day(t, "2026-12-17")); got.Shortfall != 0 {
 		t.Errorf("it stands at %+v, although all can be covered", got)

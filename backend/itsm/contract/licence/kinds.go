@@ -64,7 +64,10 @@ func Kinds() []record.Kind {
 			{Name: FieldPrice, Label: "Price", Rule: register, Type: record.TypeMoney},
 			{Name: FieldOrderNumber, Label: "Order number", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldPack, Label: "Cores of a seat", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
-			{Name: FieldPerProcessor, Label: "Cores of a processor, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
+			{
+				Name: FieldPerProcessor, Label: "Cores of a processor, at least", Rule: register, Type: record.TypeInteger,
+				ShownWhen: forCores,
+			},
 			{Name: FieldPerServer, Label: "Cores of a server, at least", Rule: register, Type: record.TypeInteger, ShownWhen: forCores},
 		}, trait.EffectiveDated(trait.FieldPriceFrom, trait.FieldServicesFrom)...),
 	}, trait.Numbered, trait.Titled, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked)}

@@ -26,9 +26,10 @@ const maxSeats = 1_000_000
 // EntitlementOf reads the seats that a licence grants, and when and for which versions they are valid.
 func EntitlementOf(state *record.State, zone *time.Location) Entitlement {
 	return Entitlement{
-		Seats: int(min(max(state.Shown(FieldSeats).AsInteger(), 0), maxSeats)), Edition: strings.TrimSpace(state.Shown(FieldEdition).AsText()),
-		Version: state.Shown(FieldVersion).AsText(), Rule: VersionRule(state.Shown(FieldVersionRule).AsText()),
-		From: sla.FieldDate(state, FieldValidFrom, zone), Until: sla.FieldDate(state, FieldValidUntil, zone),
+		Seats:   int(min(max(state.Shown(FieldSeats).AsInteger(), 0), maxSeats)),
+		Edition: strings.TrimSpace(state.Shown(FieldEdition).AsText()), Version: state.Shown(FieldVersion).AsText(),
+		Rule: VersionRule(state.Shown(FieldVersionRule).AsText()), From: sla.FieldDate(state, FieldValidFrom, zone),
+		Until: sla.FieldDate(state, FieldValidUntil, zone),
 	}
 }
 

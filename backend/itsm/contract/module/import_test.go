@@ -18,7 +18,8 @@ func TestContractListIsImported(t *testing.T) {
 		"Reinigung;Northwave;01.02.2026;31.01.2028;3;er endet;1.200,00 €;monatlich;Läuft",
 		"Feuerlöscher;Brightline;01.02.2026;31.05.2027;3;;300,00;jährlich;Entwurf",
 	}, "\n")
-	if imported := p.ImportTable(t, "contract", list, api.ImportCorrections{}); imported.Result == nil || imported.Result.Create["contract"] != 2 || imported.Result.Create["supplier"] != 2 {
+	if imported := p.ImportTable(t, "contract", list, api.ImportCorrections{}); imported.Result == nil ||
+		imported.Result.Create["contract"] != 2 || imported.Result.Create["supplier"] != 2 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	var found api.RecordList

@@ -21,7 +21,9 @@ func dateValue(year int, month time.Month, day int) record.Value {
 // newContract creates a contract with a supplier.
 func newContract(h *desktest.Harness, fields map[string]record.Value) record.ID {
 	h.T.Helper()
-	from, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{Kind: "supplier", Fields: map[string]record.Value{"title": record.Text("Brightline")}})
+	from, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{
+		Kind: "supplier", Fields: map[string]record.Value{"title": record.Text("Brightline")},
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}
@@ -76,7 +78,8 @@ func TestAContractStartsAndExpiresAutomatically(t *testing.T) {
 			10,
 		), "end": dateValue(2026, 5, 31), "notice": record.Integer(1), "price": record.Integer(8900), "price_period": record.Text("month"),
 	})
-	if notice, yearly := dateIn(h, id, "notice_until"), h.States[id].Shown("yearly_cost").AsInteger(); notice != "2026-04-30" || yearly != 106800 {
+	if notice, yearly := dateIn(h, id, "notice_until"),
+		h.States[id].Shown("yearly_cost").AsInteger(); notice != "2026-04-30" || yearly != 106800 {
 		t.Errorf("notice until %s, %d a year; want 2026-04-30 and 1068.00", notice, yearly)
 	}
 	h.ForceTransition(id, contract.Draft, contract.Review)
@@ -104,7 +107,8 @@ func TestAContractRenewsUntilSomebodyGivesNotice(t *testing.T) {
 	h := desktest.New(t)
 	h.Clock = time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
 	terms := map[string]record.Value{
-		"start": dateValue(2025, 2, 10), "notice": record.Integer(6), "notice_unit": record.Text("weeks"), "renewal": record.Text("quarter"),
+		"start": dateValue(2025, 2, 10), "notice": record.Integer(6), "notice_unit": record.Text("weeks"),
+		"renewal": record.Text("quarter"),
 	}
 	id := newContract(h, terms)
 	h.ForceTransition(id, contract.Draft, contract.Review)
@@ -127,9 +131,13 @@ func TestAContractRenewsUntilSomebodyGivesNotice(t *testing.T) {
 func TestAContractWithASuccessorDoesNotRenew(t *testing.T) {
 	h := desktest.New(t)
 	h.Clock = time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
-	terms := map[string]record.Value{"start": dateValue(2026, 1, 1), "end": dateValue(2026, 6, 30), "renewal": record.Text("year"), "notice": record.Integer(1)}
+	terms := map[string]record.Value{
+		"start": dateValue(2026, 1, 1), "end": dateValue(2026, 6, 30), "renewal": record.Text("year"), "notice": record.Integer(1),
+	}
 	old, next := newContract(h, terms), newContract(h, map[string]record.Value{"start": dateValue(2026, 7, 1)})
-	h.MustEdit(desktest.Admin, next, record.Mutation{Op: record.OpAdd, Field: "links", Value: record.Link{As: link.Renews, To: old}.Value()})
+	h.MustEdit(desktest.Admin, next, record.Mutation{
+		Op: record.OpAdd, Field: "links", Value: record.Link{As: link.Renews, To: old}.Value(),
+	})
 	for _, id := range []record.ID{old, next} {
 		h.ForceTransition(id, contract.Draft, contract.Review)
 		h.ForceTransition(id, contract.Review, contract.Approved)
@@ -146,7 +154,9 @@ func TestAnExpensiveContractNeedsSeveralApprovers(t *testing.T) {
 		{Label: "Buyers", People: []string{"c"}}, {Label: "Board", People: []string{"d"}, CostAbove: 100000},
 	}}}
 	for price, deciders := range map[int64]int{9000: 2, 8000: 1} {
-		id := newContract(h, map[string]record.Value{"start": dateValue(2026, 3, 10), "price": record.Integer(price), "price_period": record.Text("month")})
+		id := newContract(h, map[string]record.Value{
+			"start": dateValue(2026, 3, 10), "price": record.Integer(price), "price_period": record.Text("month"),
+		})
 		h.ExpectApproval(id, contract.Draft, 0)
 		h.ForceTransition(id, contract.Draft, contract.Review)
 		h.ExpectApproval(id, contract.Review, deciders)

@@ -37,7 +37,9 @@ func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 			Op: record.OpTransition, Record: id, Field: trait.FieldStatus, From: contract.Expired, Value: record.Text(contract.Active),
 			Seen: state.SeenIn(trait.FieldStatus),
 		}
-		steps = append(append(steps, step, state.SetMutation(trait.FieldClosedAt, nil)), d.Transitions().PhaseMutations(r, e, state, &step)...)
+		steps = append(
+			append(steps, step, state.SetMutation(trait.FieldClosedAt, nil)), d.Transitions().PhaseMutations(r, e, state, &step)...,
+		)
 	}
 	return steps
 }

@@ -16,7 +16,9 @@ import (
 
 // renewAutomatically returns the system edit that renews a contract for which nobody gave notice in time. If it is not due yet, next is
 // when it will be, or zero.
-func renewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func renewAutomatically(
+	d *desk.Desk, r record.Reader, state *record.State, now time.Time,
+) (draft record.Draft, due bool, next clock.Stamp) {
 	if state.Archived {
 		return record.Draft{}, false, 0
 	}
@@ -26,7 +28,9 @@ func renewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now 
 	}
 	var mutations []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(changes)) {
-		mutations = append(mutations, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field)})
+		mutations = append(mutations, record.Mutation{
+			Op: record.OpSet, Record: state.ID, Field: field, Value: changes[field], Seen: state.SeenIn(field),
+		})
 	}
 	return record.Draft{Space: state.Space, Action: desk.ActionRenew, Mutations: mutations}, true, 0
 }
@@ -50,5 +54,7 @@ func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 // isRenewalObsolete reports whether a proposed renewal is no longer due, or has already happened.
 func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
 	pending, due, _ := renewAutomatically(d, r, state, min(e.Time, received).Time())
-	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
+	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool {
+		return a.Field == b.Field && a.Value.Equal(b.Value)
+	})
 }

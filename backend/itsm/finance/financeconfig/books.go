@@ -45,8 +45,8 @@ type Books struct {
 // BooksOf returns the accounting settings of a configuration.
 func BooksOf(c *config.Configuration) Books { return config.SectionValue[Books](c, sectionName) }
 
-// DepreciationMonths returns the depreciation period of an asset class, or 0 if its assets keep their value. A class without a period of its
-// own inherits that of its nearest ancestor.
+// DepreciationMonths returns the depreciation period of an asset class, or 0 if its assets keep their value. A class without a period
+// of its own inherits that of its nearest ancestor.
 func (b Books) DepreciationMonths(class string) int {
 	for _, ancestor := range asset.Lineage(b.classes, class) {
 		if months, ok := b.WrittenOff[ancestor.Key]; ok {
@@ -60,8 +60,16 @@ func booksShape() config.Shape {
 	return config.Object("",
 		config.Optional("year_begins", config.Integer("the month in which the fiscal year begins, 1 to 12; left out: 1")),
 		config.Optional("currency", config.Text("what prices are in, such as EUR")),
-		config.Optional("work_days", config.Text("a calendar's key: notice has to be sent on a day on which it is open; left out: any day")),
-		config.Optional("written_off", config.MapOf("by class of asset, with all sorts of it: over how many months it is written off", config.Integer("months; 0: it keeps its value"))),
+		config.Optional(
+			"work_days", config.Text("a calendar's key: notice has to be sent on a day on which it is open; left out: any day"),
+		),
+		config.Optional(
+			"written_off",
+			config.MapOf(
+				"by class of asset, with all sorts of it: over how many months it is written off",
+				config.Integer("months; 0: it keeps its value"),
+			),
+		),
 	)
 }
 
@@ -86,7 +94,9 @@ func loadBooks(l *config.Loader) Books {
 		return Books{}
 	}
 	defer l.Collect(d)
-	books := Books{YearBegins: 1, Currency: content.Currency, WrittenOff: content.WrittenOff, classes: assetconfig.Classes(l.Configuration())}
+	books := Books{
+		YearBegins: 1, Currency: content.Currency, WrittenOff: content.WrittenOff, classes: assetconfig.Classes(l.Configuration()),
+	}
 	if begins := content.YearBegins; begins != nil {
 		if books.YearBegins = *begins; *begins < 1 || *begins > monthsPerYear {
 			d.AddProblem("year_begins", strconv.Itoa(*begins)+" is no month: January is 1, December 12.", nil)
@@ -97,7 +107,10 @@ func loadBooks(l *config.Loader) Books {
 		if calendar, known := calendars[content.WorkDays]; known {
 			books.WorkDays = calendar
 		} else {
-			d.AddNoticeAt(d.Locate("work_days"), "There is no calendar "+strconv.Quote(content.WorkDays)+", so every day counts.", slices.Sorted(maps.Keys(calendars)))
+			d.AddNoticeAt(
+				d.Locate("work_days"), "There is no calendar "+strconv.Quote(content.WorkDays)+", so every day counts.",
+				slices.Sorted(maps.Keys(calendars)),
+			)
 		}
 	}
 	classes := assetconfig.ClassKeys(l.Configuration())

@@ -39,7 +39,8 @@ type BillingVersion struct {
 
 func (s routes) registerBillingHistory(router huma.API) {
 	api.Handle(router, http.MethodGet, "/records/{id}/billing-history", "get-billing-history",
-		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", api.WithReadContext(s.Server, api.Localized(billingHistory)))
+		"Prices, rates and shares of a contract, licence, supply, budget or customer over time",
+		api.WithReadContext(s.Server, api.Localized(billingHistory)))
 }
 
 func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {

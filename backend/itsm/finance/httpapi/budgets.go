@@ -37,7 +37,10 @@ type BudgetsInput struct {
 }
 
 func (s routes) registerBudgets(router huma.API) {
-	api.Handle(router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", api.WithReadContext(s.Server, api.Localized(ListBudgets)))
+	api.Handle(
+		router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents",
+		api.WithReadContext(s.Server, api.Localized(ListBudgets)),
+	)
 }
 
 func ListBudgets(ctx context.Context, r *api.ReadContext, in *BudgetsInput, localizer api.Localizer) (BudgetList, error) {
@@ -49,14 +52,18 @@ func ListBudgets(ctx context.Context, r *api.ReadContext, in *BudgetsInput, loca
 	}
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
-	if err := r.MetricCache.WithFacts(ctx, func(kept *metrics.Facts) { r.Archived = r.ArchivedAmong(kept, metrics.InputArchived) }); err != nil {
+	if err := r.MetricCache.WithFacts(ctx, func(kept *metrics.Facts) {
+		r.Archived = r.ArchivedAmong(kept, metrics.InputArchived)
+	}); err != nil {
 		return list, err
 	}
 	var ledger []finance.Entry
 	ledger, list.Notes = Ledger(r, budgets[len(budgets)-1].From, last.End(), localizer)
 	for _, b := range budgets {
 		period := localizer.Period(metrics.Period{From: b.From.Midnight(localizer.Location), To: b.End().Midnight(localizer.Location)})
-		list.Budgets = append(list.Budgets, BudgetLine{*r.Ref(b.ID), r.Ref(b.Service), b.From.String(), b.End().String(), period, b.SpendingOn(sla.DateOf(on), ledger)})
+		list.Budgets = append(list.Budgets, BudgetLine{
+			*r.Ref(b.ID), r.Ref(b.Service), b.From.String(), b.End().String(), period, b.SpendingOn(sla.DateOf(on), ledger),
+		})
 	}
 	return list, nil
 }

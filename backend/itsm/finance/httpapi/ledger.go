@@ -53,18 +53,30 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 	}
 	for _, state := range r.Cache.Find(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
-			Record: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)}, Cents: state.Integer(finance.FieldAmount),
-			Currency: state.Text(finance.FieldCurrency), On: sla.FieldDate(state, finance.FieldPaidOn, zone), Months: int(min(state.Integer(finance.FieldMonths), finance.MaxMonths)),
+			Record: state, Source: finance.Expenses, Services: []record.ID{state.Ref(trait.FieldService)},
+			Cents:    state.Integer(finance.FieldAmount),
+			Currency: state.Text(finance.FieldCurrency), On: sla.FieldDate(state, finance.FieldPaidOn, zone),
+			Months: int(min(state.Integer(finance.FieldMonths), finance.MaxMonths)),
 		})
 	}
 	var rates []finance.Rate
 	for _, state := range r.Cache.Find(finance.KindRate, nil) {
-		rates = append(rates, finance.Rate{Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate), From: sla.FieldDate(state, finance.FieldFrom, zone)})
+		rates = append(rates, finance.Rate{
+			Currency: state.Text(finance.FieldCurrency), Worth: state.Text(finance.FieldRate),
+			From: sla.FieldDate(state, finance.FieldFrom, zone),
+		})
 	}
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
-	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Record) }), books.Currency, rates, from, to)
+	entries, unrated := finance.Ledger(
+		slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Record) }), books.Currency, rates, from, to,
+	)
 	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Record == b.Record }) {
-		notes = append(notes, localizer.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, localizer.Date(p.On.Midnight(zone))))
+		notes = append(
+			notes,
+			localizer.Translatef(
+				"Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, localizer.Date(p.On.Midnight(zone)),
+			),
+		)
 	}
 	if unpriced > 0 {
 		notes = append(notes, localizer.Translatef("Left out: %s of work, for which no budget names a rate.", localizer.Duration(unpriced)))
@@ -75,7 +87,8 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 func priceHistory(r *api.ReadContext, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Record: state, Source: source, Price: price,
-		Prices: financeservice.Timeline(r.Cache, state, price, r.AsOf), Services: financeservice.Timeline(r.Cache, state, finance.LinkedServices, r.AsOf),
+		Prices:   financeservice.Timeline(r.Cache, state, price, r.AsOf),
+		Services: financeservice.Timeline(r.Cache, state, finance.LinkedServices, r.AsOf),
 	}
 }
 
@@ -105,9 +118,14 @@ func visitPayments(r *api.ReadContext, p metrics.Period) (payments []finance.Pay
 	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {
 		job := cmp.Or(r.Cache.Get(state.Ref(visit.FieldFor)), state)
 		service := cmp.Or(r.Cache.Get(job.Ref(task.FieldFor)), job).Ref(trait.FieldService)
-		work := finance.Payment{Record: job, Source: finance.Work, Services: []record.ID{service}, On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location()))}
+		work := finance.Payment{
+			Record: job, Source: finance.Work, Services: []record.ID{service},
+			On: sla.DateOf(state.Time(visit.FieldLeft).In(p.To.Location())),
+		}
 		parts, minutes := work, state.Integer(visit.FieldWork)+state.Integer(visit.FieldTravel)
-		if work.Cents = finance.MultiplyCents(finance.CostModelOn(budgets, service, work.On).HourlyRate, big.NewRat(minutes, 60)); work.Cents == 0 {
+		if work.Cents = finance.MultiplyCents(
+			finance.CostModelOn(budgets, service, work.On).HourlyRate, big.NewRat(minutes, 60),
+		); work.Cents == 0 {
 			unpriced += minutes
 		}
 		parts.Source = finance.Parts

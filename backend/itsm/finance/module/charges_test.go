@@ -30,7 +30,9 @@ func newChargingSite(t *testing.T, options ...apptest.Option) chargingSite {
 		"start": "2026-01-01T00:00:00Z", "price": 10000, "price_period": "month",
 	}, "under_review", "approved", "active")
 	b.link(b.contract, "covers", b.service)
-	b.ward = b.p.Create(t, "customer", apptest.Fields{"title": "Ward", "services": []string{b.service}, "customer_groups": []string{"Ward"}})
+	b.ward = b.p.Create(t, "customer", apptest.Fields{
+		"title": "Ward", "services": []string{b.service}, "customer_groups": []string{"Ward"},
+	})
 	p.WaitCommitted(t)
 	b.p.Clock.AdvanceDays(59)
 	return b
@@ -93,7 +95,8 @@ func TestCustomersShareOnlyTheMonthsInWhichTheyUsedAService(t *testing.T) {
 
 func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
 	b := newChargingSite(t)
-	eva, tom := b.p.Create(t, "person", apptest.Fields{"title": "Eva", "department": "Ward"}), b.p.Create(t, "person", apptest.Fields{"title": "Tom", "department": "Ward"})
+	eva, tom := b.p.Create(t, "person", apptest.Fields{"title": "Eva", "department": "Ward"}),
+		b.p.Create(t, "person", apptest.Fields{"title": "Tom", "department": "Ward"})
 	b.p.Create(t, "person", apptest.Fields{"title": "Ida", "department": "Ward"})
 	lab := b.p.Create(t, "customer", apptest.Fields{
 		"title": "Lab", "services": []string{b.service}, "members": []any{b.p.Actor().Person}, "customer_groups": []string{"Lab"},

@@ -16,7 +16,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// dateBillingInputs gives an effective date to the prices and shares that an edit changes, and keeps the previous ones in the billing history.
+// dateBillingInputs gives an effective date to the prices and shares that an edit changes, and keeps the previous ones in the billing
+// history.
 // The leader does this, so it holds for every source of edits, including imports and devices of older releases.
 func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given

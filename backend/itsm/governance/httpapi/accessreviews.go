@@ -43,8 +43,14 @@ type reviewAnswerInput struct {
 }
 
 func (s routes) registerAccessReviews(router huma.API) {
-	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReadContext(s.Server, getAccessReview))
-	api.Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", api.WithReadContext(s.Server, answerReview))
+	api.Handle(
+		router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review",
+		api.WithReadContext(s.Server, getAccessReview),
+	)
+	api.Handle(
+		router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access",
+		api.WithReadContext(s.Server, answerReview),
+	)
 }
 
 func getAccessReview(ctx context.Context, r *api.ReadContext, in *api.ByID) (AccessReview, error) {
@@ -58,8 +64,9 @@ func getAccessReview(ctx context.Context, r *api.ReadContext, in *api.ByID) (Acc
 		answer, reviewers := grant.LatestAnswer(campaign.ID), grant.Reviewers(campaign.ID)
 		asked := cmp.Or(reviewers...)
 		line := ReviewLine{
-			Record: r.RecordSummary(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision, Note: answer.Note,
-			May: slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
+			Record: r.RecordSummary(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision,
+			Note: answer.Note,
+			May:  slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
 		}
 		if asked == r.Actor.Person {
 			mine = append(mine, line)
@@ -79,7 +86,9 @@ func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
 		return api.RecordView{}, fault.New(fault.Invalid, "api.answerReview", "This review does not ask about that access.")
 	}
-	return r.RecordResponse(r.Desk.AppendEntry(ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note)))
+	return r.RecordResponse(r.Desk.AppendEntry(
+		ctx, r.Actor, grant, governance.FieldAnswers, governance.AnswerEntry(campaign.ID, in.Body.Answer, in.Body.Note),
+	))
 }
 
 func awaitsMyAnswer(r *api.ReadContext, campaign *record.State) bool {

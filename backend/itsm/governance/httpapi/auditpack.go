@@ -34,7 +34,9 @@ type dossierBuilder struct {
 // by name and hash.
 const maxDossierFileBytes = 100 << 20
 
-func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
+func downloadAuditPack(
+	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
+) (*huma.StreamResponse, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return nil, err
@@ -42,7 +44,9 @@ func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *api.Localize
 	b := &dossierBuilder{ReadContext: r, localizer: api.Localizer{Location: localizer.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
-		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location),
+		fmt.Sprintf(
+			"Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.localizer.DateTime(r.AsOf), b.localizer.Location,
+		),
 		"Check this file with: holdfast audit verify FILE. That needs no data folder and no network.",
 		"Behind these pages it holds the whole agreed history of the device that made it, also of records that are not shown.",
 	}
@@ -50,9 +54,14 @@ func downloadAuditPack(ctx context.Context, r *api.ReadContext, in *api.Localize
 	b.addRecord(ctx, state)
 	b.addControls(ctx, state)
 	for _, sample := range drawSamples(ctx, r, state, b.localizer) {
-		drawn := fmt.Sprintf("%d of %d: those with the lowest SHA-256 of “%s:NUMBER”.", len(sample.Records), sample.Population, state.Text(governance.FieldSeed))
+		drawn := fmt.Sprintf(
+			"%d of %d: those with the lowest SHA-256 of “%s:NUMBER”.", len(sample.Records), sample.Population,
+			state.Text(governance.FieldSeed),
+		)
 		b.AddChapter("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
-		b.Add(audit.Sheet{Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}}})
+		b.Add(audit.Sheet{
+			Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}},
+		})
 		for _, one := range sample.Records {
 			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(one.ID)))
 		}
@@ -100,14 +109,19 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 		return
 	}
 	kind, _ := b.Kinds.Kind(state.Kind)
-	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts}
+	sheet := audit.Sheet{
+		Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts,
+	}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
 			sheet.AddFact(passage.Field.Label, passageText(b.ReadContext, kind, &passage, b.localizer))
 		}
 	}
 	for _, vote := range approval.VotesOn(state) {
-		sheet.AddFact(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason))
+		sheet.AddFact(
+			map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes],
+			api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.localizer.DateTime(vote.At.Time()), vote.Reason),
+		)
 	}
 	for _, file := range attachment.Of(state) {
 		sheet.Files = append(sheet.Files, b.enclose(file))
@@ -117,8 +131,12 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	for _, row := range rows {
 		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
 			sheet.Steps = append(sheet.Steps, audit.Step{
-				Entry: row.Commit, At: b.localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"), Result: string(row.Result),
-				Fact: audit.Fact{Label: field.Label, Text: passageText(b.ReadContext, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer)},
+				Entry: row.Commit, At: b.localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"),
+				Result: string(row.Result),
+				Fact: audit.Fact{
+					Label: field.Label,
+					Text:  passageText(b.ReadContext, kind, &governance.Passage{Field: &field, Value: row.To}, b.localizer),
+				},
 			})
 		}
 	}

@@ -30,8 +30,14 @@ type AuditSample struct {
 }
 
 func (s routes) registerAudits(router huma.API) {
-	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReadContext(s.Server, api.Localized(getAudit)))
-	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, downloadAuditPack))
+	api.Handle(
+		router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit",
+		api.WithReadContext(s.Server, api.Localized(getAudit)),
+	)
+	api.HandleDownload(
+		router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html",
+		api.WithDocument(s.Server, downloadAuditPack),
+	)
 }
 
 func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (AuditView, error) {
@@ -39,7 +45,10 @@ func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, lo
 	if err != nil {
 		return AuditView{}, err
 	}
-	return AuditView{drawSamples(ctx, r, state, localizer), r.RecordSummaries(r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+	return AuditView{
+		drawSamples(ctx, r, state, localizer),
+		r.RecordSummaries(r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID)),
+	}, nil
 }
 
 // drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.

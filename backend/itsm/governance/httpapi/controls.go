@@ -41,8 +41,14 @@ type controlsInput struct {
 }
 
 func (s routes) registerControls(router huma.API) {
-	api.Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", api.WithReadContext(s.Server, api.Localized(listControls)))
-	api.Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", api.WithReadContext(s.Server, api.Localized(getControl)))
+	api.Handle(
+		router, http.MethodGet, "/controls", "list-controls", "Which controls hold",
+		api.WithReadContext(s.Server, api.Localized(listControls)),
+	)
+	api.Handle(
+		router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence",
+		api.WithReadContext(s.Server, api.Localized(getControl)),
+	)
 }
 
 // evaluationCache caches the indicators and controls that one request has evaluated.
@@ -58,7 +64,9 @@ func evaluationCacheOf(r *api.ReadContext) evaluationCache {
 }
 
 func lastTest(r *api.ReadContext, control *record.State, localizer api.Localizer) governance.Test {
-	return governance.LastTest(control, r.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location))
+	return governance.LastTest(
+		control, r.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location),
+	)
 }
 
 func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) ControlView {
@@ -68,7 +76,8 @@ func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.Stat
 	test := lastTest(r, state, localizer)
 	view := ControlView{
 		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
-		Level: state.Text(governance.FieldMaturity), Aim: state.Text(governance.FieldTargetMaturity), Proofs: automatedTests(ctx, r, state, localizer),
+		Level: state.Text(governance.FieldMaturity), Aim: state.Text(governance.FieldTargetMaturity),
+		Proofs: automatedTests(ctx, r, state, localizer),
 	}
 	if test.Light != governance.Unlit {
 		view.Proofs = append(view.Proofs, manualTestResult(r, test, localizer))
@@ -103,7 +112,8 @@ func manualTestResult(r *api.ReadContext, test governance.Test, localizer api.Lo
 	if test.Evidence == nil {
 		return proof
 	}
-	proof.Records, proof.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)}, localizer.Translatef("valid until %s", localizer.Date(test.Until))
+	proof.Records, proof.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)},
+		localizer.Translatef("valid until %s", localizer.Date(test.Until))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
 		proof.Text = localizer.Translate("not passed")
 	} else if test.Light == governance.Red {
@@ -162,7 +172,9 @@ func ControlStatusUpdates(ctx context.Context, v *api.Services) (updates []desk.
 		effective := evaluateControl(ctx, r, state, api.Localizer{Location: r.Zone()}).Light.IsEffective()
 		if effective != (state.Text(governance.FieldRecordedResult) == governance.Passed) {
 			result := map[bool]string{true: governance.Passed, false: governance.Failed}[effective]
-			updates = append(updates, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldRecordedResult: record.Text(result)}})
+			updates = append(updates, desk.Creation{
+				ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldRecordedResult: record.Text(result)},
+			})
 		}
 	}
 	return updates, cmp.Or(ctx.Err(), r.Cache.Err())

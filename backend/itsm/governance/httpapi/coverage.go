@@ -42,7 +42,10 @@ type coverageInput struct {
 }
 
 func (s routes) registerCoverage(router huma.API) {
-	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReadContext(s.Server, api.Localized(getCoverage)))
+	api.Handle(
+		router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework",
+		api.WithReadContext(s.Server, api.Localized(getCoverage)),
+	)
 }
 
 func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
@@ -53,13 +56,18 @@ func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, loc
 	}
 	at := slices.Index(keys, strings.ToLower(in.Name))
 	if at < 0 {
-		return view, cmp.Or[error](err, fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, api.Enumerate(keys)))
+		return view, cmp.Or[error](
+			err,
+			fault.Newf(fault.NotFound, "api.coverage", "No %s is called %q. There are: %s.", "framework", in.Name, api.Enumerate(keys)),
+		)
 	}
 	view.Label, view.Entries, view.Tiers = frameworks[at].Label, []RequirementCoverage{}, []api.FacetCount{}
 	controls, counts := r.Cache.Find(governance.KindControl, nil), map[string]int{}
 	for _, entry := range frameworks[at].Entries {
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
-			return !slices.ContainsFunc(governance.RequirementNumbers(control), func(reference string) bool { return frameworks[at].MatchesNumber(reference, entry.Number) })
+			return !slices.ContainsFunc(governance.RequirementNumbers(control), func(reference string) bool {
+				return frameworks[at].MatchesNumber(reference, entry.Number)
+			})
 		})
 		covered := requirementCoverage(ctx, r, entry, serving, localizer)
 		view.Entries = append(view.Entries, covered)
@@ -78,7 +86,9 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
-func requirementCoverage(ctx context.Context, r *api.ReadContext, entry governance.Requirement, controls []*record.State, localizer api.Localizer) RequirementCoverage {
+func requirementCoverage(
+	ctx context.Context, r *api.ReadContext, entry governance.Requirement, controls []*record.State, localizer api.Localizer,
+) RequirementCoverage {
 	view := RequirementCoverage{
 		Number: entry.Number, Title: requirementTitle(localizer, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},

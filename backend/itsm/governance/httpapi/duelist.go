@@ -31,7 +31,10 @@ type DueRecord struct {
 const daysAhead = 14
 
 func (s routes) registerDue(router huma.API) {
-	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReadContext(s.Server, listDue))
+	api.Handle(
+		router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late",
+		api.WithReadContext(s.Server, listDue),
+	)
 }
 
 func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error) {
@@ -57,7 +60,10 @@ func governanceDue(r *api.ReadContext) (due []DueRecord) {
 		}
 	}
 	for _, state := range r.Cache.Find(governance.KindPolicy, nil) {
-		add(governance.CurrentPolicyVersion(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state, "To be read", time.Time{})
+		add(
+			governance.CurrentPolicyVersion(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state,
+			"To be read", time.Time{},
+		)
 	}
 	for _, state := range r.Cache.Find(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
 		add(awaitsMyAnswer(r, state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))

@@ -61,7 +61,9 @@ func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, 
 		if err != nil {
 			return done, err
 		}
-		removal := desk.ErasureRequest{Field: target.Field, Item: entry.item, Why: why, KeepInUse: target.Former && target.Item == "" || shared[entry]}
+		removal := desk.ErasureRequest{
+			Field: target.Field, Item: entry.item, Why: why, KeepInUse: target.Former && target.Item == "" || shared[entry],
+		}
 		if _, err := r.Desk.Erase(ctx, r.Actor, entry.record, removal); err != nil {
 			return done, err
 		}

@@ -31,12 +31,16 @@ type ControlResult struct {
 const maxFailingShown = 20
 
 // listQuery converts a list expression, which is a kind followed by filters, to a query. Dates use the localizer's time zone.
-func listQuery(ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer, more ...string) (*query.Table, query.Request, error) {
+func listQuery(
+	ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer, more ...string,
+) (*query.Table, query.Request, error) {
 	kind, filters := governance.ParseListQuery(expression)
 	if called, known := r.Kinds.KindByWord(kind); known {
 		kind = called.Name
 	}
-	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordSelection{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: localizer.Location.String()})
+	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordSelection{
+		Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: localizer.Location.String(),
+	})
 	if err != nil {
 		return nil, q, err
 	}
@@ -54,7 +58,9 @@ func queryAllIDs(ctx context.Context, r *api.ReadContext, expression string, loc
 }
 
 // queryFirstPage returns the first maxFailingShown records that match a list expression, and the total.
-func queryFirstPage(ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer) (first []api.RecordSummary, all int, err error) {
+func queryFirstPage(
+	ctx context.Context, r *api.ReadContext, expression string, localizer api.Localizer,
+) (first []api.RecordSummary, all int, err error) {
 	table, q, err := listQuery(ctx, r, expression, localizer)
 	if err != nil {
 		return nil, 0, err
@@ -90,10 +96,14 @@ func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, loca
 	return result
 }
 
-func computeIndicator(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (result ControlResult, err error) {
+func computeIndicator(
+	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
+) (result ControlResult, err error) {
 	switch {
 	case indicator.Metric != "":
-		report, err := reportingapi.ComputeReport(ctx, r, indicator.Metric, reportingapi.ReportParams{Period: reportingapi.TrendPeriod}, reportingapi.DrillDown{}, localizer)
+		report, err := reportingapi.ComputeReport(
+			ctx, r, indicator.Metric, reportingapi.ReportParams{Period: reportingapi.TrendPeriod}, reportingapi.DrillDown{}, localizer,
+		)
 		g := reportingapi.Gauge{Report: &report, Target: strconv.Itoa(indicator.Target) + " %"}
 		if report.Total != nil {
 			g.Reached = new(*report.Total >= float64(indicator.Target))
@@ -108,7 +118,8 @@ func computeIndicator(ctx context.Context, r *api.ReadContext, indicator governa
 	} else {
 		found, err = tallyByInspection(ctx, r, indicator, localizer)
 	}
-	if kind, _ := governance.ParseListQuery(indicator.Population); kind == governance.KindFinding && found.all == 0 && hasCompletedAudit(r) {
+	if kind, _ := governance.ParseListQuery(indicator.Population); kind == governance.KindFinding && found.all == 0 &&
+		hasCompletedAudit(r) {
 		return ControlResult{Light: governance.Green, Text: localizer.Translate("no open findings after a completed audit")}, err
 	}
 	return tallyResult(r, found, localizer), err
@@ -121,7 +132,9 @@ type indicatorTally struct {
 }
 
 // tallyByFilter evaluates an indicator that list filters can decide.
-func tallyByFilter(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+func tallyByFilter(
+	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
+) (found indicatorTally, err error) {
 	judged, err := queryAllIDs(ctx, r, indicator.Population, localizer)
 	if err == nil && len(judged) > 0 {
 		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, localizer)
@@ -187,7 +200,10 @@ func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	if g.Mistake != "" {
 		return ControlResult{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
-	result := ControlResult{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	result := ControlResult{
+		Label: g.Report.Label, Light: governance.Unlit,
+		Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period),
+	}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {
 		result.Light = governance.Red

@@ -25,7 +25,9 @@ import (
 )
 
 // tallyByInspection evaluates an indicator that no list filter can decide, record by record.
-func tallyByInspection(ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+func tallyByInspection(
+	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
+) (found indicatorTally, err error) {
 	ids, err := queryAllIDs(ctx, r, indicator.Population, localizer)
 	if err != nil || len(ids) == 0 {
 		return found, err
@@ -52,7 +54,9 @@ func tallyByInspection(ctx context.Context, r *api.ReadContext, indicator govern
 }
 
 // newInspector loads the data that an indicator needs, and returns the function that evaluates one record.
-func newInspector(ctx context.Context, r *api.ReadContext, indicator string, localizer api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
+func newInspector(
+	ctx context.Context, r *api.ReadContext, indicator string, localizer api.Localizer,
+) (func(*record.State) (governance.Verdict, error), error) {
 	switch indicator {
 	case "plans_exercised":
 		all, err := continuityapi.ComputeReadiness(ctx, r, nil)
@@ -87,7 +91,10 @@ func newInspector(ctx context.Context, r *api.ReadContext, indicator string, loc
 			return len(right.Refs(governance.FieldExcludes)) > 0
 		})
 		return func(state *record.State) (governance.Verdict, error) {
-			return governance.VerdictOf(governanceservice.HasConflictingRight(r.Cache, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)), defined), nil
+			return governance.VerdictOf(
+				governanceservice.HasConflictingRight(r.Cache, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)),
+				defined,
+			), nil
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
@@ -96,7 +103,9 @@ func newInspector(ctx context.Context, r *api.ReadContext, indicator string, loc
 }
 
 // inspectRecord evaluates a record for the indicators that need no shared data. An unknown indicator fails.
-func inspectRecord(ctx context.Context, r *api.ReadContext, indicator string, state *record.State, localizer api.Localizer) governance.Verdict {
+func inspectRecord(
+	ctx context.Context, r *api.ReadContext, indicator string, state *record.State, localizer api.Localizer,
+) governance.Verdict {
 	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
@@ -114,7 +123,9 @@ func inspectRecord(ctx context.Context, r *api.ReadContext, indicator string, st
 		fails, hasData = g.Missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
 		light := lastTest(r, state, localizer).Light
-		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldMetric)) != ""
+		live := cmp.Or(
+			state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldMetric),
+		) != ""
 		if light == governance.Unlit && live {
 			return governance.NotApplicable // it relies on automated evidence and needs no manual tests
 		}

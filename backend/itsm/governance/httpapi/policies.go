@@ -51,9 +51,18 @@ type policyReadInput struct {
 }
 
 func (s routes) registerPolicies(router huma.API) {
-	api.Handle(router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy", api.WithReadContext(s.Server, getPolicy))
-	api.Handle(router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force", api.WithReadContext(s.Server, publishPolicy))
-	api.Handle(router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", api.WithReadContext(s.Server, acknowledgePolicy))
+	api.Handle(
+		router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy",
+		api.WithReadContext(s.Server, getPolicy),
+	)
+	api.Handle(
+		router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force",
+		api.WithReadContext(s.Server, publishPolicy),
+	)
+	api.Handle(
+		router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version",
+		api.WithReadContext(s.Server, acknowledgePolicy),
+	)
 }
 
 // pendingReaders returns the active people who must still read the version in force.
@@ -61,7 +70,10 @@ func pendingReaders(r *api.ReadContext, policy *record.State) (readers []record.
 	all, readAt := policy.Refs(governance.FieldReaders), governance.Acknowledgements(policy)
 	for _, id := range policy.Refs(governance.FieldTeams) {
 		if team := r.Cache.Get(id); team != nil {
-			all = slices.Concat(all, team.Refs(identity.FieldMembers), r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {id.String()}}))
+			all = slices.Concat(
+				all, team.Refs(identity.FieldMembers),
+				r.Tables.For(identity.Person).Matching(map[string][]string{identity.FieldTeam: {id.String()}}),
+			)
 		}
 	}
 	for _, id := range all {
@@ -78,10 +90,15 @@ func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyVie
 		return PolicyView{}, err
 	}
 	read := governance.Acknowledgements(state)
-	view := PolicyView{Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: governance.HasUnpublishedDraft(state), Read: !read[r.Actor.Person].IsZero()}
+	view := PolicyView{
+		Versions: []PolicyVersion{}, Readers: []PolicyReader{}, Unpublished: governance.HasUnpublishedDraft(state),
+		Read: !read[r.Actor.Person].IsZero(),
+	}
 	for i, item := range slices.Backward(state.Fields[governance.FieldVersions].Items) {
 		text, _ := trait.SplitComment(item.Value)
-		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text)})
+		view.Versions = append(view.Versions, PolicyVersion{
+			item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text),
+		})
 	}
 	for _, id := range slices.AppendSeq(pendingReaders(r, state), maps.Keys(read)) {
 		view.Readers = append(view.Readers, PolicyReader{id.String(), r.Desk.NameOf(id), read[id]})
@@ -95,13 +112,20 @@ func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.R
 	if err != nil || !governance.HasUnpublishedDraft(state) {
 		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.publishPolicy", "The draft has nothing new to publish."))
 	}
-	return r.RecordResponse(r.Desk.AppendEntry(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))
+	return r.RecordResponse(r.Desk.AppendEntry(
+		ctx, r.Actor, state, governance.FieldVersions,
+		record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)}),
+	))
 }
 
 func acknowledgePolicy(ctx context.Context, r *api.ReadContext, in *policyReadInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.CurrentPolicyVersion(state).ID.String() != in.Body.Version {
-		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."))
+		return api.RecordView{}, cmp.Or[error](
+			err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."),
+		)
 	}
-	return r.RecordResponse(r.Desk.AppendEntry(ctx, r.Actor, state, governance.FieldAcknowledgements, governance.AcknowledgementEntry(governance.CurrentPolicyVersion(state).ID)))
+	return r.RecordResponse(r.Desk.AppendEntry(
+		ctx, r.Actor, state, governance.FieldAcknowledgements, governance.AcknowledgementEntry(governance.CurrentPolicyVersion(state).ID),
+	))
 }

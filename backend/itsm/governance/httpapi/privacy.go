@@ -53,9 +53,18 @@ type personalInput struct {
 const maxMatchesShown = 2000
 
 func (s routes) registerPrivacy(router huma.API) {
-	api.Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", api.WithReadContext(s.Server, api.Localized(getPersonalData)))
-	api.HandleDownload(router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", api.WithDocument(s.Server, exportSubjectAccess))
-	api.Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", api.WithReadContext(s.Server, erasePersonalData))
+	api.Handle(
+		router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files",
+		api.WithReadContext(s.Server, api.Localized(getPersonalData)),
+	)
+	api.HandleDownload(
+		router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html",
+		api.WithDocument(s.Server, exportSubjectAccess),
+	)
+	api.Handle(
+		router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused",
+		api.WithReadContext(s.Server, erasePersonalData),
+	)
 }
 
 // personalDataSearch searches all records for one person.
@@ -71,7 +80,9 @@ type personalDataSearch struct {
 	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
-func searchPersonalData(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (s *personalDataSearch, err error) {
+func searchPersonalData(
+	ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer,
+) (s *personalDataSearch, err error) {
 	person := &record.State{}
 	if id := cmp.Or(in.Person, findPersonByName(r, in.Also)); id != "" {
 		if person, err = r.Find(ctx, identity.Person, id); err != nil {
@@ -138,7 +149,9 @@ func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 }
 
 // formerMatches returns the fields of a record that once named the person and are not among the present matches.
-func (s *personalDataSearch) formerMatches(kind *record.Kind, state *record.State, present []PersonalDataMatch) (matches []PersonalDataMatch) {
+func (s *personalDataSearch) formerMatches(
+	kind *record.Kind, state *record.State, present []PersonalDataMatch,
+) (matches []PersonalDataMatch) {
 	for _, change := range s.former[state.ID] {
 		field, known := kind.Field(change.Field)
 		listed := func(match PersonalDataMatch) bool { return match.Field == change.Field }
@@ -147,7 +160,8 @@ func (s *personalDataSearch) formerMatches(kind *record.Kind, state *record.Stat
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
 			matches = append(matches, PersonalDataMatch{
-				Record: s.RecordSummary(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: isErasable(kind.Name, &p),
+				Record: s.RecordSummary(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(),
+				Removable: isErasable(kind.Name, &p),
 			})
 		}
 	}
@@ -196,7 +210,9 @@ func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.Fil
 }
 
 // matchType returns how a passage relates to the person, or "" if it does not. It also returns the passage's attachment, if any.
-func (s *personalDataSearch) matchType(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
+func (s *personalDataSearch) matchType(
+	ctx context.Context, state *record.State, p *governance.Passage,
+) (how string, file *attachment.File) {
 	named := s.names.Matches(p.Text())
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {

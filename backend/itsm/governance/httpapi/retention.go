@@ -42,8 +42,14 @@ type retentionInput struct {
 const maxRecordsPerRun = 100
 
 func (s routes) registerRetention(router huma.API) {
-	api.Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", api.WithReadContext(s.Server, api.Localized(dryRunRetention)))
-	api.Handle(router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", api.WithReadContext(s.Server, api.Localized(runRetention)))
+	api.Handle(
+		router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove",
+		api.WithReadContext(s.Server, api.Localized(dryRunRetention)),
+	)
+	api.Handle(
+		router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good",
+		api.WithReadContext(s.Server, api.Localized(runRetention)),
+	)
 }
 
 // retentionStart returns when a record went out of use, or the zero time if it is still in use.
@@ -59,7 +65,9 @@ func retentionStart(r *api.ReadContext, state *record.State) time.Time {
 	return time.Time{}
 }
 
-func dryRunRetention(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (run RetentionDryRun, err error) {
+func dryRunRetention(
+	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
+) (run RetentionDryRun, err error) {
 	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err != nil {
 		return run, err
@@ -149,6 +157,8 @@ func logRetentionRun(ctx context.Context, r *api.ReadContext, rule string, remov
 		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, place.Record))
 	}
 	note := localizer.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
-	_, err = r.Desk.AppendEntry(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
+	_, err = r.Desk.AppendEntry(
+		ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}),
+	)
 	return err
 }

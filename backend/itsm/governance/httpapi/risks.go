@@ -49,14 +49,25 @@ type HeatMap struct {
 }
 
 func (s routes) registerRisks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls", api.WithReadContext(s.Server, api.Localized(getHeatMap)))
-	api.Handle(router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests", api.WithReadContext(s.Server, api.Localized(riskProposals)))
-	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReadContext(s.Server, api.Localized(getRisk)))
+	api.Handle(
+		router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls",
+		api.WithReadContext(s.Server, api.Localized(getHeatMap)),
+	)
+	api.Handle(
+		router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests",
+		api.WithReadContext(s.Server, api.Localized(riskProposals)),
+	)
+	api.Handle(
+		router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared",
+		api.WithReadContext(s.Server, api.Localized(getRisk)),
+	)
 }
 
 func rateRisk(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) RatedRisk {
 	before := governance.ExposureOf(state)
-	view := RatedRisk{Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: before, Residual: before}
+	view := RatedRisk{
+		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: before, Residual: before,
+	}
 	for _, control := range linkedControls(r, state) {
 		if evaluateControl(ctx, r, control, localizer).Light.IsEffective() {
 			view.Residual = view.Residual.AfterControl(control)
@@ -70,7 +81,9 @@ func getHeatMap(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, lo
 	for cell := range 25 {
 		view.Cells = append(view.Cells, governance.NewExposure(5-cell/5, 1+cell%5))
 	}
-	for _, state := range r.Cache.Find(governance.KindRisk, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+	for _, state := range r.Cache.Find(governance.KindRisk, map[string][]string{
+		query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
+	}) {
 		view.Risks = append(view.Risks, rateRisk(ctx, r, state, localizer))
 	}
 	slices.SortStableFunc(view.Risks, func(a, b RatedRisk) int { return b.Residual.Score - a.Residual.Score })
@@ -91,8 +104,9 @@ func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, loc
 			left = left.AfterTreatment(one)
 		}
 		view.Alternatives = append(view.Alternatives, TreatmentOption{
-			Record: r.RecordSummary(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, one), Residual: left,
-			Chosen: one.ID == state.Ref(governance.FieldChosen),
+			Record: r.RecordSummary(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, one),
+			Residual: left,
+			Chosen:   one.ID == state.Ref(governance.FieldChosen),
 		})
 	}
 	return view, nil
@@ -107,7 +121,8 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 	for _, state := range r.Cache.Find(governance.KindControl, nil) {
 		control := evaluateControl(ctx, r, state, localizer)
 		if at := slices.IndexFunc(control.Proofs, func(proof ControlResult) bool { return proof.Light == governance.Red }); at >= 0 {
-			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text, map[string]any{governance.FieldControls: []string{control.Record.ID}}
+			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text,
+				map[string]any{governance.FieldControls: []string{control.Record.ID}}
 			p.Add(control.Record.ID, p.Translatef("A control fails: %s", control.Record.Title), reason, fields)
 		}
 	}
@@ -118,7 +133,10 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 		}
 		if id := state.ID.String(); missed >= minRecurrences && governance.LightOf(missed, all) == governance.Red {
 			reason := p.Translatef("It missed %d of %d targets and deliveries.", missed, all)
-			p.Add(id, p.Translatef("A supplier is unreliable: %s", state.Text(trait.FieldTitle)), reason, map[string]any{contract.FieldSupplier: id})
+			p.Add(
+				id, p.Translatef("A supplier is unreliable: %s", state.Text(trait.FieldTitle)), reason,
+				map[string]any{contract.FieldSupplier: id},
+			)
 		}
 	}
 	return p.All, nil
@@ -126,7 +144,9 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 
 func proposeOutageRisks(p *reportingapi.Proposer) {
 	outages := map[record.ID]int{}
-	for _, state := range p.DatedWithin(outage.Kind, trait.FieldStart, metrics.Period{From: p.AsOf.AddDate(0, 0, -90), To: p.AsOf.Add(time.Minute)}) {
+	for _, state := range p.DatedWithin(outage.Kind, trait.FieldStart, metrics.Period{
+		From: p.AsOf.AddDate(0, 0, -90), To: p.AsOf.Add(time.Minute),
+	}) {
 		for _, service := range state.Refs(outage.FieldServices) {
 			if state.Text(outage.FieldExtent) != outage.Maintenance {
 				outages[service]++
@@ -135,8 +155,13 @@ func proposeOutageRisks(p *reportingapi.Proposer) {
 	}
 	for _, service := range continuityapi.ServicesInUse(p.ReadContext) {
 		if id, count := service.ID.String(), outages[service.ID]; count >= minRecurrences {
-			fields := map[string]any{trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner))}
-			p.Add(id, p.Translatef("Repeated outages: %s", service.Text(trait.FieldTitle)), p.Translatef("%d outages in 90 days.", count), fields)
+			fields := map[string]any{
+				trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner)),
+			}
+			p.Add(
+				id, p.Translatef("Repeated outages: %s", service.Text(trait.FieldTitle)), p.Translatef("%d outages in 90 days.", count),
+				fields,
+			)
 		}
 	}
 }

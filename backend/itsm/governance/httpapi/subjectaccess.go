@@ -15,7 +15,9 @@ import (
 )
 
 // exportSubjectAccess writes the response to a subject access request: the purposes and retention periods, then every match.
-func exportSubjectAccess(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+func exportSubjectAccess(
+	ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer,
+) (*huma.StreamResponse, error) {
 	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {
 		return nil, err
@@ -43,7 +45,9 @@ func (b *dossierBuilder) addProcessingActivities() {
 			b.AddChapter(b.localizer.Translate("What data is kept for"))
 		}
 		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
-		for _, name := range []string{governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor} {
+		for _, name := range []string{
+			governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor,
+		} {
 			field, _ := kind.Field(name)
 			sheet.AddFact(b.localizer.Translate(field.Label), activity.Text(name))
 		}

@@ -17,7 +17,9 @@ func TestRescoringAnAcceptedRiskReopensTheDecision(t *testing.T) {
 		"title": record.Text("Flood"), "likelihood": record.Text("1"), "risk_impact": record.Text("2"), "owner": record.Ref(desktest.Ana),
 		"review_on": record.Instant(clock.At(h.Clock.AddDate(1, 0, 0))), "decision_reason": record.Text("Unlikely"),
 	})
-	h.MustCreate(desktest.Admin, "risk_alternative", map[string]record.Value{"title": record.Text("Move upstairs"), "of_risk": record.Ref(id)})
+	h.MustCreate(desktest.Admin, "risk_alternative", map[string]record.Value{
+		"title": record.Text("Move upstairs"), "of_risk": record.Ref(id),
+	})
 	accept := func(before ...record.Mutation) {
 		t.Helper()
 		step := record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("accepted")}
@@ -45,12 +47,17 @@ func TestRescoringAnAcceptedRiskReopensTheDecision(t *testing.T) {
 
 func TestPostponingOrHandingOverAnAcceptedRiskReopensTheDecision(t *testing.T) {
 	h := desktest.New(t)
-	for field, value := range map[string]record.Value{"review_on": record.Instant(clock.At(h.Clock.AddDate(9, 0, 0))), "owner": record.Ref(desktest.Ben)} {
+	for field, value := range map[string]record.Value{
+		"review_on": record.Instant(clock.At(h.Clock.AddDate(9, 0, 0))), "owner": record.Ref(desktest.Ben),
+	} {
 		id := h.MustCreate(desktest.Admin, "risk", map[string]record.Value{
-			"title": record.Text("Flood"), "likelihood": record.Text("1"), "risk_impact": record.Text("2"), "owner": record.Ref(desktest.Ana),
-			"review_on": record.Instant(clock.At(h.Clock.AddDate(1, 0, 0))), "decision_reason": record.Text("Unlikely"),
+			"title": record.Text("Flood"), "likelihood": record.Text("1"), "risk_impact": record.Text("2"),
+			"owner": record.Ref(desktest.Ana), "review_on": record.Instant(clock.At(h.Clock.AddDate(1, 0, 0))),
+			"decision_reason": record.Text("Unlikely"),
 		})
-		h.MustCreate(desktest.Admin, "risk_alternative", map[string]record.Value{"title": record.Text("Move upstairs"), "of_risk": record.Ref(id)})
+		h.MustCreate(desktest.Admin, "risk_alternative", map[string]record.Value{
+			"title": record.Text("Move upstairs"), "of_risk": record.Ref(id),
+		})
 		h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("accepted")})
 		h.Force("a", desktest.Ana, id, "edit", h.States[id].SetMutation("review_on", record.Instant(clock.At(h.Clock.AddDate(2, 0, 0)))))
 		h.Force("b", desktest.Ben, id, desk.ActionImport, h.States[id].SetMutation(field, value))
@@ -72,7 +79,9 @@ func TestAControlTestAndAFindingBelongToTheirAuthor(t *testing.T) {
 	test := h.MustCreate(desktest.Admin, "evidence", map[string]record.Value{
 		"title": record.Text("Restore"), "of_control": record.Ref(control), "test_result": record.Text("failed"), "tested_on": today,
 	})
-	audit := h.MustCreate(desktest.Admin, "audit", map[string]record.Value{"title": record.Text("2026"), "audited_from": today, "audited_until": today})
+	audit := h.MustCreate(desktest.Admin, "audit", map[string]record.Value{
+		"title": record.Text("2026"), "audited_from": today, "audited_until": today,
+	})
 	finding := h.MustCreate(desktest.Admin, "finding", map[string]record.Value{
 		"title": record.Text("No restores"), "of_audit": record.Ref(audit), "finding_grade": record.Text("major"),
 	})
@@ -99,6 +108,8 @@ func TestNobodyAcknowledgesAPolicyForAnotherPerson(t *testing.T) {
 	h := desktest.New(t)
 	id := h.MustCreate(desktest.Admin, "policy", map[string]record.Value{"title": record.Text("Passwords")})
 	reading := record.Named(map[string]record.Value{"version": record.Ref(id)})
-	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpAppend, Field: "readings", Item: uuid.New(), Value: reading, By: desktest.Ana})
+	h.Force("b", desktest.Ben, id, "edit", record.Mutation{
+		Op: record.OpAppend, Field: "readings", Item: uuid.New(), Value: reading, By: desktest.Ana,
+	})
 	h.Expect(record.Parked, "not_author")
 }

@@ -23,40 +23,56 @@ func TestResidualRiskFollowsControlsAndAlternatives(t *testing.T) {
 	backup := p.Create(t, "control", apptest.Fields{"title": "Backup", "lowers": "risk_impact", "lowers_steps": 2})
 	patching := p.Create(t, "control", apptest.Fields{"title": "Patching", "lowers": "likelihood"})
 	tested := func(control, result string, on, until int) {
-		p.Create(t, "evidence", apptest.Fields{"title": "Test", "of_control": control, "test_result": result, "tested_on": p.Clock.Day(on), "valid_until": p.Clock.Day(until)})
+		p.Create(t, "evidence", apptest.Fields{
+			"title": "Test", "of_control": control, "test_result": result, "tested_on": p.Clock.Day(on), "valid_until": p.Clock.Day(until),
+		})
 	}
 	tested(backup, "passed", -9, 0)
 	tested(patching, "passed", -9, -1)
 	risk := p.Create(t, "risk", apptest.Fields{
-		"title": "Ransom", "likelihood": "4", "risk_impact": "5", "controls": []string{backup, patching}, "risk_loss": 4000000, "risk_rate": "0,3",
+		"title": "Ransom", "likelihood": "4", "risk_impact": "5", "controls": []string{backup, patching}, "risk_loss": 4000000,
+		"risk_rate": "0,3",
 	})
 	rated := func() governanceapi.RatedRisk {
 		return apptest.Get[governanceapi.RatedRisk](t, p, "/risks/"+risk+"?zone=UTC")
 	}
 	apptest.AssertContains(t, fmt.Sprint(rated().Inherent, rated().Residual), "{4 5 20 critical} {4 3 12 high}")
-	apptest.AssertContains(t, apptest.Get[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), p.Clock.Day(-1))
+	apptest.AssertContains(
+		t, apptest.Get[governanceapi.ControlView](t, p, "/controls/"+patching+"?zone=UTC").LastHeld.Format(time.RFC3339), p.Clock.Day(-1),
+	)
 	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "A control fails: Patching")
 	tested(patching, "passed", -1, 90)
 	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "9 moderate")
 	tested(backup, "failed", 0, 90)
 	apptest.AssertContains(t, fmt.Sprint(rated().Residual), "15 high")
 
-	path, decision := "/records/"+risk+"/changes", apptest.Fields{"owner": p.Actor().Person, "review_on": p.Clock.Day(7), "decision_reason": "Too dear"}
+	path, decision := "/records/"+risk+"/changes",
+		apptest.Fields{"owner": p.Actor().Person, "review_on": p.Clock.Day(7), "decision_reason": "Too dear"}
 	p.AssertRefused(t, path, apptest.TransitionBody("accepted", decision), "only beside an alternative")
-	p.Create(t, "risk_alternative", apptest.Fields{"title": "A", "of_risk": risk, "alternative_cost": 500000, "risk_rate": "0.1", "risk_impact": "2"})
+	p.Create(t, "risk_alternative", apptest.Fields{
+		"title": "A", "of_risk": risk, "alternative_cost": 500000, "risk_rate": "0.1", "risk_impact": "2",
+	})
 	p.Create(t, "risk_alternative", apptest.Fields{"title": "B", "of_risk": risk, "alternative_cost": 200000, "risk_loss": 2500000})
 	all := rated().Alternatives
 	apptest.AssertContains(t, fmt.Sprint(*all[0].Yearly, *all[1].Yearly, *all[2].Yearly), "1200000 900000 950000")
 	apptest.AssertContains(t, fmt.Sprint(all[0].Residual, all[1].Residual, all[2].Residual), "{3 5 15 high} {3 2 6 moderate} {3 5 15 high}")
 	p.AssertRefused(t, path, apptest.TransitionBody("accepted", apptest.Fields{"decision_reason": "Too dear"}), "wner")
-	p.AssertRefused(t, path, apptest.TransitionBody("accepted", apptest.Fields{"owner": decision["owner"], "review_on": p.Clock.Day(-2), "decision_reason": "Too dear"}), "review is over")
+	p.AssertRefused(
+		t, path,
+		apptest.TransitionBody("accepted", apptest.Fields{
+			"owner": decision["owner"], "review_on": p.Clock.Day(-2), "decision_reason": "Too dear",
+		}),
+		"review is over",
+	)
 	apptest.Post[any](t, p, path, apptest.TransitionBody("accepted", decision))
 	p.WaitForText(t, "/due", "Ransom")
 }
 
 func TestLiveEvidenceRecordsWhenItLastPassed(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	laptop := p.Create(t, "asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": p.Clock.Day(-29), "user": p.Actor().Person})
+	laptop := p.Create(t, "asset", apptest.Fields{
+		"name": "LT-1", "class": "laptop", "patched_on": p.Clock.Day(-29), "user": p.Actor().Person,
+	})
 	p.Transition(t, laptop, "in_use")
 	control := p.Create(t, "control", apptest.Fields{"title": "Patches", "indicator": "assets_patched", "serves": []string{"8.8, dss05"}})
 	p.WaitForText(t, "/records/"+control, `"value":"passed"`)
@@ -64,7 +80,10 @@ func TestLiveEvidenceRecordsWhenItLastPassed(t *testing.T) {
 	p.WaitForText(t, "/records/"+control, `"value":"failed"`)
 	p.Clock.Advance(5 * 24 * time.Hour)
 	view := apptest.Get[governanceapi.ControlView](t, p, "/controls/"+control)
-	apptest.AssertContains(t, fmt.Sprint(view, view.LastHeld.UTC()), " red ", "LT-1", p.Clock.Day(-5)[:10], "COBIT 2019 DSS05", "A.8.8: Management of technical")
+	apptest.AssertContains(
+		t, fmt.Sprint(view, view.LastHeld.UTC()), " red ", "LT-1", p.Clock.Day(-5)[:10], "COBIT 2019 DSS05",
+		"A.8.8: Management of technical",
+	)
 }
 
 func TestCoverageAddsUpAndEveryIndicatorEvaluates(t *testing.T) {
@@ -77,7 +96,8 @@ func TestCoverageAddsUpAndEveryIndicatorEvaluates(t *testing.T) {
 		}
 		apptest.AssertContains(t, got, want)
 		for _, entry := range coverage.Entries {
-			if entry.Proof != nil && (entry.Proof.Label == entry.Indicator || (entry.Light == "red") != (entry.Indicator == "backups_restored")) {
+			if entry.Proof != nil && (entry.Proof.Label == entry.Indicator ||
+				(entry.Light == "red") != (entry.Indicator == "backups_restored")) {
 				t.Errorf("%s: %+v", entry.Number, entry.Proof)
 			}
 			for _, kind := range entry.Kinds {
@@ -103,15 +123,23 @@ func TestAccessFromRequestToRevocation(t *testing.T) {
 		apptest.Post[any](t, ben, "/records/"+access+"/vote", apptest.Fields{"approve": true})
 		p.WaitForText(t, "/records?kind=task", "Grant: Enter · "+name)
 		p.AssertRefused(t, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{}), "roof")
-		apptest.Post[any](t, p, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{"grant_proof": "Group ERP"}))
+		apptest.Post[any](
+			t, p, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{"grant_proof": "Group ERP"}),
+		)
 		p.WaitForText(t, "/records?kind=task&view=all&filter=status:done", name)
 		return access, person
 	}
 	kept, eva := granted("Eva", nil)
 	expiring, _ := granted("Finn", p.Clock.Day(1))
 	forgotten, _ := granted("Gus", nil)
-	p.AssertRefused(t, "/records/access", apptest.Fields{"fields": apptest.Fields{"access_holder": eva, "of_right": release}}, "nobody may have together")
-	p.AssertRefused(t, "/records/"+kept+"/changes", apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}}, "as it was requested")
+	p.AssertRefused(
+		t, "/records/access", apptest.Fields{"fields": apptest.Fields{"access_holder": eva, "of_right": release}},
+		"nobody may have together",
+	)
+	p.AssertRefused(
+		t, "/records/"+kept+"/changes",
+		apptest.Fields{"changes": []any{apptest.Fields{"op": "set", "field": "of_right", "value": release}}}, "as it was requested",
+	)
 
 	review := p.Create(t, "access_review", apptest.Fields{"title": "Autumn", "due_on": p.Clock.Day(1), "owner": p.Actor().Person})
 	p.Transition(t, review, "under_way")
@@ -143,13 +171,18 @@ func TestImportedAccessesShowSegregationConflicts(t *testing.T) {
 	for range 2 {
 		p.Import(t, "Person,Right,Status\nEva Lund,Enter,Granted\nEva Lund,Release,Granted\nFinn Berg,Enter,Granted\n")
 	}
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "true of 1 of 3", "Release · Eva Lund")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[governanceapi.FrameworkCoverage](t, p, "/coverage/iso27001").Entries[2].Proof), "true of 1 of 3",
+		"Release · Eva Lund",
+	)
 }
 
 func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	control := p.Create(t, "control", apptest.Fields{"title": "<script>Restore"})
-	evidence := p.Create(t, "evidence", apptest.Fields{"title": "Log", "of_control": control, "test_result": "passed", "tested_on": p.Clock.Day(-1)})
+	evidence := p.Create(t, "evidence", apptest.Fields{
+		"title": "Log", "of_control": control, "test_result": "passed", "tested_on": p.Clock.Day(-1),
+	})
 	p.Attach(t, evidence, "restore.log", "text/plain", []byte("all well"))
 	for range 5 {
 		p.Create(t, "risk", apptest.Fields{"title": "Flood"})
@@ -173,10 +206,15 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 		}
 		pack[at] ^= 0x20
 		_, err := audit.VerifyPack(pack)
-		apptest.AssertContains(t, fmt.Sprint(err, audit.IsPack(pack[:64])), "true", map[bool]string{true: fmt.Sprintf("byte %d,", at+1), false: "the seal"}[at < seal])
+		apptest.AssertContains(
+			t, fmt.Sprint(err, audit.IsPack(pack[:64])), "true",
+			map[bool]string{true: fmt.Sprintf("byte %d,", at+1), false: "the seal"}[at < seal],
+		)
 		pack[at] ^= 0x20
 	}
-	forged, err := audit.Pack(&audit.Dossier{}, func(w io.Writer) error { return p.Services().Audit.History(t.Context(), w) }, nodetest.NewSigner("stranger"))
+	forged, err := audit.Pack(
+		&audit.Dossier{}, func(w io.Writer) error { return p.Services().Audit.History(t.Context(), w) }, nodetest.NewSigner("stranger"),
+	)
 	_, refusal := audit.VerifyPack(forged)
 	apptest.AssertContains(t, fmt.Sprint(err, refusal), "has written nothing")
 }
@@ -198,7 +236,9 @@ func TestEachPolicyVersionMustBeAcknowledged(t *testing.T) {
 func TestTypicalRiskRegisterIsImported(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Import(t, "Risk ID;Risk;Risk Owner;Likelihood;Impact;Status;Review date\nR-1;Ransomware;Ana;4 - Likely;Major;Open;31.03.2027\n")
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[governanceapi.HeatMap](t, p, "/risks").Risks), "Ransomware identified", "Ana {4 4 16 critical}",
+	)
 }
 
 func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
@@ -209,10 +249,18 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 		if early := apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals").Proposals; len(early) > 0 {
 			t.Errorf("after %d times: %+v", round, early)
 		}
-		p.Create(t, "outage", apptest.Fields{"title": "Down", "services": []string{service}, "extent": "down", "start": p.Clock.Day(-9 + 2*round), "end": p.Clock.Day(-8 + 2*round)})
-		laptop := p.Create(t, "asset", apptest.Fields{"name": fmt.Sprint("LT-", round), "class": "laptop", "supplier": "Slowpost", "expected_on": p.Clock.Day(-5)})
+		p.Create(t, "outage", apptest.Fields{
+			"title": "Down", "services": []string{service}, "extent": "down", "start": p.Clock.Day(-9 + 2*round),
+			"end": p.Clock.Day(-8 + 2*round),
+		})
+		laptop := p.Create(t, "asset", apptest.Fields{
+			"name": fmt.Sprint("LT-", round), "class": "laptop", "supplier": "Slowpost", "expected_on": p.Clock.Day(-5),
+		})
 		p.Transition(t, laptop, "ordered")
 		p.WaitCommitted(t)
 	}
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost", "It missed 3 of 3")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[reportingapi.Proposals](t, p, "/risks/proposals")), "Repeated outages: Billing", "unreliable: Slowpost",
+		"It missed 3 of 3",
+	)
 }

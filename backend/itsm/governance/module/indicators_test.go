@@ -72,7 +72,10 @@ func (a indicatorSite) grantAccess() string {
 
 // importClosedChange imports a standard change that was closed two days ago with the given closure code.
 func (a indicatorSite) importClosedChange(code string) {
-	a.importTable("change", "Number,Title,Type,Status,Opened,Closed,Close code\nCHG-"+code+",Routine,Standard,Closed,"+a.day(-3)+","+a.day(-2)+","+code+"\n")
+	a.importTable(
+		"change",
+		"Number,Title,Type,Status,Opened,Closed,Close code\nCHG-"+code+",Routine,Standard,Closed,"+a.day(-3)+","+a.day(-2)+","+code+"\n",
+	)
 }
 
 func (a indicatorSite) rateTickets(service string, rating, times int) {
@@ -127,7 +130,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.assertGreen()
 		a.advanceDays(2)
 		a.assertRed("Enter · Eva Lund")
-		apptest.Post[any](a.T, a.p, "/records/"+access+"/changes", apptest.TransitionBody("revoked", apptest.Fields{"revoke_proof": "Out of the group"}))
+		apptest.Post[any](
+			a.T, a.p, "/records/"+access+"/changes", apptest.TransitionBody("revoked", apptest.Fields{"revoke_proof": "Out of the group"}),
+		)
 		a.assertGreen()
 	},
 	"duties_apart": func(a indicatorSite) {
@@ -150,7 +155,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.assertRed("true of 1 of 2", "LT-2")
 	},
 	"licences_covered": func(a indicatorSite) {
-		licence := a.create("licence", apptest.Fields{"title": "CAD", "program": "CAD", "seats": 1, "metric": "person", "users": []any{a.me()}})
+		licence := a.create("licence", apptest.Fields{
+			"title": "CAD", "program": "CAD", "seats": 1, "metric": "person", "users": []any{a.me()},
+		})
 		a.assertGreen()
 		a.p.Edit(a.T, licence, apptest.Fields{"op": "add", "field": "users", "value": a.create("person", apptest.Fields{"title": "Eva"})})
 		a.assertRed("CAD")
@@ -176,7 +183,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.assertRed("Year")
 	},
 	"reviews_held": func(a indicatorSite) {
-		a.create("service_review", apptest.Fields{"title": "Spring", "owner": a.me(), "review_on": a.day(0), "customer": a.create("customer", apptest.Fields{"title": "Ward"})})
+		a.create("service_review", apptest.Fields{
+			"title": "Spring", "owner": a.me(), "review_on": a.day(0), "customer": a.create("customer", apptest.Fields{"title": "Ward"}),
+		})
 		a.assertGreen()
 		a.advanceDays(1)
 		a.assertRed("Spring")
@@ -185,7 +194,10 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.create("supplier", apptest.Fields{"title": "Slowpost"})
 		a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered")
 		a.assertLight(governance.Unlit, "no data for 1")
-		a.create("asset", apptest.Fields{"name": "LT-2", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered", "in_stock")
+		a.create(
+			"asset", apptest.Fields{"name": "LT-2", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered",
+			"in_stock",
+		)
 		a.assertGreen()
 		a.advanceDays(1)
 		a.assertRed("Slowpost")
@@ -203,7 +215,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		service := a.createLiveService("Billing")
 		a.advanceDays(100)
 		a.assertGreen()
-		a.create("outage", apptest.Fields{"title": "Down", "services": []string{service}, "extent": "down", "start": a.day(-9), "end": a.day(-8)})
+		a.create("outage", apptest.Fields{
+			"title": "Down", "services": []string{service}, "extent": "down", "start": a.day(-9), "end": a.day(-8),
+		})
 		a.assertRed("98.8")
 	},
 	"callers_satisfied": func(a indicatorSite) {
@@ -269,7 +283,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 	"controls_tested": func(a indicatorSite) {
 		control := a.create("control", apptest.Fields{"title": "Restore"})
-		a.create("evidence", apptest.Fields{"title": "Log", "of_control": control, "test_result": "passed", "tested_on": a.day(-1), "valid_until": a.day(0)})
+		a.create("evidence", apptest.Fields{
+			"title": "Log", "of_control": control, "test_result": "passed", "tested_on": a.day(-1), "valid_until": a.day(0),
+		})
 		a.assertGreen()
 		a.advanceDays(1)
 		a.assertRed("Restore")
@@ -285,7 +301,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 	"obligations_served": func(a indicatorSite) {
 		a.create("obligation", apptest.Fields{"title": "NIS2", "controls": []string{a.control}})
-		a.create("obligation", apptest.Fields{"title": "GDPR", "policies": []string{a.create("policy", apptest.Fields{"title": "Privacy"})}})
+		a.create("obligation", apptest.Fields{
+			"title": "GDPR", "policies": []string{a.create("policy", apptest.Fields{"title": "Privacy"})},
+		})
 		a.assertGreen()
 		a.create("obligation", apptest.Fields{"title": "DORA"})
 		a.assertRed("true of 2 of 3", "DORA")
@@ -296,7 +314,9 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.assertGreen()
 		a.advanceDays(1)
 		a.assertRed("No second copy")
-		apptest.Post[any](a.T, a.p, "/records/"+finding+"/changes", apptest.TransitionBody("closed", apptest.Fields{"remedy": "A second tape"}))
+		apptest.Post[any](
+			a.T, a.p, "/records/"+finding+"/changes", apptest.TransitionBody("closed", apptest.Fields{"remedy": "A second tape"}),
+		)
 		a.assertGreen()
 	},
 	"breaches_reported": func(a indicatorSite) {

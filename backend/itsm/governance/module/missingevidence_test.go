@@ -37,14 +37,18 @@ func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
 	a.importTable("asset", table)
 	a.grantAccess()
 	a.create("licence", apptest.Fields{"title": "CAD", "program": "CAD", "seats": 1})
-	a.create("budget", apptest.Fields{"title": "Year", "service": a.create("service", apptest.Fields{"title": "Fax"}), "amount": 100, "valid_from": a.day(-9)})
+	a.create("budget", apptest.Fields{
+		"title": "Year", "service": a.create("service", apptest.Fields{"title": "Fax"}), "amount": 100, "valid_from": a.day(-9),
+	})
 	a.create("supplier", apptest.Fields{"title": "Slowpost"})
 	a.create("service_target", apptest.Fields{"title": "In time", "figure": "sla", "target": "95 %"})
 	a.create("risk", apptest.Fields{"title": "Flood"})
 	a.create("control", apptest.Fields{"title": "Never tested"})
 	audit := a.create("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0)})
 	a.create("finding", apptest.Fields{"title": "No second copy", "of_audit": audit})
-	apptest.Post[any](t, a.p, "/policies/"+a.create("policy", apptest.Fields{"title": "Passwords", "policy_text": "Twelve letters"})+"/versions", nil)
+	apptest.Post[any](
+		t, a.p, "/policies/"+a.create("policy", apptest.Fields{"title": "Passwords", "policy_text": "Twelve letters"})+"/versions", nil,
+	)
 	for _, key := range []string{
 		"duties_apart", "licences_covered", "budgets_kept", "suppliers_reliable", "targets_reached", "risks_reviewed", "controls_tested",
 		"findings_closed", "policies_read",
@@ -67,7 +71,8 @@ func TestHavingNoFindingsCountsOnlyAfterAnAudit(t *testing.T) {
 	byIndicator := a.createTestedControl(apptest.Fields{"title": "Reviewed", "indicator": "findings_closed"})
 	byList := a.create("control", apptest.Fields{"title": "Nothing open", "empty_list": "finding phase:open"})
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "none none")
-	a.create("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"},
+	a.create("audit",
+		apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"},
 		"under_way", "closed")
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "green green")
 }

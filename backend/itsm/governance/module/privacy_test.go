@@ -28,7 +28,9 @@ import (
 func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva Lünd", "email": "eva@n.example", "login": "elund77"})
-	hers := p.Create(t, "incident", apptest.Fields{"title": "Printer", "caller": eva, "channel": "phone", "description": "My salary slip", "tags": []string{"elund77", "hr"}})
+	hers := p.Create(t, "incident", apptest.Fields{
+		"title": "Printer", "caller": eva, "channel": "phone", "description": "My salary slip", "tags": []string{"elund77", "hr"},
+	})
 	other := p.Create(t, "incident", apptest.Fields{"title": "Ask Eva Lündgren", "caller_name": "Finn", "channel": "phone"})
 	p.Comment(t, other, "notes", "Called EVA\nLÜND.")
 	p.Attach(t, other, "staff.csv", "text/csv", []byte("L\xfcnd, Eva;7"))
@@ -47,9 +49,11 @@ func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	summary, places := findPersonalData(t, p, "person="+eva)
 	apptest.AssertContains(t, summary, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named",
 		"attachments named", "attachments filed", "attachments unread", "attachments named|title former")
-	apptest.AssertContains(t, p.Body(t, "/personal-data/file?person="+eva), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`, `scan.png"`,
-		"Helping staff", "Three years", "Title, formerly")
-	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip")
+	apptest.AssertContains(t, p.Body(t, "/personal-data/file?person="+eva), "My salary slip", `download="staff.csv"`,
+		`download="letter.pdf"`, `scan.png"`, "Helping staff", "Three years", "Title, formerly")
+	apptest.AssertContains(
+		t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=eva+lünd").Places), "My salary slip",
+	)
 	apptest.AssertContains(t, fmt.Sprint(apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?also=Finn").Places), "caller_name")
 	apptest.Post[any](t, p, "/removals", apptest.Fields{"places": places, "why": "Asked for"})
 	p.WaitCommitted(t)
@@ -59,11 +63,14 @@ func TestAPersonIsFoundExportedAndErased(t *testing.T) {
 	}
 	p.WaitForText(t, "/records/"+other, "Ask Eva Lündgren")
 	p.WaitForText(t, "/records/"+corrected, "A mailbox")
-	waittest.Len(t, "files that contain the login", 0, func() []string { return diskfiletest.FilesContaining(t, p.DataFolder(), "elund77") })
+	waittest.Len(t, "files that contain the login", 0, func() []string {
+		return diskfiletest.FilesContaining(t, p.DataFolder(), "elund77")
+	})
 	if !p.Store().Blobs().Has(sha256.Sum256(form)) {
 		t.Error("a file is gone that another record has too")
 	}
-	if history := p.Request(t, "GET", "/records/"+corrected+"/history", nil); history.Code != http.StatusOK || strings.Contains(history.Body.String(), "Lünd") {
+	if history := p.Request(t, "GET", "/records/"+corrected+"/history", nil); history.Code != http.StatusOK ||
+		strings.Contains(history.Body.String(), "Lünd") {
 		t.Errorf("the history: %d %s", history.Code, history.Body)
 	}
 }
@@ -73,7 +80,9 @@ func findPersonalData(t *testing.T, p *apptest.App, query string) (summary strin
 	t.Helper()
 	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?"+query).Places {
 		if summary += place.Field + " " + place.How + "|"; place.Removable {
-			places = append(places, governanceapi.ErasureTarget{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
+			places = append(places, governanceapi.ErasureTarget{
+				Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former",
+			})
 		}
 	}
 	return summary, places
@@ -114,7 +123,11 @@ func pdfLetter(t *testing.T, name string) []byte {
 
 func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	p.Import(t, "Number,Title,Status,Opened,Closed\n1,Old,Closed,2020-01-01,2020-01-02\n2,Open,New,2020-01-01,\n3,Young,Closed,2020-01-01,"+p.Clock.Day(-9))
+	p.Import(
+		t,
+		"Number,Title,Status,Opened,Closed\n1,Old,Closed,2020-01-01,2020-01-02\n2,Open,New,2020-01-01,\n3,Young,Closed,2020-01-01,"+
+			p.Clock.Day(-9),
+	)
 	p.AwaitLists(t.Context())
 	logo, letter := []byte("A logo"), []byte("A letter")
 	old := p.Tables().For("incident").FindByTitle("Old")[0].String()
@@ -122,8 +135,13 @@ func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 	p.Attach(t, old, "letter.txt", "text/plain", letter)
 	p.Attach(t, p.Tables().For("incident").FindByTitle("Young")[0].String(), "logo.txt", "text/plain", logo)
 	p.WaitCommitted(t)
-	p.AssertRefused(t, "/records/retention_rule", apptest.Fields{"fields": apptest.Fields{"title": "All", "retained_list": "Tickets", "retained_months": 1}}, "such as incident")
-	path := "/retention-rules/" + p.Create(t, "retention_rule", apptest.Fields{"title": "Year", "retained_list": "incident", "retained_months": 12}) + "/run"
+	p.AssertRefused(
+		t, "/records/retention_rule",
+		apptest.Fields{"fields": apptest.Fields{"title": "All", "retained_list": "Tickets", "retained_months": 1}}, "such as incident",
+	)
+	path := "/retention-rules/" + p.Create(t, "retention_rule", apptest.Fields{
+		"title": "Year", "retained_list": "incident", "retained_months": 12,
+	}) + "/run"
 	apptest.Post[any](t, p, path, apptest.Fields{"records": []string{}})
 	run := apptest.Get[governanceapi.RetentionDryRun](t, p, path)
 	if run.Total != 1 || run.Records[0].Title != "Old" {
@@ -144,9 +162,13 @@ func TestRetentionErasesWhatItsDryRunShowed(t *testing.T) {
 
 func TestABreachIsDueAfter72Hours(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	path := "/records/" + p.Create(t, "data_breach", apptest.Fields{"title": "Lost stick", "aware_at": "2025-10-24T16:00:00+02:00"}) + "/changes"
+	path := "/records/" + p.Create(t, "data_breach", apptest.Fields{"title": "Lost stick", "aware_at": "2025-10-24T16:00:00+02:00"}) +
+		"/changes"
 	p.WaitForText(t, "/due", "2025-10-27T14:00:00Z")
-	p.AssertRefused(t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-01T16:00:00Z"}), "before the breach was known")
+	p.AssertRefused(
+		t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-01T16:00:00Z"}),
+		"before the breach was known",
+	)
 	apptest.Post[any](t, p, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-25T16:00:00Z"}))
 }
 
@@ -190,7 +212,9 @@ func TestErasureWorksInEveryArea(t *testing.T) {
 		t.Fatal(len(places), err)
 	}
 	for name, place := range places {
-		if answer := p.Request(t, "POST", "/removals", apptest.Fields{"places": []governanceapi.ErasureTarget{place}, "why": "Asked for"}); answer.Code != http.StatusOK {
+		if answer := p.Request(t, "POST", "/removals", apptest.Fields{
+			"places": []governanceapi.ErasureTarget{place}, "why": "Asked for",
+		}); answer.Code != http.StatusOK {
 			t.Errorf("%s: %s", name, answer.Body)
 		}
 	}
@@ -205,7 +229,15 @@ func TestLateBreachReportNeedsAReason(t *testing.T) {
 	breach := "/records/" + p.Create(t, "data_breach", apptest.Fields{"title": "Lost stick", "aware_at": "2025-10-24T14:00:00Z"})
 	p.WaitForText(t, breach, `"offered":[{"name":"why_told_late"`)
 	path := breach + "/changes"
-	p.AssertRefused(t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-27T14:01:00Z"}), "for the delay")
-	p.AssertRefused(t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": p.Clock.Day(2), "why_told_late": "Nobody is in"}), "still to come")
-	apptest.Post[any](t, p, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-27T14:01:00Z", "why_told_late": "Nobody was in"}))
+	p.AssertRefused(
+		t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-27T14:01:00Z"}), "for the delay",
+	)
+	p.AssertRefused(
+		t, path, apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": p.Clock.Day(2), "why_told_late": "Nobody is in"}),
+		"still to come",
+	)
+	apptest.Post[any](
+		t, p, path,
+		apptest.TransitionBody("reported", apptest.Fields{"authority_told_at": "2025-10-27T14:01:00Z", "why_told_late": "Nobody was in"}),
+	)
 }

@@ -21,9 +21,13 @@ func GrantOf(s *desk.RecordCache, state *record.State) governance.Grant {
 
 // HasConflictingRight reports whether a person holds or has requested a right that is mutually exclusive with the given one.
 func HasConflictingRight(s *desk.RecordCache, holder, right record.ID) bool {
-	return s.Get(right) != nil && slices.ContainsFunc(s.Referring(governance.KindGrant, governance.FieldHolder, holder), func(other *record.State) bool {
-		return slices.Contains(governance.OpenGrantStates(), other.Text(trait.FieldStatus)) && governance.AreMutuallyExclusive(s.Get(right), GrantOf(s, other).Right())
-	})
+	return s.Get(right) != nil && slices.ContainsFunc(
+		s.Referring(governance.KindGrant, governance.FieldHolder, holder),
+		func(other *record.State) bool {
+			return slices.Contains(governance.OpenGrantStates(), other.Text(trait.FieldStatus)) &&
+				governance.AreMutuallyExclusive(s.Get(right), GrantOf(s, other).Right())
+		},
+	)
 }
 
 // AccessEdits returns the system edits that end expired access grants, add grants to running review campaigns, and create and finish
@@ -43,7 +47,9 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 		}
 		for _, campaign := range campaigns {
 			if campaign.Text(trait.FieldStatus) == governance.UnderWay && grant.ShouldJoin(campaign) {
-				joins := record.Mutation{Op: record.OpAdd, Record: state.ID, Field: governance.FieldCampaigns, Value: record.Ref(campaign.ID)}
+				joins := record.Mutation{
+					Op: record.OpAdd, Record: state.ID, Field: governance.FieldCampaigns, Value: record.Ref(campaign.ID),
+				}
 				drafts = append(drafts, record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: []record.Mutation{joins}})
 			}
 		}
@@ -61,7 +67,9 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 }
 
 func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
-	step := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to)}
+	step := record.Mutation{
+		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to),
+	}
 	state.FillSeen(&step)
 	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
 }
@@ -78,9 +86,14 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 		if len(fields[trait.FieldTeam]) == 0 {
 			fields[trait.FieldAssignee] = right.Shown(trait.FieldOwner)
 		}
-		tasks = append(tasks, desk.Creation{ID: uuid.NewSHA1(grant.ID, []byte(cause.String())), Kind: task.Task, Action: desk.ActionAccess, Fields: fields})
+		tasks = append(tasks, desk.Creation{
+			ID: uuid.NewSHA1(grant.ID, []byte(cause.String())), Kind: task.Task, Action: desk.ActionAccess, Fields: fields,
+		})
 	}
-	proof := desk.InLanguage(owner, "Note the proof on the access. That finishes this task.", "Vermerken Sie den Nachweis am Zugriff. Das erledigt diese Aufgabe.")
+	proof := desk.InLanguage(
+		owner, "Note the proof on the access. That finishes this task.",
+		"Vermerken Sie den Nachweis am Zugriff. Das erledigt diese Aufgabe.",
+	)
 	switch step := grant.Origin(trait.FieldStatus).Edit; grant.Text(trait.FieldStatus) {
 	case governance.Approved:
 		add(step, desk.InLanguage(owner, "Grant", "Erteilen"), proof)
@@ -104,11 +117,13 @@ func finishObsoleteAccessTasks(s *desk.RecordCache) (drafts []record.Draft) {
 	}
 	for _, one := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
 		grant := GrantOf(s, s.Get(one.Ref(task.FieldFor)))
-		if grant.State == nil || one.Created.Author != (record.ID{}) || slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == one.ID }) {
+		if grant.State == nil || one.Created.Author != (record.ID{}) ||
+			slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == one.ID }) {
 			continue
 		}
 		to, step := task.Dropped, grant.Origin(trait.FieldStatus)
-		if step.At >= one.Created.At && (step.Edit == grant.Origin(governance.FieldGrantProof).Edit || grant.Text(trait.FieldStatus) == governance.Revoked) {
+		if step.At >= one.Created.At &&
+			(step.Edit == grant.Origin(governance.FieldGrantProof).Edit || grant.Text(trait.FieldStatus) == governance.Revoked) {
 			to = task.Done
 		}
 		drafts = append(drafts, accessTransition(one, to))

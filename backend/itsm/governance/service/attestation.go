@@ -19,17 +19,21 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 	case state.Kind == governance.KindFinding && state.Created.Author != author:
 		audit := s.Get(state.Ref(governance.FieldAudit))
 		ownsAudit := audit != nil && audit.Ref(trait.FieldOwner) == author
-		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) || s.ArchivesWithoutPermission(author, m)) {
+		if !ownsAudit && (desk.Overwrites(state, m, governance.FieldAudit, governance.FieldGrade) ||
+			s.ArchivesWithoutPermission(author, m)) {
 			return "Only the author of this finding or the owner of its audit can regrade, move or archive it."
 		}
 	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
 		// Other edits of an accepted risk send it back for approval.
 		status := state.Text(trait.FieldStatus)
 		decided := status == governance.Closed || status == governance.Accepted && imports
-		if decided && desk.Overwrites(state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate) {
+		if decided && desk.Overwrites(
+			state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate,
+		) {
 			return "This risk was decided with its current score. Reopen it before you change the score."
 		}
-		if decided && status == governance.Accepted && desk.Overwrites(state, m, trait.FieldOwner, trait.FieldReviewOn, governance.FieldDecision) {
+		if decided && status == governance.Accepted &&
+			desk.Overwrites(state, m, trait.FieldOwner, trait.FieldReviewOn, governance.FieldDecision) {
 			return "This risk was accepted with its current owner, review date and reason. Reopen it before you change them."
 		}
 	case state.Kind == governance.KindGrant:

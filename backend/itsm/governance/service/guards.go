@@ -18,12 +18,15 @@ import (
 // transitionObjection returns why a risk, an audit or an access grant cannot enter a state, or "".
 func transitionObjection(d *desk.Desk, state *record.State, to string) string {
 	switch records := d.Records(); {
-	case state.Kind == governance.KindRisk && to == governance.Accepted && len(records.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
+	case state.Kind == governance.KindRisk && to == governance.Accepted &&
+		len(records.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
 		return "A risk is accepted only beside an alternative. Add what could be done instead."
 	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
 		return "Choose one of the alternatives first."
 	case state.Kind == governance.KindAudit && to == governance.Closed:
-		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
+		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool {
+			return !d.IsFinished(one)
+		}) {
 			return "Close its findings first."
 		}
 	case state.Kind == governance.KindGrant && to == governance.Granted:
@@ -53,11 +56,12 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 	if list := given[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
 		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
 	}
-	if m.Op == record.OpCreate && m.Kind == governance.KindGrant && HasConflictingRight(s, given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
+	if m.Op == record.OpCreate && m.Kind == governance.KindGrant &&
+		HasConflictingRight(s, given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
 		return conflictingRightsMessage
 	}
-	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers, governance.FieldCampaigns,
-		governance.FieldEndReason, record.FieldArchived}
+	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers,
+		governance.FieldCampaigns, governance.FieldEndReason, record.FieldArchived}
 	if !slices.Contains(guarded, m.Field) || m.Op.Redacts() || s.Get(m.Record) == nil || s.Get(m.Record).Kind != governance.KindGrant {
 		return ""
 	}
@@ -76,7 +80,8 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 // isReportedBeforeKnown reports whether an edit dates the notification of a data breach before its discovery, which would count as on
 // time.
 func isReportedBeforeKnown(s *desk.RecordCache, id record.ID, given map[string]record.Value) bool {
-	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityNotifiedAt])+len(given[governance.FieldSubjectsNotifiedAt]) == 0 {
+	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityNotifiedAt])+
+		len(given[governance.FieldSubjectsNotifiedAt]) == 0 {
 		return false
 	}
 	at := func(field string) time.Time {
@@ -89,9 +94,12 @@ func isReportedBeforeKnown(s *desk.RecordCache, id record.ID, given map[string]r
 		}
 		return value.AsInstant().Time().Truncate(time.Minute) // people enter no seconds
 	}
-	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityNotifiedAt), at(governance.FieldSubjectsNotifiedAt)}, func(notified time.Time) bool {
-		return !notified.IsZero() && notified.Before(at(governance.FieldAwareAt))
-	})
+	return slices.ContainsFunc(
+		[]time.Time{at(governance.FieldAuthorityNotifiedAt), at(governance.FieldSubjectsNotifiedAt)},
+		func(notified time.Time) bool {
+			return !notified.IsZero() && notified.Before(at(governance.FieldAwareAt))
+		},
+	)
 }
 
 // supportsRetention reports whether the record selection of a retention rule names a kind to which retention can apply.

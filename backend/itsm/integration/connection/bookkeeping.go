@@ -61,7 +61,10 @@ func bookkeepingKinds() []record.Kind {
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConnection, Label: "Connection", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		}, fields...)
-		return trait.Compose(record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Privileged, trait.Internal)
+		return trait.Compose(
+			record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Privileged,
+			trait.Internal,
+		)
 	}
 	return []record.Kind{
 		define(KindSecret, "Secret", true, []record.Definition{
@@ -74,14 +77,20 @@ func bookkeepingKinds() []record.Kind {
 		}),
 		define(KindDelivery, "Delivery", false, []record.Definition{
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-			{Name: FieldRecipient, Label: "Recipient", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Filter: true},
+			{
+				Name: FieldRecipient, Label: "Recipient", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person,
+				Filter: true,
+			},
 			{Name: FieldTopic, Label: "Tells", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldDeliveryStatus, Label: "Delivery", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: Waiting, Label: "Waits"},
-				{Key: Sent, Label: "Sent"},
-				{Key: Failed, Label: "Not delivered"},
-				{Key: Dropped, Label: "No longer needed"},
-			}},
+			{
+				Name: FieldDeliveryStatus, Label: "Delivery", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: []record.Choice{
+					{Key: Waiting, Label: "Waits"},
+					{Key: Sent, Label: "Sent"},
+					{Key: Failed, Label: "Not delivered"},
+					{Key: Dropped, Label: "No longer needed"},
+				},
+			},
 			{Name: FieldAttempts, Label: "Tries", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldNextAttempt, Label: "Next try", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldLastResponse, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
@@ -90,12 +99,15 @@ func bookkeepingKinds() []record.Kind {
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldSender, Label: "Sender", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldMessageID, Label: "Message id", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldOutcome, Label: "What became of it", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
-				{Key: Opened, Label: "Opened a ticket"},
-				{Key: Replied, Label: "Became a reply"},
-				{Key: Noted, Label: "Became a note"},
-				{Key: SetAside, Label: "Set aside"},
-			}},
+			{
+				Name: FieldOutcome, Label: "What became of it", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true,
+				Choices: []record.Choice{
+					{Key: Opened, Label: "Opened a ticket"},
+					{Key: Replied, Label: "Became a reply"},
+					{Key: Noted, Label: "Became a note"},
+					{Key: SetAside, Label: "Set aside"},
+				},
+			},
 			{Name: FieldNoReceipt, Label: "Gets no receipt", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant},
@@ -127,7 +139,8 @@ func MailID(messageID string) record.ID {
 // three days.
 func Backoff(tries int64) (time.Duration, bool) {
 	pauses := []time.Duration{
-		5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour, 24 * time.Hour,
+		5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour,
+		24 * time.Hour,
 	}
 	if tries > int64(len(pauses)) {
 		return 0, false

@@ -142,7 +142,8 @@ func IsActive(state *record.State) bool {
 func SecretAudience(state *record.State) string {
 	audience := []string{state.ID.String()}
 	fields := map[string][]string{
-		KindMailbox: {FieldSignIn, FieldIMAP, FieldSMTP, FieldCertificate}, KindDirectory: {FieldURL, FieldCertificate}, KindPortal: {FieldIssuer, FieldCertificate},
+		KindMailbox: {FieldSignIn, FieldIMAP, FieldSMTP, FieldCertificate}, KindDirectory: {FieldURL, FieldCertificate},
+		KindPortal: {FieldIssuer, FieldCertificate},
 	}
 	for _, field := range fields[state.Kind] {
 		audience = append(audience, strconv.Quote(state.Text(field)))
@@ -178,7 +179,9 @@ func ServedKinds() []string { return []string{KindMailbox, KindPortal, KindDirec
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.
 func MatchesKind(word string, kind *record.Kind) bool {
-	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.PluralLabel(), kind.Prefix}, func(name string) bool { return strings.EqualFold(word, name) })
+	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.PluralLabel(), kind.Prefix}, func(name string) bool {
+		return strings.EqualFold(word, name)
+	})
 }
 
 // PortalPath is the URL path at which a gateway serves the portal.

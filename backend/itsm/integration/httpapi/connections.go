@@ -82,17 +82,28 @@ type secretInput struct {
 const maxTrafficLines = 20
 
 func (s routes) registerConnections(router huma.API) {
-	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReadContext(s.Server, listConnections))
-	api.Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", api.WithReadContext(s.Server, setSecret))
-	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReadContext(s.Server, listTraffic))
+	api.Handle(
+		router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand",
+		api.WithReadContext(s.Server, listConnections),
+	)
+	api.Handle(
+		router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret",
+		api.WithReadContext(s.Server, setSecret),
+	)
+	api.Handle(
+		router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record",
+		api.WithReadContext(s.Server, listTraffic),
+	)
 }
 
 func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
 	for _, state := range integrationservice.Connections(r.Cache) {
 		view := ConnectionView{
-			Connection: r.RecordSummary(state.ID), Paused: !connection.IsActive(state), HasSecret: r.Cache.Get(connection.SecretID(state.ID)) != nil,
-			Jobs: []ConnectionJob{}, Waiting: len(r.Tables.For(connection.KindDelivery).Matching(connection.WaitingDeliveriesFilter(state.ID))),
+			Connection: r.RecordSummary(state.ID), Paused: !connection.IsActive(state),
+			HasSecret: r.Cache.Get(connection.SecretID(state.ID)) != nil,
+			Jobs:      []ConnectionJob{},
+			Waiting:   len(r.Tables.For(connection.KindDelivery).Matching(connection.WaitingDeliveriesFilter(state.ID))),
 		}
 		for _, direction := range connection.Jobs(state) {
 			view.Jobs = append(view.Jobs, connectionJob(r, state, direction))
@@ -109,17 +120,20 @@ func connectionJob(r *api.ReadContext, of *record.State, direction string) Conne
 	progress := r.Cache.Get(connection.ProgressID(of.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldError) != "" {
-		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldError), progress.Text(connection.FieldLastResponse), progress.Origin(connection.FieldError).At.Time()
+		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldError), progress.Text(connection.FieldLastResponse),
+			progress.Origin(connection.FieldError).At.Time()
 		return job
 	}
 	for _, word := range of.Texts(connection.FieldKinds) {
 		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.MatchesKind(word, &kind) }) {
-			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.", word
+			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.",
+				word
 		}
 	}
 	deferred := r.Tables.For(connection.KindDelivery).WithDate(connection.FieldNextAttempt, connection.WaitingDeliveriesFilter(of.ID))
 	if one := r.Cache.Get(cmp.Or(deferred...)); one != nil && direction == connection.Outbound {
-		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldLastResponse), one.Created.At.Time()
+		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.",
+			one.Text(connection.FieldLastResponse), one.Created.At.Time()
 		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
 			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
 		}
@@ -154,9 +168,12 @@ func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (genera
 		_, err = r.Edit(ctx, existing.ID, "edit", existing.SetMutation(connection.FieldSealed, sealed))
 		return generated, err
 	}
-	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretID(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
-		trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
-	}})
+	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{
+		ID: connection.SecretID(id), Kind: connection.KindSecret,
+		Fields: map[string]record.Value{
+			trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
+		},
+	})
 	return generated, err
 }
 
@@ -175,8 +192,12 @@ func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, 
 	if slices.Contains(connection.ServedKinds(), r.KindOf(id)) {
 		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}
-	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldDeliveryStatus} {
-		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: maxTrafficLines})
+	for kind, outcome := range map[string]string{
+		connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldDeliveryStatus,
+	} {
+		page, err := r.Tables.For(kind).List(query.Request{
+			Filters: filters, Order: query.OrderCreated, Descending: true, Limit: maxTrafficLines,
+		})
 		if err != nil {
 			return all, err
 		}
@@ -194,7 +215,8 @@ func trafficLine(r *api.ReadContext, one *record.State, outcome string) TrafficL
 	return TrafficLine{
 		Record: *r.Ref(one.ID), About: r.Ref(one.Ref(connection.FieldAbout)), At: one.Created.At.Time(),
 		Who:     cmp.Or(one.Text(connection.FieldSender), r.Ref(one.Ref(connection.FieldRecipient)).TitleOrEmpty()),
-		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed, Answer: one.Text(connection.FieldLastResponse),
-		NextTry: one.Time(connection.FieldNextAttempt), Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed,
+		Answer: one.Text(connection.FieldLastResponse), NextTry: one.Time(connection.FieldNextAttempt), Start: one.Time(trait.FieldStart),
+		End: one.Time(trait.FieldEnd),
 	}
 }

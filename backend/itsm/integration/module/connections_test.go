@@ -24,7 +24,9 @@ import (
 )
 
 func connectDirectory(t *testing.T, p *apptest.App, people int) string {
-	return integrationtest.Connect(t, p, "directory", apptest.Fields{"url": "ldap://" + remotetest.StartLDAP(t, people).Address, "account": remotetest.Reader, "search_base": remotetest.Base})
+	return integrationtest.Connect(t, p, "directory", apptest.Fields{
+		"url": "ldap://" + remotetest.StartLDAP(t, people).Address, "account": remotetest.Reader, "search_base": remotetest.Base,
+	})
 }
 
 func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
@@ -45,7 +47,8 @@ func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
 	p.WaitForText(t, "/tickets", "Leaver: User 7")
 	p.WaitCommitted(t)
 	checklists := p.Desk().Records().Find("request", nil)
-	if tasks, _ := p.Desk().Checklists().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 || len(record.LinksOf(checklists[0])) != 1 {
+	if tasks, _ := p.Desk().Checklists().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 ||
+		len(record.LinksOf(checklists[0])) != 1 {
 		t.Errorf("%d people, %d checklists with %d tasks", everybody.Len(), len(checklists), len(tasks))
 	}
 }
@@ -80,13 +83,17 @@ func TestAWebhookIsCalledUntilItAnswers(t *testing.T) {
 func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	robot := p.Create(t, "person", apptest.Fields{"title": "Backup script", "roles": []string{"technician"}})
-	id := p.Create(t, "script_token", apptest.Fields{"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour)})
+	id := p.Create(t, "script_token", apptest.Fields{
+		"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour),
+	})
 	token := apptest.Post[integrationapi.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	p.WaitCommitted(t)
 	server := httptest.NewServer(gateway.Scripts(p.ScriptOf))
 	defer server.Close()
 	page, _ := os.ReadFile(testinput.Repository("build/docs/examples.md"))
-	script := exec.Command("bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"))
+	script := exec.Command(
+		"bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"),
+	)
 	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+server.URL+api.Base, "TOKEN="+token, "no_proxy=*")
 	output, err := script.CombinedOutput()
 	apptest.AssertContains(t, fmt.Sprintln(string(output), err), "Backup script: Exit code 12", "Backup failed", "signed by Holdfast <nil>")

@@ -23,7 +23,9 @@ func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@northlake.example"})
 	p.Create(t, "person", apptest.Fields{"title": "Tom", "email": "tom@northlake.example"})
-	id := integrationtest.Connect(t, p, "directory", apptest.Fields{"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base})
+	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
+		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
+	})
 	p.WaitForText(t, "/connections",
 		`"new":{"count":3,"names":["User 0","Zoe","Ned"]},"changed":{"count":0},"leavers":{"count":1,"names":["Tom"]},"applied":false,`+
 			`"conflicts":{"count":1,"names":["Eva Kern (eva, eva@northlake.example) ↔ Admin account (adm-eva, eva@northlake.example)"]}`)

@@ -91,7 +91,9 @@ func TestInternalMailStaysInternal(t *testing.T) {
 	state := o.Receive(t, answer, replyAll,
 		integrationtest.Message("vendor@v.example", inReplyTo(replyAll), "SECRET 3"),
 		integrationtest.Message("cem@northlake.example", inReplyTo(forward), "SECRET 4"),
-		integrationtest.Message("cem@northlake.example", "Subject: Re: INC-LYO-00001", "Again?\r\n\r\n> SECRET: she dropped\r\n> the scanner twice"),
+		integrationtest.Message(
+			"cem@northlake.example", "Subject: Re: INC-LYO-00001", "Again?\r\n\r\n> SECRET: she dropped\r\n> the scanner twice",
+		),
 		integrationtest.Message("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
 		integrationtest.Message("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
 		integrationtest.Message("eva@k.example", "In-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Thanks"))[0]
@@ -147,7 +149,9 @@ func TestReplyToNamesTheRequesterAndGrantsNothing(t *testing.T) {
 	}
 	all := o.Receive(t,
 		integrationtest.Message("it@northlake.example", group+"tom@y.example\r\nSubject: INC-LYO-00002", "Tom again"),
-		integrationtest.Message("eva@home.example", "Reply-To: eva@k.example\r\nIn-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Eva again"),
+		integrationtest.Message(
+			"eva@home.example", "Reply-To: eva@k.example\r\nIn-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Eva again",
+		),
 		integrationtest.Message("stranger@x.example", "Reply-To: eva@k.example\r\nSubject: INC-LYO-00001", "x"),
 		integrationtest.Message("stranger@x.example", group+"eva@k.example\r\nSubject: INC-LYO-00001", "x"),
 		integrationtest.Message("stranger@x.example", "Reply-To: ben@northlake.example\r\nSubject: INC-LYO-00001", "x"),
@@ -187,7 +191,9 @@ func TestAMailToTwoMailboxesReachesBothTeams(t *testing.T) {
 	if got, all := toBoth(first); fmt.Sprint(got) != "map[HR:[0] IT:[0]]" || len(record.LinksOf(all[0]))+len(record.LinksOf(all[1])) != 1 {
 		t.Fatalf("a mail that came twice to both left %v, or no link", got)
 	}
-	if got, _ := toBoth(integrationtest.Message("eva@k.example", both+inReplyTo(first), "On Tuesday")); fmt.Sprint(got) != "map[HR:[1] IT:[1]]" {
+	if got, _ := toBoth(
+		integrationtest.Message("eva@k.example", both+inReplyTo(first), "On Tuesday"),
+	); fmt.Sprint(got) != "map[HR:[1] IT:[1]]" {
 		t.Errorf("a reply to both left %v", got)
 	}
 	_, all := toBoth(integrationtest.Message("eva@k.example", both+"Subject: INC-LYO-00001", "By number"))
@@ -196,7 +202,9 @@ func TestAMailToTwoMailboxesReachesBothTeams(t *testing.T) {
 	}
 	onlyIT := integrationtest.Message("eva@k.example", "Subject: Badge", "x")
 	o.Receive(t, onlyIT)
-	if got, _ := toBoth(integrationtest.Message("eva@k.example", both+inReplyTo(onlyIT), "Adding HR")); len(got["HR"]) != 2 || got["IT"][1] != 1 {
+	if got, _ := toBoth(
+		integrationtest.Message("eva@k.example", both+inReplyTo(onlyIT), "Adding HR"),
+	); len(got["HR"]) != 2 || got["IT"][1] != 1 {
 		t.Errorf("a reply that adds the second mailbox left %v", got)
 	}
 }
@@ -216,7 +224,8 @@ func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
 	p.Edit(t, survivor, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	p.WaitCommitted(t)
 	all = o.Receive(t, integrationtest.Message("tom@k.example", "Subject: Re: [INC-LYO-00001]", "Old number"),
-		integrationtest.Message("tom@k.example", inReplyTo(tomsMail), "Old thread"), integrationtest.Message("tom@k.example", "Subject: INC-LYO-00003", "New number"))
+		integrationtest.Message("tom@k.example", inReplyTo(tomsMail), "Old thread"),
+		integrationtest.Message("tom@k.example", "Subject: INC-LYO-00003", "New number"))
 	if replies := entriesOf(all[2], "replies"); len(all) != 3 || len(replies) != 5 || all[2].Text("status") != "in_progress" {
 		t.Fatalf("%d tickets; the survivor is %s with %q", len(all), all[2].Text("status"), replies)
 	}

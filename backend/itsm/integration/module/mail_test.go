@@ -40,15 +40,20 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 	p.Edit(t, first, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	held := o.Receive(t, mails[2:5]...)[0]
 	if held.Text("status") != "on_hold" || ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0].Status == sla.Met {
-		t.Errorf("a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"), ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0])
+		t.Errorf(
+			"a supplier, an absence and a bounce leave it %s, with %+v", held.Text("status"),
+			ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0],
+		)
 	}
 	all := o.Receive(t, append(mails, integrationtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
-	if len(all) != 10 || all[0].Text("status") != "in_progress" || len(all[0].Fields["replies"].Items) != 2 || len(all[8].Refs("watchers")) != 10 {
+	if len(all) != 10 || all[0].Text("status") != "in_progress" || len(all[0].Fields["replies"].Items) != 2 ||
+		len(all[8].Refs("watchers")) != 10 {
 		t.Fatalf("%d tickets, the first %s", len(all), all[0].Text("status"))
 	}
 	for i, wanted := range map[int][]string{
 		0: {"Maren Okaför", "Zählerstände", `"quoted":"Von:`, "Automatic mail from", "j.lindqvist@kestrel.example did not arrive"},
-		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 others"}, 9: {"original.eml"},
+		1: {"meter P2-002.png"}, 2: {`img src=\"` + attachment.Path(all[2].ID, attachment.Of(all[2])[0].ID)}, 8: {"118 others"},
+		9: {"original.eml"},
 	} {
 		path := all[i].ID.String()
 		apptest.AssertContains(t, p.Body(t, "/records/"+path)+p.Body(t, "/records/"+path+"/attachments"), wanted...)
@@ -77,11 +82,13 @@ func TestAConversationByMail(t *testing.T) {
 	p.WaitForText(t, "/connections", "does not answer")
 	o.SMTP.Start(t)
 	out := o.Sent(t, 5)
-	if len(out) != 1 || out[0].Automatic || out[0].References[0] != mail.Read([]byte(question)).ID || strings.Contains(out[0].Text, "broke") || o.CountDeliveries("failed") != 2 {
+	if len(out) != 1 || out[0].Automatic || out[0].References[0] != mail.Read([]byte(question)).ID ||
+		strings.Contains(out[0].Text, "broke") || o.CountDeliveries("failed") != 2 {
 		t.Fatalf("%d mails, the first %+v", len(out), cmp.Or(out...))
 	}
 	apptest.AssertContains(t, out[0].Text, "Which tray? Ana And since when?")
-	all := o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+out[0].ID+">", "Tray 2"), integrationtest.Message("EVA@k.example", "Subject: INC-LYO-00001", "Monday"),
+	all := o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+out[0].ID+">", "Tray 2"),
+		integrationtest.Message("EVA@k.example", "Subject: INC-LYO-00001", "Monday"),
 		integrationtest.Message("stranger@k.example", "Subject: INC-LYO-00001", "Tell me"))
 	if len(all) != 2 || len(all[0].Fields["replies"].Items) != 4 || len(record.LinksOf(all[1])) != 1 {
 		t.Errorf("%d tickets, the first with %d replies", len(all), len(all[0].Fields["replies"].Items))
@@ -108,7 +115,13 @@ func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 func BenchmarkMailBurst(b *testing.B) {
 	server, p := remotetest.StartIMAP(b), apptest.New(b)
 	for i := range 1000 * b.N {
-		server.Deliver(b, integrationtest.Message(fmt.Sprint("user", i, "@northlake.example"), "Subject: No network", strings.Repeat("It has not worked since this morning. ", 20)))
+		server.Deliver(
+			b,
+			integrationtest.Message(
+				fmt.Sprint("user", i, "@northlake.example"), "Subject: No network",
+				strings.Repeat("It has not worked since this morning. ", 20),
+			),
+		)
 	}
 	b.ResetTimer()
 	integrationtest.Connect(b, p, "mailbox", apptest.Fields{"email": "help@northlake.example", "imap_server": server.Address})

@@ -33,7 +33,8 @@ func multipartMessage(address, subject, text string, parts ...string) string {
 	for _, part := range parts {
 		body += "\r\n--" + boundary + "\r\n" + part
 	}
-	return integrationtest.Message(address, "Subject: "+subject+"\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary="+boundary,
+	return integrationtest.Message(address,
+		"Subject: "+subject+"\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary="+boundary,
 		body+"\r\n--"+boundary+"--")
 }
 
@@ -87,7 +88,8 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p, ben := o.App, addBen(t, o)
 	const anna, bert = "anna@k.example", "bert@other.example"
-	annasMail, bertsMail := integrationtest.Message(anna, "Subject: No network", "x"), integrationtest.Message(bert, "Subject: No login", "x")
+	annasMail, bertsMail := integrationtest.Message(anna, "Subject: No network", "x"),
+		integrationtest.Message(bert, "Subject: No login", "x")
 	o.Receive(t, annasMail)
 	all := o.Receive(t, bertsMail)
 	target, merged := all[0].ID.String(), all[1].ID.String()
@@ -115,7 +117,9 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 
 	login := portalLogin(t, o)
 	asAnna, asBert := login(anna), login(bert)
-	apptest.AssertOmits(t, asBert.open("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA")
+	apptest.AssertOmits(
+		t, asBert.open("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA",
+	)
 	apptest.AssertOmits(t, asAnna.open("records/"+target, "", "ANNA password", "ANNA asks", "For both"), "BERT")
 
 	o.Receive(t, integrationtest.Message(bert, inReplyTo(bertsMail), "BERT by mail"))
@@ -153,13 +157,17 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 	o.Receive(t, toEva)
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Waiting for Eva"}})
 	p.WaitCommitted(t)
-	if state := o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(toEva), "Still broken"))[0]; state.Text("status") != "in_progress" {
+	if state := o.Receive(
+		t, integrationtest.Message("eva@k.example", inReplyTo(toEva), "Still broken"),
+	)[0]; state.Text("status") != "in_progress" {
 		t.Errorf("the ticket is %s", state.Text("status"))
 	}
 	notification := mailTo(t, o.Sent(t, 3), benAtDesk)
 	apptest.AssertContains(t, notification.Text, "Eva answered", "Still broken")
 	apptest.AssertOmits(t, notification.Text, "mentions")
-	if state := o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"))[0]; len(entriesOf(state, "replies")) > 0 {
+	if state := o.Receive(
+		t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),
+	)[0]; len(entriesOf(state, "replies")) > 0 {
 		t.Errorf("the internal thread became public: %q", entriesOf(state, "replies"))
 	}
 }

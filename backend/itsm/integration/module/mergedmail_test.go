@@ -42,7 +42,9 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 
 	p.Merge(t, merged, target.String())
 	guide := p.AttachItem(t, target.String(), "guide.txt", "text/plain", []byte("Restart"))
-	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{"text": "We are on it", "files": []string{guide}})
+	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{
+		"text": "We are on it", "files": []string{guide},
+	})
 	out := sentByRecipient(t, o, 3)
 	apptest.AssertContains(t, out[eva], "We are on it", "[INC-LYO-00001] No network", "guide.txt")
 	apptest.AssertContains(t, out[tom], "We are on it", "[INC-LYO-00002] Drive is gone", "guide.txt")
@@ -65,7 +67,9 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	apptest.AssertContains(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
 	apptest.AssertContains(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")
 	apptest.AssertOmits(t, out[eva]+asEva.open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
-	apptest.AssertOmits(t, out[tom]+asTom.open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me")
+	apptest.AssertOmits(
+		t, out[tom]+asTom.open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me",
+	)
 
 	third := o.Receive(t, integrationtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
 	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "Reopen") {

@@ -94,7 +94,8 @@ func TestPortalShowsRequestersOnlyTheirOwnTickets(t *testing.T) {
 	other.open("tickets", "", "Nothing yet")
 	other.open("records/"+id, "", "no such page")
 	other.open("records/"+id, "text=x", "no such page")
-	if seen += other.open("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") || len(mails) != 1 {
+	if seen += other.open("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") ||
+		len(mails) != 1 {
 		t.Errorf("%d links; it shows %s", len(mails), seen)
 	}
 	for range 5 {

@@ -47,14 +47,17 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 	p := o.App
 	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
 	o.Sent(t, 1)
-	shot, guide := p.AttachItem(t, id, "shot.png", "image/png", apptest.PNG(t)), p.AttachItem(t, id, "guide.txt", "text/plain", []byte("Open it"))
+	shot, guide := p.AttachItem(t, id, "shot.png", "image/png", apptest.PNG(t)),
+		p.AttachItem(t, id, "guide.txt", "text/plain", []byte("Open it"))
 	secret := p.AttachItem(t, id, "passwords.png", "image/png", apptest.PNG(t))
 	p.AttachItem(t, id, "unsent.txt", "text/plain", []byte("x"))
 	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+id+"/note", apptest.Fields{"text": "For us", "files": []string{secret}})
 
 	huge := announceFile(t, p, id, attachment.File{Name: "huge.bin", Size: 26 << 20})
 	for file, why := range map[string]string{secret: "internal note", huge: "at most 25 MiB", uuid.NewString(): "not attached"} {
-		apptest.AssertContains(t, p.Request(t, "POST", "/tickets/"+id+"/reply", apptest.Fields{"text": "Here", "files": []string{file}}).Body.String(), why)
+		apptest.AssertContains(
+			t, p.Request(t, "POST", "/tickets/"+id+"/reply", apptest.Fields{"text": "Here", "files": []string{file}}).Body.String(), why,
+		)
 	}
 	p.Edit(t, id, apptest.Fields{"op": "append", "field": "replies", "value": apptest.Fields{
 		"text": "Press here, not as in unsent.txt:\n" + apptest.ImageMarkdown(id, shot), "files": []string{shot, guide},
@@ -68,7 +71,8 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 	if err != nil || len(sent.Inlines) != 1 || len(sent.Attachments) != 1 {
 		t.Fatalf("want one embedded picture and one attachment: %+v, %v", sent, err)
 	}
-	if !bytes.Equal(sent.Inlines[0].Content, apptest.PNG(t)) || sent.Inlines[0].FileName != "shot.png" || sent.Attachments[0].FileName != "guide.txt" {
+	if !bytes.Equal(sent.Inlines[0].Content, apptest.PNG(t)) || sent.Inlines[0].FileName != "shot.png" ||
+		sent.Attachments[0].FileName != "guide.txt" {
 		t.Errorf("it has %s and %s", sent.Inlines[0].FileName, sent.Attachments[0].FileName)
 	}
 	apptest.AssertContains(t, sent.HTML, `<img src="cid:`+sent.Inlines[0].ContentID+`"`)

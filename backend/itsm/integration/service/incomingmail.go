@@ -63,16 +63,21 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 		return nil, err
 	}
 	mailRecord := desk.Creation{Kind: connection.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID), connection.FieldSender: record.Text(a.From.Email),
-		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome), connection.FieldNoReceipt: record.Flag(a.NoReceipt),
+		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID),
+		connection.FieldSender:    record.Text(a.From.Email),
+		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome),
+		connection.FieldNoReceipt: record.Flag(a.NoReceipt),
 	}}
 	if outcome != connection.SetAside {
 		mailRecord.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
 	}
 	if !a.Invitation.From.IsZero() {
-		mailRecord.Fields[trait.FieldStart], mailRecord.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)), record.Instant(clock.At(a.Invitation.To))
+		mailRecord.Fields[trait.FieldStart], mailRecord.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)),
+			record.Instant(clock.At(a.Invitation.To))
 	}
-	both, err := ticketservice.CreationFromMessage(d, mailRecord, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
+	both, err := ticketservice.CreationFromMessage(d, mailRecord, &ticketservice.Message{
+		ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original},
+	})
 	both.Mutations = append(both.Mutations, drafts[0].Mutations...)
 	both.Blobs = attachment.Blobs(both.Mutations)
 	drafts[0] = both
@@ -82,7 +87,9 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 // route returns the outcome to record for the mail, and the edits that carry it out. There is always at least one draft.
 func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 	t := s.findThread()
-	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
+	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
+		return strings.EqualFold(one, s.From.Email)
+	})
 	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
 	case s.isLoop(), recorded, t.about == nil && s.Reaction && !machine:
@@ -116,7 +123,8 @@ func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 		taking := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
 		taking.By = m.From
 		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{taking}})
-	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}): // a note notifies only whom it mentions, and somebody outside awaits an answer
+	// a note notifies only whom it mentions, and somebody outside awaits an answer
+	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}):
 		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
 		drafts[0].Mutations = append(drafts[0].Mutations, mention)
 	}
@@ -146,7 +154,9 @@ func (s *mailRouter) personID(who mail.Address) record.ID {
 // markBounced records on a person the address whose mail bounced. An empty address clears it.
 func (s *mailRouter) markBounced(person *record.State, address string) {
 	if person != nil {
-		s.addPersonEdits(s.desk.UpsertDrafts(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
+		s.addPersonEdits(s.desk.UpsertDrafts(desk.Creation{
+			ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)},
+		}))
 	}
 }
 
@@ -222,7 +232,10 @@ func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	}
 	draft, err := ticketservice.CreationFromMessage(s.desk, c, m)
 	if s.err = cmp.Or(s.err, err); len(others) > maxMailWatchers {
-		format := desk.InLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
+		format := desk.InLanguage(
+			s.Mailbox, "The mail went to %d others. Only the first %d get replies.",
+			"Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.",
+		)
 		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
 	}
 	if remark == nil {
@@ -230,7 +243,9 @@ func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	}
 	creditDescription(&draft, s.personID(requester))
 	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
-	note := record.Draft{Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)}}
+	note := record.Draft{
+		Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)},
+	}
 	return []record.Draft{draft, remark.ApplyTo(note, m.ID)}
 }
 
@@ -248,7 +263,9 @@ func (s *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	}
 	body, below := s.SplitReply(true)
 	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + body
-	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
+	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{
+		ID: entryID(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored,
+	})
 }
 
 // BounceNote returns the text, in a mailbox's language, which says that a mail was not delivered.
@@ -259,7 +276,9 @@ func BounceNote(mailbox *record.State, bounce mail.Bounce) string {
 
 // AssigneeNote returns the system edit that adds a note to a record and mentions its assignee.
 func AssigneeNote(about *record.State, item record.ID, text string) record.Draft {
-	return record.Draft{Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee))}
+	return record.Draft{
+		Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee)),
+	}
 }
 
 // rating returns the rating with which the mail answers a satisfaction survey, or nil for other mail.

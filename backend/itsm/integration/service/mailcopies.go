@@ -49,7 +49,8 @@ func (s *mailRouter) copiesOf(messageID string) []*record.State {
 func (s *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
 	other := s.records.Get(mailRecord.Ref(connection.FieldConnection))
 	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), s.Mailbox.Text(identity.FieldEmail)) ||
-		other.Ref(trait.FieldTeam) == s.Mailbox.Ref(trait.FieldTeam) && other.Ref(connection.FieldSite) == s.Mailbox.Ref(connection.FieldSite)
+		other.Ref(trait.FieldTeam) == s.Mailbox.Ref(trait.FieldTeam) &&
+			other.Ref(connection.FieldSite) == s.Mailbox.Ref(connection.FieldSite)
 }
 
 // handledByOtherMailbox reports whether the thread is another team's, whose own mailbox the mail is also addressed to.
@@ -59,7 +60,9 @@ func (s *mailRouter) handledByOtherMailbox(t thread) bool {
 		return false
 	}
 	addressed := func(mailbox *record.State) bool {
-		return slices.ContainsFunc(s.Others, func(one mail.Address) bool { return strings.EqualFold(one.Email, mailbox.Text(identity.FieldEmail)) })
+		return slices.ContainsFunc(s.Others, func(one mail.Address) bool {
+			return strings.EqualFold(one.Email, mailbox.Text(identity.FieldEmail))
+		})
 	}
 	other := s.records.Get(mailRecord.Ref(connection.FieldConnection))
 	return !other.Archived && connection.IsActive(other) && addressed(other) && addressed(s.Mailbox)

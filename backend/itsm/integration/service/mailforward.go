@@ -35,7 +35,9 @@ func (s *mailRouter) agentsForward() *mail.Forward {
 // The note takes every file that is not known to come from the author of the original, including an attached original itself.
 func (s *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (description, note *ticketservice.Message) {
 	description = &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: from, Text: forward.Original}
-	note = &ticketservice.Message{ID: forwardNoteID(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
+	note = &ticketservice.Message{
+		ID: forwardNoteID(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
+	}
 	note.Text = cmp.Or(note.Text, desk.InLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
 	for i, file := range s.Files {
 		same := func(one mail.File) bool {

@@ -59,13 +59,17 @@ func (s *mailRouter) findThread() thread {
 }
 
 func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
-	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool { return ticketservice.IsParticipant(one, person) })
+	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool {
+		return ticketservice.IsParticipant(one, person)
+	})
 }
 
 // threadByMessageID returns the thread of the delivery or received mail with a Message-ID.
 func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
 	if found.answered = s.records.Get(mail.DeliveryIn(messageID)); found.answered == nil {
-		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool { return one.Ref(connection.FieldAbout) == record.ID{} })
+		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool {
+			return one.Ref(connection.FieldAbout) == record.ID{}
+		})
 		if len(copies) > 0 {
 			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
 		}
@@ -104,10 +108,13 @@ func (s *mailRouter) inInternalThread(t thread) bool {
 	if t.earlier == nil {
 		return false
 	}
-	return slices.ContainsFunc(s.records.Get(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		byPerson := note.ID == entryID(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
-		return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !s.isRequester(t.about, s.sender())
-	})
+	return slices.ContainsFunc(
+		s.records.Get(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items,
+		func(note record.Item) bool {
+			byPerson := note.ID == entryID(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
+			return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !s.isRequester(t.about, s.sender())
+		},
+	)
 }
 
 // isInternal reports whether a mail on an existing record is an internal note. proven is true if an agent answers a mail sent to them.

@@ -18,7 +18,9 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID
 	records := d.CommittedRecords()
 	state := records.Get(connection.TokenRecord(token))
 	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
-		return actsAs, false, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
+		return actsAs, false, fault.New(
+			fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.",
+		)
 	}
 	person := records.Get(state.Ref(connection.FieldActsAs))
 	if person == nil || !identity.IsActive(person) {

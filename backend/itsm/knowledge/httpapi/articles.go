@@ -38,6 +38,7 @@ func (s routes) getArticle(ctx context.Context, in *api.ByID) (*api.Body[Article
 	helped, err := countHelpedTickets(v, state)
 	return api.Respond(ArticleView{
 		RecordView: v.RecordView(state), HTML: v.RenderMarkdown(state.Shown("body").AsText()), Next: v.TransitionViews(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.IsReviewDue(state, v.Now().In(v.Zone())), Remarks: feedbackViews(v, state), Approval: v.ApprovalView(state),
+		Helped: helped, ReviewDue: knowledge.IsReviewDue(state, v.Now().In(v.Zone())), Remarks: feedbackViews(v, state),
+		Approval: v.ApprovalView(state),
 	}, err)
 }

@@ -41,7 +41,10 @@ type ArticlesToReview struct {
 }
 
 func (s routes) registerFeedback(router huma.API) {
-	api.Handle(router, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.listArticlesToReview)
+	api.Handle(
+		router, http.MethodGet, "/articles/waiting", "waiting-articles",
+		"Your articles whose review is due or that readers said something of", s.listArticlesToReview,
+	)
 }
 
 func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[ArticlesToReview], error) {

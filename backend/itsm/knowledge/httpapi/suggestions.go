@@ -35,7 +35,9 @@ type SuggestedArticles struct {
 }
 
 func (s routes) registerSuggestions(router huma.API) {
-	api.Handle(router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.suggestArticles)
+	api.Handle(
+		router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.suggestArticles,
+	)
 }
 
 // countHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
@@ -103,7 +105,9 @@ func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api
 		if err != nil {
 			return nil, err
 		}
-		list.Articles = append(list.Articles, SuggestedArticle{Article: v.RecordSummary(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped})
+		list.Articles = append(list.Articles, SuggestedArticle{
+			Article: v.RecordSummary(id), Text: state.Shown(knowledge.FieldBody).AsText(), Helped: helped,
+		})
 	}
 	return api.Respond(list, nil)
 }

@@ -24,7 +24,8 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 	}
 	var article struct{ ID string }
 	read("POST", "/records/article", map[string]any{"fields": map[string]any{
-		"title": "VPN drops", "body": "Turn it off and on.", "owner": p.Actor().Person.String(), "review_on": time.Now().Add(-time.Hour).Format(time.RFC3339),
+		"title": "VPN drops", "body": "Turn it off and on.", "owner": p.Actor().Person.String(),
+		"review_on": time.Now().Add(-time.Hour).Format(time.RFC3339),
 	}}, &article)
 	change := func(changes ...map[string]any) {
 		t.Helper()
@@ -46,7 +47,8 @@ func TestReviewsAndFeedbackReachTheOwner(t *testing.T) {
 		return all, len(all) == 1 && all[0].ReviewOn != nil
 	})
 	one := waiting()[0]
-	if one.Article.ID != article.ID || one.ReviewOn == nil || len(one.Remarks) != 1 || one.Remarks[0].Text != "Step 2 is missing" || one.Remarks[0].Helped {
+	if one.Article.ID != article.ID || one.ReviewOn == nil || len(one.Remarks) != 1 || one.Remarks[0].Text != "Step 2 is missing" ||
+		one.Remarks[0].Helped {
 		t.Fatalf("what waits is %+v", one)
 	}
 	change(map[string]any{"op": "append", "field": "feedback", "value": map[string]any{"text": "Added", "answers": one.Remarks[0].Item}})

@@ -51,7 +51,9 @@ func TestMatchingArticlesAreSuggestedWithUsageCount(t *testing.T) {
 		t.Errorf("two words in passing have %q offered", found[0].Article.Title)
 	}
 	id := p.ReportIncident(t)
-	if answer := p.Request(t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "explained_in", "to": vpn}); answer.Code != 200 {
+	if answer := p.Request(
+		t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "explained_in", "to": vpn},
+	); answer.Code != 200 {
 		t.Fatal(answer.Code, answer.Body)
 	}
 	waittest.Equal(t, "how often the article helped", 1, func() int { return suggestions()[0].Helped })

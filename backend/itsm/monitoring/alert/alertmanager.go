@@ -19,16 +19,23 @@ func parseAlertmanager(body []byte) (signals []Signal, err error) {
 		}
 	}
 	if err := json.Unmarshal(body, &payload); err != nil {
-		return nil, invalidPayload(err, "These alerts are not as Alertmanager writes them: labels are texts, and times as in 2026-12-08T09:14:07Z.")
+		return nil, invalidPayload(
+			err, "These alerts are not as Alertmanager writes them: labels are texts, and times as in 2026-12-08T09:14:07Z.",
+		)
 	}
 	group := formatLabels(payload.GroupLabels) // the tool's own group key changes whenever its route is edited
 	for _, item := range payload.Alerts {
 		labels, annotations := item.Labels, item.Annotations
 		s := Signal{
-			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt, Omitted: payload.TruncatedAlerts,
-			Title: cmp.Or(annotations["summary"], labels["alertname"]+" "+labels["instance"]), Labels: labels,
-			Text: joinParagraphs(cmp.Or(annotations["description"], annotations["message"]), annotations["runbook_url"], item.GeneratorURL, formatLabels(labels)),
-			Host: parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])), Classification: Classification{Severity: severityOf(labels["severity"])},
+			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt,
+			Omitted: payload.TruncatedAlerts, Title: cmp.Or(annotations["summary"], labels["alertname"]+" "+labels["instance"]),
+			Labels: labels,
+			Text: joinParagraphs(
+				cmp.Or(annotations["description"], annotations["message"]), annotations["runbook_url"], item.GeneratorURL,
+				formatLabels(labels),
+			),
+			Host:           parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])),
+			Classification: Classification{Severity: severityOf(labels["severity"])},
 		}
 		if !item.StartsAt.IsZero() {
 			s.Occurrence = item.StartsAt.UTC().Format(time.RFC3339Nano)

@@ -86,28 +86,34 @@ func ClassificationFields() []record.Definition {
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{
-		trait.Compose(record.Kind{Name: Kind, Label: "Alert", Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: append(ClassificationFields(), []record.Definition{
-			{Name: trait.FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
-			{Name: FieldOrigin, Label: "Reported by", Rule: register, Type: record.TypeRef, Filter: true},
-			{Name: FieldHost, Label: "Host", Rule: register, Type: record.TypeText, Searchable: true},
-			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
-			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant},
-			{Name: FieldCount, Label: "Times reported", Rule: record.RuleCounter, Type: record.TypeInteger},
-			{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
-			{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
-			{Name: FieldOmitted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
-			{Name: FieldSeries, Label: "Series", Rule: register, Type: record.TypeText, Filter: true},
-			{Name: FieldGroup, Label: "Group", Rule: register, Type: record.TypeText, Filter: true},
-			{Name: FieldHandling, Label: "Handling", Rule: register, Type: record.TypeText, Filter: true},
-		}...)}, trait.Titled),
+		trait.Compose(record.Kind{
+			Name: Kind, Label: "Alert", Title: trait.FieldTitle, Like: "ticket", Curated: true,
+			Fields: append(ClassificationFields(), []record.Definition{
+				{Name: trait.FieldStatus, Label: "Status", Rule: record.RuleState, Type: record.TypeChoice, Facet: true},
+				{Name: FieldOrigin, Label: "Reported by", Rule: register, Type: record.TypeRef, Filter: true},
+				{Name: FieldHost, Label: "Host", Rule: register, Type: record.TypeText, Searchable: true},
+				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
+				{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant},
+				{Name: FieldCount, Label: "Times reported", Rule: record.RuleCounter, Type: record.TypeInteger},
+				{Name: FieldIncident, Label: "Incident", Rule: register, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
+				{Name: FieldSilencedBy, Label: "Silenced by", Rule: register, Type: record.TypeRef, Target: "change", Filter: true},
+				{Name: FieldOmitted, Label: "More not listed", Rule: register, Type: record.TypeInteger},
+				{Name: FieldSeries, Label: "Series", Rule: register, Type: record.TypeText, Filter: true},
+				{Name: FieldGroup, Label: "Group", Rule: register, Type: record.TypeText, Filter: true},
+				{Name: FieldHandling, Label: "Handling", Rule: register, Type: record.TypeText, Filter: true},
+			}...),
+		}, trait.Titled),
 		trait.Compose(record.Kind{Name: KindSource, Label: "Alert source", Title: trait.FieldTitle, Fields: []record.Definition{
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{Name: FieldToken, Label: "Token", Rule: register, Type: record.TypeEntry},
 			{Name: FieldTokenUntil, Label: "Token valid until", Rule: register, Type: record.TypeInstant},
 		}}, trait.Titled, trait.Privileged),
-		trait.Compose(record.Kind{Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle, Fields: append(ClassificationFields(),
-			record.Definition{Name: FieldWhen, Label: "When (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
-		)}, trait.Titled, trait.Privileged),
+		trait.Compose(record.Kind{
+			Name: KindRule, Label: "Alert rule", Shared: true, Title: trait.FieldTitle,
+			Fields: append(ClassificationFields(),
+				record.Definition{Name: FieldWhen, Label: "When (such as host=db*)", Rule: record.RuleSet, Type: record.TypeText},
+			),
+		}, trait.Titled, trait.Privileged),
 	}
 }
 

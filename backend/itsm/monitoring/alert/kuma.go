@@ -43,8 +43,9 @@ func parseKuma(body []byte) ([]Signal, error) {
 	beat, monitor := payload.Heartbeat, payload.Monitor
 	at, _ := time.Parse(time.DateTime, beat.Time) // Kuma sends UTC without a zone; an unreadable time means now
 	s := Signal{
-		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: payload.Msg, Host: parseHost(cmp.Or(monitor.Hostname, monitor.URL)),
-		Labels: map[string]string{"service": monitor.Name}, Classification: Classification{Severity: Critical},
+		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: payload.Msg,
+		Host: parseHost(cmp.Or(monitor.Hostname, monitor.URL)), Labels: map[string]string{"service": monitor.Name},
+		Classification: Classification{Severity: Critical},
 	}
 	switch beat.Status {
 	case kumaDown:

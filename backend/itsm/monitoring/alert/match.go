@@ -31,7 +31,9 @@ func RuleOf(state *record.State) Rule {
 			label, pattern = "title", "*"+strings.TrimSpace(label)+"*"
 		}
 		literal := regexp.QuoteMeta(truncate(strings.Trim(pattern, ` "`), maxTextRunes))
-		rule.when = append(rule.when, condition{strings.TrimSpace(label), regexp.MustCompile("(?is)^" + strings.ReplaceAll(literal, `\*`, ".*") + "$")})
+		rule.when = append(rule.when, condition{
+			strings.TrimSpace(label), regexp.MustCompile("(?is)^" + strings.ReplaceAll(literal, `\*`, ".*") + "$"),
+		})
 	}
 	return rule
 }

@@ -31,7 +31,8 @@ func parsePlain(fields map[string]string) ([]Signal, error) {
 	host := parseHost(cmp.Or(fields["asset"], fields["host"]))
 	s := Signal{
 		Series: cmp.Or(fields["key"], fields["title"]+"\n"+host), Group: fields["group"], Clear: ends,
-		Title: cmp.Or(fields["title"], fields["key"]), Text: fields["text"], Host: host, Labels: fields, Classification: Classification{Severity: severityOf(fields["severity"])},
+		Title: cmp.Or(fields["title"], fields["key"]), Text: fields["text"], Host: host, Labels: fields,
+		Classification: Classification{Severity: severityOf(fields["severity"])},
 	}
 	at, err := parseTime(fields["time"])
 	if ends {

@@ -43,7 +43,8 @@ func ClassificationOf(state *record.State) Classification {
 // Or returns the classification with its empty attributes filled from other.
 func (m Classification) Or(other Classification) Classification {
 	return Classification{
-		Severity: cmp.Or(m.Severity, other.Severity), Service: cmp.Or(m.Service, other.Service), Asset: cmp.Or(m.Asset, other.Asset), Team: cmp.Or(m.Team, other.Team),
+		Severity: cmp.Or(m.Severity, other.Severity), Service: cmp.Or(m.Service, other.Service), Asset: cmp.Or(m.Asset, other.Asset),
+		Team: cmp.Or(m.Team, other.Team),
 	}
 }
 

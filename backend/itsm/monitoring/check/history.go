@@ -69,7 +69,8 @@ func (h *History) Value() record.Value {
 	}
 	return record.Named(map[string]record.Value{
 		"looked": record.Integer(h.Last.At.Unix()), trait.ItemText: record.Text(strings.TrimSpace(h.Last.Outcome + " " + h.Last.Reason)),
-		"took": record.Integer(h.Last.Duration.Milliseconds()), "certificate": record.Integer(h.Last.CertificateExpiry.Unix()), "hours": record.Text(strings.Join(hours, " ")),
+		"took": record.Integer(h.Last.Duration.Milliseconds()), "certificate": record.Integer(h.Last.CertificateExpiry.Unix()),
+		"hours": record.Text(strings.Join(hours, " ")),
 	})
 }
 

@@ -44,10 +44,13 @@ func Kinds() []record.Kind {
 	}
 	return []record.Kind{
 		trait.Compose(record.Kind{Name: Kind, Label: "Check", Shared: true, Title: trait.FieldTitle, Fields: append([]record.Definition{
-			{Name: FieldMethod, Label: "Method", Rule: register, Type: record.TypeChoice, Required: true, Facet: true, Choices: []record.Choice{
-				{Key: HTTP, Label: "HTTP", Hint: "https://portal.example.org/health"}, {Key: TCP, Label: "TCP", Hint: "db1:5432"},
-				{Key: DNS, Label: "DNS", Hint: "portal.example.org @10.0.0.53"}, {Key: Ping, Label: "Ping", Hint: "10.0.0.1"},
-			}},
+			{
+				Name: FieldMethod, Label: "Method", Rule: register, Type: record.TypeChoice, Required: true, Facet: true,
+				Choices: []record.Choice{
+					{Key: HTTP, Label: "HTTP", Hint: "https://portal.example.org/health"}, {Key: TCP, Label: "TCP", Hint: "db1:5432"},
+					{Key: DNS, Label: "DNS", Hint: "portal.example.org @10.0.0.53"}, {Key: Ping, Label: "Ping", Hint: "10.0.0.1"},
+				},
+			},
 			{Name: FieldTarget, Label: "Address to check", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldExpected, Label: "The answer has to contain", Rule: register, Type: record.TypeText, ShownWhen: with(HTTP, DNS)},
 			{Name: FieldDays, Label: "Days left on the certificate", Rule: register, Type: record.TypeInteger, ShownWhen: with(HTTP)},
@@ -81,6 +84,7 @@ func FromRecord(state *record.State) Check {
 	}
 	return Check{
 		Title: text(trait.FieldTitle), Method: text(FieldMethod), Target: text(FieldTarget), Expected: text(FieldExpected),
-		CertificateDays: number(FieldDays, 14, 0, 365), Interval: time.Duration(number(FieldSeconds, 60, 10, 3600)) * time.Second, Failures: number(FieldFailures, 2, 1, 100),
+		CertificateDays: number(FieldDays, 14, 0, 365), Interval: time.Duration(number(FieldSeconds, 60, 10, 3600)) * time.Second,
+		Failures: number(FieldFailures, 2, 1, 100),
 	}
 }

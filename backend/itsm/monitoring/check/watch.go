@@ -53,8 +53,9 @@ func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 	}
 	days := int(r.CertificateExpiry.Sub(r.At).Hours() / 24)
 	return []alert.Signal{signal, {
-		Series: w.certificateSeries(), Clear: r.CertificateExpiry.IsZero() || days >= w.CertificateDays, Text: w.Target, Classification: alert.Classification{Severity: alert.Warning},
-		Title: fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.CertificateExpiry.Format(time.DateOnly)),
+		Series: w.certificateSeries(), Clear: r.CertificateExpiry.IsZero() || days >= w.CertificateDays, Text: w.Target,
+		Classification: alert.Classification{Severity: alert.Warning},
+		Title:          fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.CertificateExpiry.Format(time.DateOnly)),
 	}}, true
 }
 

@@ -11,11 +11,13 @@ func TestWatchReportsNewOutcomesAndOtherwiseHourly(t *testing.T) {
 		minute, daysLeft int
 		outcome, want    string // a + for each signal that fires, a - for each that clears
 	}{
-		{0, 14, Passed, "--"}, {1, 14, Passed, ""}, {2, 14, Failed, ""}, {3, 14, Passed, ""}, {4, 14, Failed, ""}, {5, 14, Failed, "+"}, {6, 14, Failed, ""},
-		{7, 14, Unknown, ""}, {8, 14, Passed, "--"}, {130, 13, Passed, "-+"},
+		{0, 14, Passed, "--"}, {1, 14, Passed, ""}, {2, 14, Failed, ""}, {3, 14, Passed, ""}, {4, 14, Failed, ""}, {5, 14, Failed, "+"},
+		{6, 14, Failed, ""}, {7, 14, Unknown, ""}, {8, 14, Passed, "--"}, {130, 13, Passed, "-+"},
 	} {
 		at, got := start.Add(time.Duration(look.minute)*time.Minute), ""
-		signals, tell := w.Observe(Result{At: at, Outcome: look.outcome, Duration: 7 * time.Millisecond, CertificateExpiry: at.AddDate(0, 0, look.daysLeft)})
+		signals, tell := w.Observe(Result{
+			At: at, Outcome: look.outcome, Duration: 7 * time.Millisecond, CertificateExpiry: at.AddDate(0, 0, look.daysLeft),
+		})
 		if tell {
 			w.MarkReported()
 		}

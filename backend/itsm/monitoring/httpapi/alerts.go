@@ -43,8 +43,14 @@ type AlertView struct {
 const maxAlertsShown = 20
 
 func (s routes) registerAlerts(router huma.API) {
-	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReadContext(s.Server, createSourceToken))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReadContext(s.Server, listIncidentAlerts))
+	api.Handle(
+		router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts",
+		api.WithReadContext(s.Server, createSourceToken),
+	)
+	api.Handle(
+		router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident",
+		api.WithReadContext(s.Server, listIncidentAlerts),
+	)
 }
 
 func createSourceToken(ctx context.Context, r *api.ReadContext, in *api.ByID) (SourceToken, error) {
@@ -80,13 +86,16 @@ func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (
 // addAlerts adds the alerts with a status to view, up to maxAlertsShown, and returns their total count.
 func addAlerts(r *api.ReadContext, view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
-		ids := r.Tables.For(alert.Kind).Matching(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
+		ids := r.Tables.For(alert.Kind).Matching(map[string][]string{
+			alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key},
+		})
 		count += len(ids)
 		for _, id := range ids[:min(len(ids), maxAlertsShown-len(view.Alerts))] {
 			if one := r.Cache.Get(id); one != nil {
 				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldOmitted).AsInteger()))
 				view.Alerts = append(view.Alerts, AlertView{
-					Alert: r.RecordSummary(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum, Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+					Alert: r.RecordSummary(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum,
+					Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
 				})
 			}
 		}

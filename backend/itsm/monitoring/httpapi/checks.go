@@ -70,7 +70,8 @@ func siteResults(r *api.ReadContext, of *record.State) []SiteCheckResult {
 			last.Outcome = "stale"
 		}
 		results = append(results, SiteCheckResult{
-			Site: site, Outcome: last.Outcome, Why: last.Reason, At: last.At, Took: last.Duration.Milliseconds(), Certificate: last.CertificateExpiry, Hours: hours[:],
+			Site: site, Outcome: last.Outcome, Why: last.Reason, At: last.At, Took: last.Duration.Milliseconds(),
+			Certificate: last.CertificateExpiry, Hours: hours[:],
 		})
 	}
 	return results

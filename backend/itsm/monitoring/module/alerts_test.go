@@ -99,7 +99,8 @@ func TestAlertsOpenAndResolveOneIncident(t *testing.T) {
 	}
 	all = processAlerts(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
 	past := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Past
-	if len(all) != 1 || all[0].Shown("status").AsText() != "resolved" || len(past) != 1 || past[0].End.Sub(past[0].Start) != 27*time.Minute+30*time.Second {
+	if len(all) != 1 || all[0].Shown("status").AsText() != "resolved" || len(past) != 1 ||
+		past[0].End.Sub(past[0].Start) != 27*time.Minute+30*time.Second {
 		t.Fatalf("%d incidents, the first %s, outages %+v", len(all), all[0].Shown("status").AsText(), past)
 	}
 	if all = processAlerts(t, p, newSource(t, p), sample("alertmanager-resolved"), sample("alertmanager-firing")); len(all) != 1 {
@@ -126,7 +127,8 @@ func TestMergedIncidentsWaitForAllTheirAlerts(t *testing.T) {
 	all := processAlerts(t, p, source, "title=Heat")
 	p.Edit(t, all[1].ID.String(), apptest.Fields{"op": "set", "field": "merged_into", "value": all[0].ID})
 	for wantMentions, title := range []string{"Fan", "Heat"} {
-		if into := processAlerts(t, p, source, "state=clear&title="+title)[0]; into.Shown("status").AsText() != "new" || len(into.Refs("mentioned")) != wantMentions {
+		if into := processAlerts(t, p, source, "state=clear&title="+title)[0]; into.Shown("status").AsText() != "new" ||
+			len(into.Refs("mentioned")) != wantMentions {
 			t.Errorf("after %s it is %s, and %v are told", title, into.Shown("status").AsText(), into.Refs("mentioned"))
 		}
 	}
@@ -154,7 +156,9 @@ func TestChangeSilencesAlertsDuringItsWindow(t *testing.T) {
 	if len(all) != 1 {
 		t.Fatalf("%d incidents after the window", len(all))
 	}
-	p.Edit(t, all[0].ID.String(), apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Seems fine"}})
+	p.Edit(t, all[0].ID.String(), apptest.Fields{
+		"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Seems fine"},
+	})
 	for want, calls := range [][]string{nil, {trunk}} {
 		p.Clock.Advance(time.Minute)
 		processAlerts(t, p, source, calls...)
@@ -193,7 +197,10 @@ func alertStorm(calls, each int, status string) (bodies []string) {
 	for call := range calls {
 		alerts := make([]string, each)
 		for i := range alerts {
-			alerts[i] = fmt.Sprintf(`{"status": %q, "startsAt": "2026-01-01T00:00:00Z", "labels": {"alertname": "Down", "instance": "host-%d-%d"}}`, status, call, i)
+			alerts[i] = fmt.Sprintf(
+				`{"status": %q, "startsAt": "2026-01-01T00:00:00Z", "labels": {"alertname": "Down", "instance": "host-%d-%d"}}`, status,
+				call, i,
+			)
 		}
 		bodies = append(bodies, `{"alerts": [`+strings.Join(alerts, ",")+`]}`)
 	}
@@ -220,7 +227,9 @@ func BenchmarkAlertStorm(b *testing.B) {
 		b.Run(fmt.Sprintf("%dx%d", size.calls, size.each), func(b *testing.B) {
 			for b.Loop() {
 				p := apptest.New(b)
-				b.ReportMetric(float64(len(processAlerts(b, p, newSource(b, p), alertStorm(size.calls, size.each, "firing")...))), "incidents")
+				b.ReportMetric(
+					float64(len(processAlerts(b, p, newSource(b, p), alertStorm(size.calls, size.each, "firing")...))), "incidents",
+				)
 				p.Stop(b)
 			}
 		})
@@ -234,7 +243,9 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	portal := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(int(status.Load())) }))
 	defer portal.Close()
 	service := p.Create(t, "service", apptest.Fields{"title": "Portal"})
-	p.Create(t, "check", apptest.Fields{"title": "Portal", "check_method": "http", "check_target": portal.URL, "severity": "critical", "service": service})
+	p.Create(t, "check", apptest.Fields{
+		"title": "Portal", "check_method": "http", "check_target": portal.URL, "severity": "critical", "service": service,
+	})
 	checkAfter := func(passed time.Duration) []*record.State {
 		processAlerts(t, p, monitoringapi.SourceToken{})
 		p.Clock.Advance(passed)
@@ -248,7 +259,8 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	}
 	apptest.AssertContains(t, apptest.Get[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why, "status 502")
 	status.Store(http.StatusOK)
-	if after := checkAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
+	if after := checkAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" ||
+		apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
 		t.Errorf("it is %s, with %+v", after, apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"))
 	}
 }

@@ -24,7 +24,9 @@ type Prober struct{ Roots *x509.CertPool }
 func (p Prober) Probe(ctx context.Context, c check.Check) check.Result {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	run := map[string]func(context.Context, check.Check) check.Result{check.HTTP: p.probeHTTP, check.TCP: probeTCP, check.DNS: probeDNS, check.Ping: probePing}[c.Method]
+	run := map[string]func(context.Context, check.Check) check.Result{
+		check.HTTP: p.probeHTTP, check.TCP: probeTCP, check.DNS: probeDNS, check.Ping: probePing,
+	}[c.Method]
 	if run == nil {
 		return unknown("This node does not know the method. Update it.")
 	}

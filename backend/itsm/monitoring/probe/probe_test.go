@@ -56,13 +56,17 @@ func TestProbeOutcomes(t *testing.T) {
 		{check.DNS, name, "192.0.2.7", "passed"},
 		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage},
 	} {
-		if got := (Prober{}).Probe(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(got.Outcome+" "+got.Reason, c.want) {
+		if got := (Prober{}).Probe(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(
+			got.Outcome+" "+got.Reason, c.want,
+		) {
 			t.Errorf("%+v: %+v", c, got)
 		}
 	}
 	trusting := Prober{Roots: x509.NewCertPool()}
 	trusting.Roots.AddCert(secure.Certificate())
-	if got := trusting.Probe(t.Context(), check.Check{Method: check.HTTP, Target: secure.URL}); !got.CertificateExpiry.Equal(secure.Certificate().NotAfter) {
+	if got := trusting.Probe(
+		t.Context(), check.Check{Method: check.HTTP, Target: secure.URL},
+	); !got.CertificateExpiry.Equal(secure.Certificate().NotAfter) {
 		t.Errorf("the certificate: %+v", got)
 	}
 }

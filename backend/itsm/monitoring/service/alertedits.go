@@ -20,7 +20,10 @@ const actionAlert = "alert"
 // clears one alert, and needs no leader. Creating and counting are separate edits, because if two nodes receive the same signal, only
 // one creation takes effect.
 func AlertEdits(d *desk.Desk, origin record.ID, site string, signals []alert.Signal, now time.Time) ([]record.Draft, error) {
-	h := &signalRecorder{desk: d, records: d.Records(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now, created: map[record.ID]*record.State{}}
+	h := &signalRecorder{
+		desk: d, records: d.Records(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now,
+		created: map[record.ID]*record.State{},
+	}
 	for i := range signals {
 		if err := h.add(&signals[i]); err != nil {
 			return nil, err
@@ -118,13 +121,18 @@ func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 		site = h.site
 	}
 	start, end := s.Times(h.now)
-	draft, _, err := h.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{ID: id, Kind: alert.Kind, Action: actionAlert, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text), trait.FieldStart: record.Instant(clock.At(start)),
-		alert.FieldOrigin: record.Ref(h.origin), alert.FieldHost: record.Text(s.Host), alert.FieldOmitted: record.Integer(int64(s.Omitted)),
-		alert.FieldSeries: record.Text(s.SeriesID(h.origin).String()), alert.FieldGroup: record.Text(site + " " + s.GroupID(h.origin).String()),
-		alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unprocessed),
-		alert.FieldService: record.Ref(s.Service), alert.FieldAsset: record.Ref(s.Asset), trait.FieldTeam: record.Ref(s.Team),
-	}})
+	draft, _, err := h.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{
+		ID: id, Kind: alert.Kind, Action: actionAlert,
+		Fields: map[string]record.Value{
+			trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text),
+			trait.FieldStart: record.Instant(clock.At(start)), alert.FieldOrigin: record.Ref(h.origin),
+			alert.FieldHost: record.Text(s.Host), alert.FieldOmitted: record.Integer(int64(s.Omitted)),
+			alert.FieldSeries:   record.Text(s.SeriesID(h.origin).String()),
+			alert.FieldGroup:    record.Text(site + " " + s.GroupID(h.origin).String()),
+			alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unprocessed),
+			alert.FieldService: record.Ref(s.Service), alert.FieldAsset: record.Ref(s.Asset), trait.FieldTeam: record.Ref(s.Team),
+		},
+	})
 	h.created[id] = &record.State{ID: id, Space: draft.Space}
 	if s.Clear { // the leader must never see it firing
 		draft.Mutations = append(draft.Mutations, clearMutation(h.created[id], end))

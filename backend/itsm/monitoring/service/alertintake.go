@@ -36,7 +36,9 @@ func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.Sta
 		return nil, err
 	}
 	if !alert.IsTokenValid(alert.KindSource, state, token, env.Now()) {
-		return nil, fault.New(fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.")
+		return nil, fault.New(
+			fault.Forbidden, op, "This is not the token of this source, or it has run out. Make a new one on the source's page.",
+		)
 	}
 	return state, nil
 }

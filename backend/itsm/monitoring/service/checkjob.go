@@ -53,7 +53,9 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 		}
 		watch := before[state.ID]
 		if watch == nil || watch.Check != check.FromRecord(state) {
-			watch = &check.Watch{Check: check.FromRecord(state), Site: site, History: check.HistoryOf(records.Get(historyID(env, state.ID, site)))}
+			watch = &check.Watch{
+				Check: check.FromRecord(state), Site: site, History: check.HistoryOf(records.Get(historyID(env, state.ID, site))),
+			}
 		}
 		delete(before, state.ID)
 		if runner.watches[state.ID] = watch; watch.IsDue(now) {
@@ -109,10 +111,13 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 	id := historyID(env, state.ID, watch.Site)
 	system := desk.Actor{Site: watch.Site}
 	kept, err := env.Desk.Create(ctx, system, desk.Creation{
-		ID: id, Kind: check.KindHistory, Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldResults: watch.Value()},
+		ID: id, Kind: check.KindHistory,
+		Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldResults: watch.Value()},
 	})
 	if err == nil && !kept.Shown(check.FieldResults).Equal(watch.Value()) {
-		_, err = env.Desk.Edit(ctx, system, desk.Intent{Record: id, Mutations: []record.Mutation{kept.SetMutation(check.FieldResults, watch.Value())}})
+		_, err = env.Desk.Edit(ctx, system, desk.Intent{
+			Record: id, Mutations: []record.Mutation{kept.SetMutation(check.FieldResults, watch.Value())},
+		})
 	}
 	if err != nil {
 		return err
@@ -124,7 +129,8 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 	}
 	// One measurement a day outlives the history: the median of its hours.
 	_, err = env.Desk.Create(ctx, system, desk.Creation{
-		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionUpsert, Fields: map[string]record.Value{
+		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionUpsert,
+		Fields: map[string]record.Value{
 			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
 			reporting.FieldMeasuredAt: record.Instant(clock.At(now)), reporting.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
 		},

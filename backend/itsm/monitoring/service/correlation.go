@@ -64,7 +64,8 @@ func (c *correlationPass) nextAlerts(handling, status string) (found []*record.S
 			if len(found) == maxAlertsPerPass {
 				return found
 			}
-			if one := c.records.Get(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling && one.Shown(trait.FieldStatus).AsText() == status {
+			if one := c.records.Get(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling &&
+				one.Shown(trait.FieldStatus).AsText() == status {
 				found = append(found, one)
 			}
 		}
@@ -176,7 +177,9 @@ func (c *correlationPass) sweep() error {
 		case handling == alert.Reported && incident != nil && lastSignal > incident.Changed.At:
 			c.propose(one.Space, setHandling(one, alert.Unprocessed))
 		case c.Now.Sub(lastSignal.Time()) >= staleAlertAge:
-			c.propose(one.Space, setHandling(one, alert.Settled), clearMutation(one, max(lastSignal, cmp.Or(incident, one).Changed.At).Time()))
+			c.propose(
+				one.Space, setHandling(one, alert.Settled), clearMutation(one, max(lastSignal, cmp.Or(incident, one).Changed.At).Time()),
+			)
 		}
 	}
 	return nil

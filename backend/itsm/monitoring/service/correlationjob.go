@@ -69,7 +69,9 @@ func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]r
 	}
 	now, records := env.Now(), env.Desk.CommittedRecords()
 	silences := sync.OnceValue(func() map[record.ID]record.ID { return silencedRecords(env, records, now) })
-	drafts, err := correlateAlerts(env.Desk, Correlation{Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] }})
+	drafts, err := correlateAlerts(env.Desk, Correlation{
+		Now: now, Sweep: sweep, Silence: func(id record.ID) record.ID { return silences()[id] },
+	})
 	return drafts, cmp.Or(err, records.Err())
 }
 

@@ -43,9 +43,12 @@ type siteIncidents struct {
 
 // groupFor returns the group that an alert joins. It returns nil if the alert's group has no incident and mayCreate is false.
 func (c *correlationPass) groupFor(one *record.State, mayCreate bool) *alertGroup {
-	for _, id := range c.desk.Having(alert.Kind, map[string][]string{alert.FieldGroup: {one.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents()}) {
+	for _, id := range c.desk.Having(alert.Kind, map[string][]string{
+		alert.FieldGroup: {one.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents(),
+	}) {
 		if sibling := c.records.Get(id); sibling != nil {
-			if incident := c.records.Get(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) && incident.Space == one.Space {
+			if incident := c.records.Get(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) &&
+				incident.Space == one.Space {
 				return &alertGroup{incident: incident}
 			}
 		}
@@ -121,7 +124,10 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	if g.storm {
 		fields[trait.FieldTitle] = record.Text("Alert storm")
 		fields[trait.FieldUrgency] = record.Text(c.desk.Rulebook().Priorities.Urgencies()[0].Key)
-		return desk.Creation{Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: append(tags, record.Text(stormTag))}}
+		return desk.Creation{
+			Kind: ticket.Incident, Fields: fields,
+			Elements: map[string][]record.Value{trait.FieldTags: append(tags, record.Text(stormTag))},
+		}
 	}
 	for _, name := range []string{trait.FieldTitle, trait.FieldDescription, trait.FieldTeam, trait.FieldService} {
 		fields[name] = first.Shown(name)
@@ -133,7 +139,9 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 			links = append(links, asset.Value())
 		}
 	}
-	return desk.Creation{Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: tags, record.FieldLinks: links}}
+	return desk.Creation{
+		Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: tags, record.FieldLinks: links},
+	}
 }
 
 // impactAndUrgency returns the impact and urgency for an alert's severity, where they differ from the defaults.
@@ -171,11 +179,15 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 	for _, one := range family {
 		ids = append(ids, one.ID.String())
 	}
-	if err != nil || len(d.Having(alert.Kind, map[string][]string{alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported}})) > cleared {
+	if err != nil || len(d.Having(alert.Kind, map[string][]string{
+		alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported},
+	})) > cleared {
 		return nil, err
 	}
 	people := editorsOf(family...)
-	if step, resolves := ticketservice.ResolveChild(d, incident, incident, ticketservice.ChildReply{Text: message, Resolve: "went_away"}); resolves && len(people) == 0 {
+	if step, resolves := ticketservice.ResolveChild(
+		d, incident, incident, ticketservice.ChildReply{Text: message, Resolve: "went_away"},
+	); resolves && len(people) == 0 {
 		step.Record, step.From = incident.ID, incident.Shown(trait.FieldStatus).AsText()
 		incident.FillSeen(&step)
 		return []record.Mutation{step}, nil
@@ -189,7 +201,9 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 		return mutations, err
 	}
 	for _, person := range people {
-		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: incident.ID, Field: trait.FieldMentioned, Value: record.Ref(person)})
+		mutations = append(mutations, record.Mutation{
+			Op: record.OpAdd, Record: incident.ID, Field: trait.FieldMentioned, Value: record.Ref(person),
+		})
 	}
 	return mutations, err
 }

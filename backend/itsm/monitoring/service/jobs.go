@@ -16,8 +16,9 @@ func Jobs() []scheduler.Job {
 	}
 	return []scheduler.Job{
 		{
-			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false), Debounce: correlationDelay,
-			Failure: "alerts could not be made into incidents; it is tried again",
+			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false),
+			Debounce: correlationDelay,
+			Failure:  "alerts could not be made into incidents; it is tried again",
 		},
 		{
 			Name: "checks", On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,

@@ -41,8 +41,14 @@ const maxNotificationAge = 24 * time.Hour
 const maxRecordsScanned = 100
 
 func (s routes) registerNotifications(router huma.API) {
-	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReadContext(s.Server, listNotifications))
-	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReadContext(s.Server, putPreferences))
+	api.Handle(
+		router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to",
+		api.WithReadContext(s.Server, listNotifications),
+	)
+	api.Handle(
+		router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things",
+		api.WithReadContext(s.Server, putPreferences),
+	)
 }
 
 func listNotifications(_ context.Context, r *api.ReadContext, _ *api.None) (Notifications, error) {
@@ -55,7 +61,8 @@ func listNotifications(_ context.Context, r *api.ReadContext, _ *api.None) (Noti
 			continue
 		}
 		for _, one := range slices.Backward(notification.ForRecord(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge && one.Occasion != notification.SLAWarning && !notification.IsForRequester(one.Occasion) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge &&
+				one.Occasion != notification.SLAWarning && !notification.IsForRequester(one.Occasion) {
 				by := r.Desk.NameOf(one.Author)
 				all.News = append(all.News, Notification{one.Key(), *r.Ref(state.ID), one.Category(), by, one.At.Time()})
 				break

@@ -61,7 +61,10 @@ func (s routes) registerOnCall(router huma.API) {
 	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReadContext(s.Server, getOnCall))
 	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
 		api.WithReadContext(s.Server, setRotationOrder))
-	api.HandleDownload(router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", api.WithDocument(s.Server, onCallCalendar))
+	api.HandleDownload(
+		router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar",
+		api.WithDocument(s.Server, onCallCalendar),
+	)
 }
 
 func getOnCall(_ context.Context, r *api.ReadContext, _ *api.None) (OnCall, error) {
@@ -74,7 +77,10 @@ func onCallBetween(r *api.ReadContext, from, to time.Time) OnCall {
 	for _, state := range r.Cache.Find(rota.Kind, nil) {
 		rotation := peopleservice.RotaOf(r.Cache, state, r.AsOf)
 		latest := rotation.Latest()
-		one := RotaView{Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
+		one := RotaView{
+			Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{},
+			Members: []api.Ref{},
+		}
 		for _, person := range latest.Members {
 			one.Members = append(one.Members, *r.Ref(person))
 		}
@@ -105,7 +111,9 @@ func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrder
 	}
 	for i, id := range order {
 		if !slices.Contains(state.Refs(identity.FieldMembers), id) || slices.Contains(order[:i], id) {
-			return api.RecordView{}, fault.New(fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.")
+			return api.RecordView{}, fault.New(
+				fault.Invalid, "api.setRotationOrder", "The order can name only members of the rota, each of them once.",
+			)
 		}
 	}
 	edit := desk.Intent{Record: state.ID, Mutations: []record.Mutation{state.SetMutation(rota.FieldOrder, rota.EncodeOrder(order))}}
@@ -137,8 +145,8 @@ func onCallCalendar(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, 
 	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
 		for _, shift := range one.Shifts {
 			events = append(events, icalendar.Event{
-				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.TitleOrEmpty(), Status: icalendar.Confirmed,
-				From: shift.Start, To: shift.End, Changed: r.AsOf,
+				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.TitleOrEmpty(),
+				Status: icalendar.Confirmed, From: shift.Start, To: shift.End, Changed: r.AsOf,
 			})
 		}
 	}

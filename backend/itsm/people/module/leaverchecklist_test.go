@@ -14,7 +14,8 @@ func TestTheLeaverChecklistNamesDevicesAndTokens(t *testing.T) {
 	h := desktest.New(t)
 	for title, person := range map[string]record.ID{"Nightly export": desktest.Ben, "Monitoring": desktest.Ana} {
 		h.MustCreate(desktest.Admin, "script_token", map[string]record.Value{
-			"title": record.Text(title), "acts_as": record.Ref(person), "token_rights": record.Text("read"), "token_until": record.Instant(1 << 60),
+			"title": record.Text(title), "acts_as": record.Ref(person), "token_rights": record.Text("read"),
+			"token_until": record.Instant(1 << 60),
 		})
 	}
 	h.Deactivate(desktest.Ben)

@@ -24,17 +24,25 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 	o := integrationtest.NewMailSite(t)
 	p, now := o.App, o.Clock.Now().UTC()
 	me := p.Actor().Person.String()
-	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "language": "de", "roles": []string{"technician"}})
+	ben := p.Create(t, "person", apptest.Fields{
+		"title": "Ben", "email": "ben@northlake.example", "language": "de", "roles": []string{"technician"},
+	})
 	p.Set(t, me, "email", "ana@northlake.example")
-	apptest.Call[notification.Wishes](t, p, "PUT", "/notifications/wishes", notification.Wishes{QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04")})
-	p.Create(t, "rota", apptest.Fields{"title": "Nights", "members": []string{me, ben}, "first_hand_over": now.Add(-3 * time.Hour), "zone": "Europe/Berlin"})
+	apptest.Call[notification.Wishes](t, p, "PUT", "/notifications/wishes", notification.Wishes{
+		QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04"),
+	})
+	p.Create(t, "rota", apptest.Fields{
+		"title": "Nights", "members": []string{me, ben}, "first_hand_over": now.Add(-3 * time.Hour), "zone": "Europe/Berlin",
+	})
 	p.WaitCommitted(t)
 	asBen := p.As(ben)
 	for i := range 5 {
 		fields := apptest.Fields{"title": fmt.Sprint("Job ", i), "caller_name": "Eva", "channel": "phone", "assignee": me}
 		apptest.Post[api.RecordView](t, asBen, "/records/incident", apptest.Fields{"fields": fields})
 	}
-	critical := p.Create(t, "incident", apptest.Fields{"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1"})
+	critical := p.Create(t, "incident", apptest.Fields{
+		"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1",
+	})
 	var call string
 	for i, want := range []string{"ana@northlake.example}] You are called out", "ben@northlake.example}] Sie werden gerufen"} {
 		o.Clock.Advance(time.Duration(i) * 16 * time.Minute)
@@ -46,7 +54,8 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		call = out[0].ID
 		apptest.AssertContains(t, fmt.Sprintln(out[0].Others, out[0].Text, len(out), "mail"), want, " 1 mail")
 	}
-	if got := apptest.Get[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 || got.News[0].Occasion != notification.Page {
+	if got := apptest.Get[peopleapi.Notifications](t, p, "/notifications"); !got.Quiet || len(got.News) != 6 ||
+		got.News[0].Occasion != notification.Page {
 		t.Errorf("%+v", got)
 	}
 	o.Receive(t, integrationtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
@@ -56,7 +65,8 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		count := o.CountDeliveries("sent")
 		return count, count >= 7
 	})
-	if out := o.SMTP.Take(t); len(out) == 0 || !slices.ContainsFunc(out, func(m *mail.Mail) bool { return strings.Count(m.Text, "assigned to you") == 5 }) {
+	if out := o.SMTP.Take(t); len(out) == 0 ||
+		!slices.ContainsFunc(out, func(m *mail.Mail) bool { return strings.Count(m.Text, "assigned to you") == 5 }) {
 		t.Errorf("%d mails after the quiet hours: %+v", len(out), cmp.Or(out...))
 	}
 	if drafts, _ := peopleservice.PagingEdits(p.Desk(), p.Clock.Now()); len(drafts) > 0 {

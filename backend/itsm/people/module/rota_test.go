@@ -77,16 +77,21 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 
 	p.Set(t, ids["Ben"], "title", "Bob")
 	p.Set(t, id, "turn_days", 3)
-	if answer := p.Request(t, "PUT", "/on-call/"+id+"/order", apptest.Fields{"members": []string{ids["Cem"], ids["Cem"]}}); answer.Code < 400 {
+	if answer := p.Request(t, "PUT", "/on-call/"+id+"/order", apptest.Fields{
+		"members": []string{ids["Cem"], ids["Cem"]},
+	}); answer.Code < 400 {
 		t.Errorf("an order that names somebody twice is answered with %d", answer.Code)
 	}
-	apptest.Call[api.RecordView](t, p, "PUT", "/on-call/"+id+"/order", apptest.Fields{"members": []string{ids["Cem"], ids["Abe"], ids["Ben"]}})
+	apptest.Call[api.RecordView](t, p, "PUT", "/on-call/"+id+"/order", apptest.Fields{
+		"members": []string{ids["Cem"], ids["Abe"], ids["Ben"]},
+	})
 	check("renamed, shortened and reordered", "Cem Bob Ana", "Cem Abe Bob Ana")
 
 	o.Clock.Advance(time.Minute)
 	p.Set(t, ids["Cem"], "active", false)
 	o.Clock.Advance(time.Minute)
-	if got := view(); titlesOfRefs(got.Chain) != "Bob Ana" || !strings.HasPrefix(startedShifts(), past) || !got.Shifts[0].End.Equal(handOver) {
+	if got := view(); titlesOfRefs(got.Chain) != "Bob Ana" || !strings.HasPrefix(startedShifts(), past) ||
+		!got.Shifts[0].End.Equal(handOver) {
 		t.Errorf("after the deactivation: %+v; the past is %s", got, startedShifts())
 	}
 }

@@ -88,7 +88,8 @@ type notices []Notice
 // add appends a copy of the notice for each distinct person. The author is skipped, except for a receipt.
 func (all *notices) add(n Notice, people ...record.ID) {
 	for i, person := range people {
-		if n.Person = person; person != (record.ID{}) && (person != n.Author || n.Occasion == Receipt) && !slices.Contains(people[:i], person) {
+		if n.Person = person; person != (record.ID{}) && (person != n.Author || n.Occasion == Receipt) &&
+			!slices.Contains(people[:i], person) {
 			*all = append(*all, n)
 		}
 	}
@@ -118,7 +119,10 @@ func ForRecord(state *record.State, phase string) []Notice {
 		}
 	}
 	if rounds := state.Fields[trait.FieldApprovals].Items; len(rounds) > 0 {
-		all.add(Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)}, state.Refs(trait.FieldDeciders)...)
+		all.add(
+			Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)},
+			state.Refs(trait.FieldDeciders)...,
+		)
 	}
 	slices.SortStableFunc(all, func(a, b Notice) int { return cmp.Compare(a.At, b.At) })
 	return all.withSource(state)
@@ -137,13 +141,15 @@ func (all *notices) addRequesterNotices(state *record.State, phase string) {
 		all.add(Notice{Origin: state.Created, Occasion: Receipt}, requester)
 	}
 	all.addOutcome(state, phase, requester)
-	if phase == string(workflow.Closed) && state.Text(trait.FieldResolutionText) != "" && len(state.Fields[ticket.FieldRatings].Items) == 0 {
+	if phase == string(workflow.Closed) && state.Text(trait.FieldResolutionText) != "" &&
+		len(state.Fields[ticket.FieldRatings].Items) == 0 {
 		all.add(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Survey}, requester)
 	}
 }
 
 func (all *notices) addOutcome(state *record.State, phase string, requester record.ID) {
-	if text := state.Text(trait.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
+	if text := state.Text(trait.FieldResolutionText); text != "" &&
+		(phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
 		all.add(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, requester)
 	}
 	if why := state.Text(trait.FieldRejectReason); why != "" {
@@ -184,15 +190,20 @@ func (all *notices) addConversation(state *record.State) {
 			case paged != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
 					page := noticeForEntry(state, item, Page)
-					page.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
+					page.Text = "P" + state.Text(trait.FieldPriority) + " · " +
+						cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
 					all.add(page, paged)
 				}
 			case field == trait.FieldNotes:
 				all.add(noticeForEntry(state, item, Mention), mentionedBy(state, item.Edit)...)
 			default:
-				others := slices.Concat(state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)})
+				others := slices.Concat(
+					state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)},
+				)
 				all.add(noticeForEntry(state, item, Answer), requester)
-				all.add(noticeForEntry(state, item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == requester })...)
+				all.add(
+					noticeForEntry(state, item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == requester })...,
+				)
 			}
 		}
 	}

@@ -37,7 +37,8 @@ func PreferencesOf(person *record.State) Wishes {
 // Value encodes the preferences for the person's record.
 func (w Wishes) Value() record.Value {
 	return record.Named(map[string]record.Value{
-		"off": record.Text(strings.Join(w.Off, " ")), "from": record.Text(w.QuietFrom), "until": record.Text(w.QuietUntil), "zone": record.Text(cmp.Or(w.Zone, "UTC")),
+		"off": record.Text(strings.Join(w.Off, " ")), "from": record.Text(w.QuietFrom), "until": record.Text(w.QuietUntil),
+		"zone": record.Text(cmp.Or(w.Zone, "UTC")),
 	})
 }
 

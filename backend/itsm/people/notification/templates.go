@@ -23,7 +23,10 @@ const answerInNote = "answer_in_note"
 type Templates map[string]map[string]string
 
 var defaultTemplates = map[string]struct{ english, german string }{
-	Receipt:  {"Thank you. We have your message under the number {number}.", "Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen."},
+	Receipt: {
+		"Thank you. We have your message under the number {number}.",
+		"Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen.",
+	},
 	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
 	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
 	Rejected: {"{number} was not approved:\n\n{text}", "{number} wurde nicht genehmigt:\n\n{text}"},
@@ -67,7 +70,9 @@ func (w Templates) Render(language, occasion string, f Placeholders) string {
 	if language == identity.German {
 		text = cmp.Or(w[language][occasion], defaultTemplates[occasion].german)
 	}
-	return strings.TrimSpace(strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text))
+	return strings.TrimSpace(
+		strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text),
+	)
 }
 
 // ValidateTemplate returns what is wrong with a custom template, or "" if it is valid.

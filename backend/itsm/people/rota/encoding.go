@@ -58,12 +58,16 @@ func settingsOf(state *record.State, former []record.ID, person PersonLookup) Se
 	slices.SortStableFunc(members, func(a, b record.ID) int {
 		return cmp.Or(place(a)-place(b), cmp.Compare(person(a).Text(identity.FieldTitle), person(b).Text(identity.FieldTitle)))
 	})
-	return newSettings(members, state.Time(FieldFirstHandover), state.Text(identity.FieldZone), state.Integer(FieldDays), state.Integer(FieldHours))
+	return newSettings(
+		members, state.Time(FieldFirstHandover), state.Text(identity.FieldZone), state.Integer(FieldDays), state.Integer(FieldHours),
+	)
 }
 
 func newSettings(members []record.ID, first time.Time, zoneName string, days, hours int64) Settings {
 	zone, _ := time.LoadLocation(zoneName)
-	return Settings{Members: members, First: first.In(cmp.Or(zone, time.UTC)), Days: clampOrDefault(days, 7, 366), Hours: clampOrDefault(hours, 24, 24)}
+	return Settings{
+		Members: members, First: first.In(cmp.Or(zone, time.UTC)), Days: clampOrDefault(days, 7, 366), Hours: clampOrDefault(hours, 24, 24),
+	}
 }
 
 // clampOrDefault returns number capped at limit, or fallback if number is not positive.
@@ -118,12 +122,15 @@ func (s Schedule) MissingVersionMutations(state *record.State) (entries []record
 	for number := len(state.Fields[FieldSchedule].Items); number < len(s); number++ {
 		v := &s[number]
 		entries = append(entries, record.Mutation{
-			Op: record.OpAppend, Record: state.ID, Field: FieldSchedule, Item: uuid.NewSHA1(state.ID, []byte("schedule "+strconv.Itoa(number))),
+			Op: record.OpAppend, Record: state.ID, Field: FieldSchedule,
+			Item: uuid.NewSHA1(state.ID, []byte("schedule "+strconv.Itoa(number))),
 			Value: record.Named(withoutEmpty(map[string]record.Value{
 				itemNumber: record.Integer(int64(number)), itemMembers: encodeIDs(v.Members), itemFirst: encodeTime(v.First),
-				itemZone: record.Text(v.First.Location().String()), itemDays: record.Integer(int64(v.Days)), itemHours: record.Integer(int64(v.Hours)),
-				itemFrom: encodeTime(v.From), itemDay: record.Integer(int64(v.Day)), itemStart: record.Integer(int64(v.Start)),
-				itemContinues: record.Flag(v.Continues), itemAbsent: encodeIDs(v.Absent), itemMade: encodeTime(v.Created), itemAffected: encodeIDs(v.Affected),
+				itemZone: record.Text(v.First.Location().String()), itemDays: record.Integer(int64(v.Days)),
+				itemHours: record.Integer(int64(v.Hours)), itemFrom: encodeTime(v.From), itemDay: record.Integer(int64(v.Day)),
+				itemStart: record.Integer(int64(v.Start)), itemContinues: record.Flag(v.Continues), itemAbsent: encodeIDs(v.Absent),
+				itemMade:     encodeTime(v.Created),
+				itemAffected: encodeIDs(v.Affected),
 			})),
 		})
 	}

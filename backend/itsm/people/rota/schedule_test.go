@@ -58,7 +58,9 @@ func TestEditsApplyFromTheNextHandOver(t *testing.T) {
 		"everybody removed": {weekly(), nil, "", "ABC"},
 	} {
 		schedule := Schedule{{Settings: weekly(ana, ben, cem)}}.Updated(c.wanted, everybodyBut(c.inactive...), now)
-		if got := formatShifts(schedule.Shifts(berlin("2026-01-20 00:00"), berlin("2026-02-18 00:00"))); got != strings.TrimSuffix(past+c.want, ", ") {
+		if got := formatShifts(
+			schedule.Shifts(berlin("2026-01-20 00:00"), berlin("2026-02-18 00:00")),
+		); got != strings.TrimSuffix(past+c.want, ", ") {
 			t.Errorf("%s: %s", name, got)
 		}
 		affected := ""
@@ -93,8 +95,10 @@ func TestNoSequenceOfEditsChangesThePastOrPagesAnInactiveMember(t *testing.T) {
 			active := everybodyBut(inactive...)
 			wanted := Settings{
 				Members: slices.DeleteFunc(some.Draw(rt, "members"), func(id record.ID) bool { return !active(id) }),
-				First:   berlin("2026-01-05 09:00").Add(time.Duration(rapid.SampledFrom([]int{0, 0, 1, 30, 2000}).Draw(rt, "first")) * time.Hour),
-				Days:    rapid.SampledFrom([]int{1, 7}).Draw(rt, "days"), Hours: rapid.SampledFrom([]int{24, 12}).Draw(rt, "daily"),
+				First: berlin("2026-01-05 09:00").Add(
+					time.Duration(rapid.SampledFrom([]int{0, 0, 1, 30, 2000}).Draw(rt, "first")) * time.Hour,
+				),
+				Days: rapid.SampledFrom([]int{1, 7}).Draw(rt, "days"), Hours: rapid.SampledFrom([]int{24, 12}).Draw(rt, "daily"),
 			}
 			before, onCall := worked(), (&Rota{Schedule: schedule}).EscalationChain(now)
 			for _, entry := range schedule.Updated(wanted, active, now).MissingVersionMutations(state) {

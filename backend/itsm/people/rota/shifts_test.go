@@ -24,7 +24,8 @@ func TestShiftsFollowTheWallClockAcrossDaylightSaving(t *testing.T) {
 	nightly := Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 20:00"), Days: 7, Hours: 12}
 	nights := &Rota{Schedule: Schedule{{Settings: nightly}}}
 	for rota, cases := range map[*Rota]map[string]float64{
-		weeks: {"2026-03-23 09:00": 167, "2026-10-19 09:00": 169, "2026-11-02 09:00": 168}, nights: {"2026-03-28 20:00": 11, "2026-10-24 20:00": 13},
+		weeks:  {"2026-03-23 09:00": 167, "2026-10-19 09:00": 169, "2026-11-02 09:00": 168},
+		nights: {"2026-03-28 20:00": 11, "2026-10-24 20:00": 13},
 	} {
 		for start, hours := range cases {
 			got := rota.Shifts(berlin(start), berlin(start).Add(time.Hour))
@@ -52,7 +53,9 @@ func TestTwoZonesLeaveAGap(t *testing.T) {
 func TestACoverIsPagedFirst(t *testing.T) {
 	cover := Shift{cem, berlin("2026-01-13 00:00"), berlin("2026-01-14 00:00")}
 	r := Rota{Schedule: Schedule{{Settings: weekly(ana, ben)}}, Covers: []Shift{cover}}
-	for wall, want := range map[string][]record.ID{"01-05 08:59": nil, "01-12 08:59": {ana, ben}, "01-13 00:00": {cem, ana, ben}, "01-14 00:00": {ben, ana}} {
+	for wall, want := range map[string][]record.ID{
+		"01-05 08:59": nil, "01-12 08:59": {ana, ben}, "01-13 00:00": {cem, ana, ben}, "01-14 00:00": {ben, ana},
+	} {
 		if got := r.EscalationChain(berlin("2026-" + wall)); !slices.Equal(got, want) {
 			t.Errorf("%s: %v", wall, got)
 		}

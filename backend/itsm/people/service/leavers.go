@@ -29,11 +29,14 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 	for _, person := range records.Find(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
 		left, c := person.Origin(identity.FieldActive), checklist
 		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
-		if identity.IsActive(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge || records.Get(c.ID) != nil {
+		if identity.IsActive(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge ||
+			records.Get(c.ID) != nil {
 			continue
 		}
 		c.Action, c.Site, c.Fields = desk.ActionLeaver, records.SiteOf(person, c.Site), maps.Clone(c.Fields)
-		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle))
+		c.Fields[trait.FieldTitle] = record.Text(
+			strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle),
+		)
 		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
 		facts := describeLeaver(d, person) + leaverAccess(records, person.ID)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
@@ -46,7 +49,9 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 			return nil, err
 		}
 		for _, held := range records.Referring(asset.Asset, asset.FieldUser, person.ID) {
-			tasks = append(tasks, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value()})
+			tasks = append(tasks, record.Mutation{
+				Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value(),
+			})
 		}
 		draft.Mutations = append(draft.Mutations, tasks...)
 		drafts = append(drafts, draft)
@@ -57,7 +62,9 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 // describeLeaver returns a Markdown list of a person's name, login, mail address, department and manager.
 func describeLeaver(d *desk.Desk, person *record.State) (lines string) {
 	kind, _ := d.Kinds().Kind(identity.Person)
-	for _, name := range []string{identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior} {
+	for _, name := range []string{
+		identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior,
+	} {
 		field, _ := kind.Field(name)
 		if value := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); value != "" {
 			lines += "- " + field.Label + ": " + value + "\n"
@@ -79,7 +86,8 @@ func leaverAccess(s *desk.RecordCache, person record.ID) (lines string) {
 	}
 	for _, token := range s.Find(connection.KindToken, nil) {
 		if token.Ref(connection.FieldActsAs) == person {
-			lines += "- Script token: " + token.Text(trait.FieldTitle) + " (no longer works; archive it, or choose another person and renew it)\n"
+			lines += "- Script token: " + token.Text(trait.FieldTitle) +
+				" (no longer works; archive it, or choose another person and renew it)\n"
 		}
 	}
 	if lines == "" {

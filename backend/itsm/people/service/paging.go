@@ -76,7 +76,10 @@ func pagesOn(incident *record.State) (pages int, last time.Time) {
 // pageDraft returns the note that pages a person. Its id is derived from the number of earlier pages, so that two leaders page only
 // once.
 func pageDraft(incident, person, of *record.State, before int) record.Draft {
-	text := fmt.Sprintf(desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle), of.Text(trait.FieldTitle))
+	text := fmt.Sprintf(
+		desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle),
+		of.Text(trait.FieldTitle),
+	)
 	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(before))), text, person.ID)
 	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemPaged: record.Ref(person.ID)})
 	return record.Draft{Space: incident.Space, Action: desk.ActionPage, Mutations: mutations}

@@ -86,10 +86,21 @@ type createProblemInput struct {
 }
 
 func (s routes) registerProblems(router huma.API) {
-	api.Handle(router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely", s.listCandidates)
-	api.Handle(router, http.MethodGet, "/problems/known-errors", "known-errors", "Problems with a workaround, by service and by what is being typed", s.listKnownErrors)
-	api.Handle(router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.createProblem)
-	api.Handle(router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads", s.previewWorkaround)
+	api.Handle(
+		router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely",
+		s.listCandidates,
+	)
+	api.Handle(
+		router, http.MethodGet, "/problems/known-errors", "known-errors",
+		"Problems with a workaround, by service and by what is being typed", s.listKnownErrors,
+	)
+	api.Handle(
+		router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.createProblem,
+	)
+	api.Handle(
+		router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads",
+		s.previewWorkaround,
+	)
 	api.Handle(
 		router,
 		http.MethodPost,
@@ -182,7 +193,9 @@ func hasKnownCause(v *api.Services, table *query.Table, row *query.Row) (bool, e
 
 func candidateView(v *api.Services, group []problem.Report) ProblemCandidate {
 	first, last := group[0], group[len(group)-1]
-	view := ProblemCandidate{Incidents: []api.RecordSummary{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Keywords(first.Title)}
+	view := ProblemCandidate{
+		Incidents: []api.RecordSummary{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Keywords(first.Title),
+	}
 	for _, report := range group {
 		view.Incidents = append(view.Incidents, v.RecordSummary(report.ID))
 		view.Words = problem.CommonWords(view.Words, problem.Keywords(report.Title))
@@ -222,14 +235,19 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 		if len(problem.CommonWords(title, wanted)) > 1 { // a typed sentence contains many unrelated words
 			similarity = max(similarity, problem.Coverage(title, wanted))
 		}
-		similarity = max(similarity, problem.Coverage(wanted, problem.Keywords(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
+		similarity = max(
+			similarity,
+			problem.Coverage(wanted, problem.Keywords(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())),
+		)
 		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && similarity < problem.MinSuggestionScore {
 			continue
 		}
 		text := state.Shown(problem.FieldWorkaround).AsText()
 		list.Errors = append(
 			list.Errors,
-			KnownError{Problem: v.RecordSummary(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: similarity},
+			KnownError{
+				Problem: v.RecordSummary(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: similarity,
+			},
 		)
 	}
 	slices.SortStableFunc(list.Errors, func(a, b KnownError) int {
@@ -299,7 +317,8 @@ func fixEffectView(v *api.Services, freed *desk.IncidentOutcomes) *api.ProblemFi
 		return nil
 	}
 	view := &api.ProblemFixEffect{
-		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.AffectedIncident{}, Open: []api.RecordSummary{},
+		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.AffectedIncident{},
+		Open: []api.RecordSummary{},
 	}
 	for _, incident := range freed.Resolved {
 		view.Solved = append(view.Solved, affectedIncident(v, incident))

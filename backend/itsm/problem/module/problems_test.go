@@ -19,7 +19,9 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	me := p.Actor().Person.String()
 	service := apptest.Post[api.RecordView](t, p, "/records/service", apptest.CreateBody("title", "Remote access"))
 	for _, title := range []string{"VPN drops every hour", "VPN drops when moving office", "Printer jam"} {
-		apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", title, "caller", me, "channel", "phone", "service", service.ID))
+		apptest.Post[api.RecordView](
+			t, p, "/records/incident", apptest.CreateBody("title", title, "caller", me, "channel", "phone", "service", service.ID),
+		)
 	}
 	candidates := func() []problemapi.ProblemCandidate {
 		return apptest.Get[problemapi.ProblemCandidates](t, p, "/problems/candidates").Candidates
@@ -30,7 +32,9 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		t.Fatalf("proposed %+v", found)
 	}
 
-	problem := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID}})
+	problem := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{
+		"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID},
+	})
 	waittest.Equal(t, "the number of problem candidates", 0, func() int { return len(candidates()) })
 	if links := apptest.Get[api.LinkList](t, p, "/records/"+found.Incidents[0].ID+"/links").Links; len(links) != 1 ||
 		links[0].Record.ID != problem.ID ||
@@ -38,13 +42,16 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		t.Errorf("the incident's links are %+v", links)
 	}
 	for field, value := range map[string]string{"cause": "A timer", "workaround": "Dial in **again**"} {
-		apptest.Post[api.RecordView](t, p, "/records/"+problem.ID+"/changes", map[string]any{"changes": []any{map[string]any{"op": "text", "field": field, "value": value}}})
+		apptest.Post[api.RecordView](t, p, "/records/"+problem.ID+"/changes", map[string]any{
+			"changes": []any{map[string]any{"op": "text", "field": field, "value": value}},
+		})
 	}
 	known := func(text, service string) []problemapi.KnownError {
 		return apptest.Get[problemapi.KnownErrorList](t, p, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)).Errors
 	}
 	waittest.Equal(t, "the number of matching known errors", 1, func() int { return len(known("my VPN drops again", "")) })
-	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") || shown[0].Problem.ID != problem.ID {
+	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") ||
+		shown[0].Problem.ID != problem.ID {
 		t.Errorf("of the service: %+v", shown)
 	}
 	if others := known("The coffee machine is broken", ""); len(others) != 0 {
@@ -53,7 +60,8 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	sending := func() problemapi.WorkaroundView {
 		return apptest.Get[problemapi.WorkaroundView](t, p, "/problems/"+problem.ID+"/workaround")
 	}
-	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 || !strings.Contains(seen.HTML, "<strong>again</strong>") {
+	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 ||
+		!strings.Contains(seen.HTML, "<strong>again</strong>") {
 		t.Errorf("before it is sent, it reads %+v", seen)
 	}
 	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 2 {
@@ -62,7 +70,9 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
 		t.Errorf("who was told is offered again: %+v", seen)
 	}
-	later := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"))
+	later := apptest.Post[api.RecordView](
+		t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"),
+	)
 	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
 	waittest.Equal(t, "the number of requesters to notify", 1, func() int { return len(sending().To) })
 	if result := apptest.Post[problemapi.WorkaroundSent](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {

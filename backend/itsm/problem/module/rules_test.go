@@ -17,7 +17,8 @@ import (
 func TestAProblemFollowsItsWorkflow(t *testing.T) {
 	h := desktest.New(t)
 	made := h.NewProblem()
-	if made.Shown("status").AsText() != "new" || made.Shown("priority").AsText() == "" || !strings.HasPrefix(made.Shown("number").AsText(), "PRB-LYO-") {
+	if made.Shown("status").AsText() != "new" || made.Shown("priority").AsText() == "" ||
+		!strings.HasPrefix(made.Shown("number").AsText(), "PRB-LYO-") {
 		t.Errorf("made as %v", made.Fields)
 	}
 	if err := h.TryTransition(made.ID, "assess"); !fault.Is(err, workflow.FieldMissing) ||
@@ -29,7 +30,13 @@ func TestAProblemFollowsItsWorkflow(t *testing.T) {
 		to   string
 		with []record.Pair
 	}{
-		{"assess", []record.Pair{desktest.TextPair("description", "Drops for all."), {Field: "owner", Value: record.Ref(desktest.Ben)}, {Field: "service", Value: record.Ref(service)}}},
+		{
+			"assess",
+			[]record.Pair{
+				desktest.TextPair("description", "Drops for all."), {Field: "owner", Value: record.Ref(desktest.Ben)},
+				{Field: "service", Value: record.Ref(service)},
+			},
+		},
 		{"analysis", nil},
 		{"fixing", []record.Pair{desktest.TextPair("cause", "A timer of the firewall"), desktest.TextPair("fix", "New firmware")}},
 		{"resolved", []record.Pair{desktest.TextPair("resolution_code", "fix_applied")}},
@@ -55,7 +62,10 @@ func TestARiskIsAcceptedForAReason(t *testing.T) {
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpTransition, Field: "status", Value: record.Text("analysis")})
 	h.Expect(record.Parked, "transition_refused")
 	service := h.NewService()
-	if err := h.TryTransition(id, "assess", desktest.TextPair("description", "x"), record.Pair{Field: "owner", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "service", Value: record.Ref(service)}); err != nil {
+	if err := h.TryTransition(
+		id, "assess", desktest.TextPair("description", "x"), record.Pair{Field: "owner", Value: record.Ref(desktest.Ben)},
+		record.Pair{Field: "service", Value: record.Ref(service)},
+	); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.TryTransition(id, "analysis"); err != nil {
@@ -66,12 +76,17 @@ func TestARiskIsAcceptedForAReason(t *testing.T) {
 	) != "Resolved needs resolution. Fill that in and try again." {
 		t.Errorf("accepted without a reason: %v", err)
 	}
-	if err := h.TryTransition(id, "resolved", desktest.TextPair("resolution_code", "fix_applied"), desktest.TextPair("resolution_text", "Done")); fault.SentenceOf(
+	if err := h.TryTransition(
+		id, "resolved", desktest.TextPair("resolution_code", "fix_applied"), desktest.TextPair("resolution_text", "Done"),
+	); fault.SentenceOf(
 		err,
 	) != "Resolved needs cause, fix. Fill that in and try again." {
 		t.Errorf("a fix that nobody described: %v", err)
 	}
-	if err := h.TryTransition(id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"), desktest.TextPair("resolution_text", "Twice a year, a minute each")); err != nil {
+	if err := h.TryTransition(
+		id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"),
+		desktest.TextPair("resolution_text", "Twice a year, a minute each"),
+	); err != nil {
 		t.Error(err)
 	}
 	h.Expect(record.Applied, "")
@@ -116,7 +131,13 @@ func newProblemWithIncidents(h *desktest.Harness) (id, held, busy record.ID) {
 	}{
 		{held, "on_hold", []record.Pair{desktest.TextPair("hold_reason", "Waits for the new firmware")}},
 		{busy, "in_progress", nil},
-		{id, "assess", []record.Pair{desktest.TextPair("description", "Drops for all."), {Field: "owner", Value: record.Ref(desktest.Ben)}, {Field: "service", Value: record.Ref(service)}}},
+		{
+			id, "assess",
+			[]record.Pair{
+				desktest.TextPair("description", "Drops for all."), {Field: "owner", Value: record.Ref(desktest.Ben)},
+				{Field: "service", Value: record.Ref(service)},
+			},
+		},
 		{id, "analysis", nil},
 		{id, "fixing", []record.Pair{desktest.TextPair("cause", "A timer of the firewall"), desktest.TextPair("fix", "New firmware")}},
 	} {
@@ -136,7 +157,8 @@ func TestAFixResolvesIncidentsOnHoldAndInformsTheirRequesters(t *testing.T) {
 	}
 	h.Expect(record.Applied, "")
 	solved := h.States[held]
-	if solved.Shown("status").AsText() != "resolved" || solved.Shown("resolution_text").AsText() != "New firmware" || len(solved.Fields["status"].Values) != 1 {
+	if solved.Shown("status").AsText() != "resolved" || solved.Shown("resolution_text").AsText() != "New firmware" ||
+		len(solved.Fields["status"].Values) != 1 {
 		t.Errorf("the one that waited is %s: %v", solved.Shown("status").AsText(), solved.Fields["status"])
 	}
 	if replies := solved.Fields["replies"].Items; len(replies) != 1 || replies[0].Value.AsNamed()["text"].AsText() != "New firmware" {
@@ -165,10 +187,12 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 		return desk.OfferedTransition{}
 	}
 	step := ending()
-	if step.Incidents == nil || len(step.Incidents.Resolved) != 1 || step.Incidents.Resolved[0].ID != held || len(step.Incidents.Open) != 1 || step.Incidents.Open[0].ID != busy {
+	if step.Incidents == nil || len(step.Incidents.Resolved) != 1 || step.Incidents.Resolved[0].ID != held ||
+		len(step.Incidents.Open) != 1 || step.Incidents.Open[0].ID != busy {
 		t.Errorf("a fix frees %+v, want the one on hold, and the other one to stay open", step.Incidents)
 	}
-	if code, words := step.Defaults["resolution_code"].AsText(), step.Defaults["resolution_text"].AsText(); code != "fix_applied" || words != "New firmware" {
+	if code, words := step.Defaults["resolution_code"].AsText(),
+		step.Defaults["resolution_text"].AsText(); code != "fix_applied" || words != "New firmware" {
 		t.Errorf("proposed are %q and %q", code, words)
 	}
 	if len(step.Required) != 2 || step.Required[1].Name != "resolution_text" {
@@ -186,10 +210,15 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 func TestAReopenedProblemNeedsANewResolution(t *testing.T) {
 	h := desktest.New(t)
 	id, _, _ := newProblemWithIncidents(h)
-	if err := h.TryTransition(id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"), desktest.TextPair("resolution_text", "The device goes in May")); err != nil {
+	if err := h.TryTransition(
+		id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"),
+		desktest.TextPair("resolution_text", "The device goes in May"),
+	); err != nil {
 		t.Fatal(err)
 	}
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("analysis")})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "resolved", Value: record.Text("analysis"),
+	})
 	h.Expect(record.Applied, "")
 	state := h.States[id]
 	if code, words := state.Shown("resolution_code"), state.Shown("resolution_text"); len(code) > 0 || len(words) > 0 {
@@ -206,7 +235,10 @@ func TestAReopenedProblemNeedsANewResolution(t *testing.T) {
 func TestAnAcceptedRiskIsOnlyNoted(t *testing.T) {
 	h := desktest.New(t)
 	id, held, _ := newProblemWithIncidents(h)
-	if err := h.TryTransition(id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"), desktest.TextPair("resolution_text", "The device goes in May")); err != nil {
+	if err := h.TryTransition(
+		id, "resolved", desktest.TextPair("resolution_code", "risk_accepted"),
+		desktest.TextPair("resolution_text", "The device goes in May"),
+	); err != nil {
 		t.Fatal(err)
 	}
 	state := h.States[held]
@@ -231,7 +263,8 @@ func TestAWorkaroundIsSentToAllIncidentsInOneBatch(t *testing.T) {
 		t.Errorf("%d were told: %v", told, err)
 	}
 	for _, incident := range []record.ID{held, busy} {
-		if replies := h.States[incident].Fields["replies"].Items; len(replies) != 1 || replies[0].Value.AsNamed()["text"].AsText() != "Dial in again" {
+		if replies := h.States[incident].Fields["replies"].Items; len(replies) != 1 ||
+			replies[0].Value.AsNamed()["text"].AsText() != "Dial in again" {
 			t.Errorf("said %v", replies)
 		}
 	}
@@ -245,7 +278,8 @@ func TestACustomWorkaroundIsSentToSelectedIncidents(t *testing.T) {
 		t.Errorf("%d were told: %v", told, err)
 	}
 	said := h.States[busy].Fields["replies"].Items
-	if len(said) != 1 || said[0].Value.AsNamed()["text"].AsText() != "Dial in again, Carla." || len(h.States[held].Fields["replies"].Items) != 0 {
+	if len(said) != 1 || said[0].Value.AsNamed()["text"].AsText() != "Dial in again, Carla." ||
+		len(h.States[held].Fields["replies"].Items) != 0 {
 		t.Errorf("said %v, and to the other %v", said, h.States[held].Fields["replies"].Items)
 	}
 	if _, err := problemservice.SendWorkaround(t.Context(), h.Desk, desktest.Technician, id, "x", id); !fault.Is(err, fault.Invalid) {
@@ -262,7 +296,10 @@ func TestTheIncidentsOfADuplicateAreLinkedToTheOriginal(t *testing.T) {
 	if _, err := h.Link(t.Context(), desktest.Technician, double, link.Causes, incident); err != nil {
 		t.Fatal(err)
 	}
-	if err := h.TryTransition(double, "assess", desktest.TextPair("description", "x"), record.Pair{Field: "owner", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "service", Value: record.Ref(service)}); err != nil {
+	if err := h.TryTransition(
+		double, "assess", desktest.TextPair("description", "x"), record.Pair{Field: "owner", Value: record.Ref(desktest.Ben)},
+		record.Pair{Field: "service", Value: record.Ref(service)},
+	); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.TryTransition(double, "duplicate", record.Pair{Field: "duplicate_of", Value: record.Ref(original)}); err != nil {
@@ -288,7 +325,8 @@ func TestAProblemIsCreatedFromIncidents(t *testing.T) {
 	}
 	h.Expect(record.Applied, "")
 	incidents, err := problemservice.OpenIncidents(h.Desk, h.States[made.ID])
-	if err != nil || len(incidents) != 2 || made.Shown("title").AsText() != "VPN drops" || !made.Shown("priority").Equal(first.Shown("priority")) {
+	if err != nil || len(incidents) != 2 || made.Shown("title").AsText() != "VPN drops" ||
+		!made.Shown("priority").Equal(first.Shown("priority")) {
 		t.Errorf("%d incidents, %v, %v", len(incidents), err, made.Fields)
 	}
 	if got := made.Shown("description").AsText(); got != "Every hour, for all." {

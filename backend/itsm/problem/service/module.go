@@ -13,7 +13,8 @@ func Module() desk.Module {
 		Kinds:     problem.Kinds(),
 		Workflows: problem.Workflows(),
 		Rules: map[string]desk.KindRules{problem.Problem: {
-			Required: problem.MissingFields, Derived: problem.DerivedFields, Defaults: problem.TransitionDefaults, PreviewTransition: previewResolution, Cascade: cascadeStatus,
+			Required: problem.MissingFields, Derived: problem.DerivedFields, Defaults: problem.TransitionDefaults,
+			PreviewTransition: previewResolution, Cascade: cascadeStatus,
 		}},
 	}
 }

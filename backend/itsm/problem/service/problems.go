@@ -59,7 +59,9 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 	if state.Kind != problem.Problem {
 		return nil, fault.New(fault.Invalid, op, "Only a problem has a workaround to send.")
 	}
-	recipients := &WorkaroundRecipients{Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText()))}
+	recipients := &WorkaroundRecipients{
+		Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText())),
+	}
 	incidents, err := OpenIncidents(d, state)
 	for _, incident := range incidents {
 		if hasReply(incident, recipients.Text) {
@@ -135,7 +137,8 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	for _, incident := range incidents {
 		var follow []record.Mutation
 		switch {
-		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied && d.PhaseOf(incident) == string(workflow.Paused):
+		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&
+			d.PhaseOf(incident) == string(workflow.Paused):
 			follow, err = resolveByFix(d, actor, incident, state, cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix)))
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.RiskAccepted:
 			var note record.Mutation
@@ -147,7 +150,10 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 				original = state.Shown(problem.FieldDuplicateOf).AsRef()
 			}
 			follow = []record.Mutation{
-				{Op: record.OpAdd, Record: incident.ID, Field: record.FieldLinks, Value: record.Link{As: link.CausedBy, To: original}.Value()},
+				{
+					Op: record.OpAdd, Record: incident.ID, Field: record.FieldLinks,
+					Value: record.Link{As: link.CausedBy, To: original}.Value(),
+				},
 			}
 		}
 		if err != nil {
@@ -215,14 +221,17 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 		}
 	}
 	with := []record.Pair{
-		{Field: trait.FieldResolutionCode, Value: record.Text("solved")}, {Field: trait.FieldResolutionText, Value: record.Text(resolution)},
+		{Field: trait.FieldResolutionCode, Value: record.Text("solved")},
+		{Field: trait.FieldResolutionText, Value: record.Text(resolution)},
 	}
 	if len(incident.Shown(trait.FieldService)) == 0 {
 		with = append(with, record.Pair{Field: trait.FieldService, Value: cause.Shown(problem.FieldService)})
 	}
 	var steps []record.Mutation
 	for i, step := range path {
-		m := record.Mutation{Op: record.OpTransition, Record: incident.ID, Field: trait.FieldStatus, From: step.From, Value: record.Text(step.To)}
+		m := record.Mutation{
+			Op: record.OpTransition, Record: incident.ID, Field: trait.FieldStatus, From: step.From, Value: record.Text(step.To),
+		}
 		if i == len(path)-1 {
 			m.With = with
 		}
@@ -241,7 +250,9 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 
 // CreateFromIncidents creates a problem and links the incidents to it, in one edit. Its title, description, service, impact and urgency
 // come from the first incident unless fields has them.
-func CreateFromIncidents(ctx context.Context, d *desk.Desk, actor desk.Actor, incidents []record.ID, fields map[string]record.Value) (*record.State, error) {
+func CreateFromIncidents(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, incidents []record.ID, fields map[string]record.Value,
+) (*record.State, error) {
 	const op = "desk.Behind"
 	if len(incidents) == 0 {
 		return nil, fault.New(fault.Invalid, op, "Name the incidents that the problem is to be made of.")
@@ -254,7 +265,9 @@ func CreateFromIncidents(ctx context.Context, d *desk.Desk, actor desk.Actor, in
 		}
 		if i == 0 {
 			creation.Site = state.Space.Site()
-			for _, field := range []string{trait.FieldTitle, trait.FieldDescription, problem.FieldService, trait.FieldImpact, trait.FieldUrgency} {
+			for _, field := range []string{
+				trait.FieldTitle, trait.FieldDescription, problem.FieldService, trait.FieldImpact, trait.FieldUrgency,
+			} {
 				creation.Fields[field] = state.Shown(field)
 			}
 		}

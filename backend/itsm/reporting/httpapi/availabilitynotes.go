@@ -25,7 +25,9 @@ func (k *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string)
 	for _, since := range slices.Sorted(maps.Keys(names)) {
 		covered := k.localizer.Period(metrics.Period{From: time.Unix(since, 0), To: k.q.To})
 		slices.Sort(names[since])
-		notes = append(notes, k.localizer.Translatef("Covers only %s for %s: there is no earlier data.", covered, api.Enumerate(names[since])))
+		notes = append(
+			notes, k.localizer.Translatef("Covers only %s for %s: there is no earlier data.", covered, api.Enumerate(names[since])),
+		)
 	}
 	return notes
 }

@@ -169,7 +169,9 @@ func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[stri
 	for i := range cached.Packed {
 		f := &cached.Packed[i]
 		for created := range cached.Points(f, metrics.Created) {
-			of := billKey{cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.localizer.Location)))}
+			of := billKey{
+				cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.localizer.Location))),
+			}
 			customerOf, _ := s.forMonth(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}

@@ -36,8 +36,14 @@ type dashboardInput struct {
 const dashboardFolder = "dashboards/"
 
 func (s routes) registerDashboards(router huma.API) {
-	api.Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", api.WithReadContext(s.Server, listDashboards))
-	api.Handle(router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", api.WithReadContext(s.Server, saveDashboard))
+	api.Handle(
+		router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles",
+		api.WithReadContext(s.Server, listDashboards),
+	)
+	api.Handle(
+		router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration",
+		api.WithReadContext(s.Server, saveDashboard),
+	)
 }
 
 // listDashboards includes the draft's dashboards, so that edits show at once, even offline.
@@ -48,7 +54,8 @@ func listDashboards(ctx context.Context, r *api.ReadContext, _ *api.None) (Dashb
 	for _, info := range status.Files {
 		if name, is := strings.CutPrefix(info.Path, dashboardFolder); is {
 			drafted := metrics.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
-			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Validate(knownMetrics(r)) == nil {
+			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil &&
+				drafted.Validate(knownMetrics(r)) == nil {
 				own = append(own, drafted)
 			}
 		}
@@ -62,7 +69,8 @@ func listDashboards(ctx context.Context, r *api.ReadContext, _ *api.None) (Dashb
 	}
 	roles, list := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
 	for _, one := range all {
-		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
+		if len(one.Roles) == 0 || may[policy.ConfigPublish] ||
+			slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
 			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
 			list.Dashboards = append(list.Dashboards, one)
 		}

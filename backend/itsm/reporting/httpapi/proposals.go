@@ -46,7 +46,10 @@ const (
 )
 
 func (s routes) registerProposals(router huma.API) {
-	api.Handle(router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", api.WithReadContext(s.Server, api.Localized(improvementProposals)))
+	api.Handle(
+		router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest",
+		api.WithReadContext(s.Server, api.Localized(improvementProposals)),
+	)
 }
 
 // Proposer collects the proposals for one kind of record.
@@ -99,35 +102,50 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 		for _, field := range []string{trait.FieldService, customer.FieldCustomer, trait.FieldTeam} {
 			fields[field] = api.IDOrEmpty(state.Ref(field))
 		}
-		p.Add(g.Record.ID, p.Translatef("Reach the target: %s", g.Record.Title), p.Translatef("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields)
+		p.Add(
+			g.Record.ID, p.Translatef("Reach the target: %s", g.Record.Title),
+			p.Translatef("It is at %s, and should be at %s.", g.Report.Text, g.Target), fields,
+		)
 	}
 }
 
 func (p *Proposer) addMissedSLAs(ctx context.Context) error {
-	levels, err := ComputeReport(ctx, p.ReadContext, "sla", ReportParams{Period: TrendPeriod, By: trait.FieldService}, DrillDown{}, p.Localizer)
+	levels, err := ComputeReport(
+		ctx, p.ReadContext, "sla", ReportParams{Period: TrendPeriod, By: trait.FieldService}, DrillDown{}, p.Localizer,
+	)
 	for _, row := range levels.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value < minSLAPercent {
 			fields := improvementFields(&levels, row.Text, strconv.Itoa(minSLAPercent)+" %")
 			fields[trait.FieldService] = row.Key
-			p.Add(row.Key, p.Translatef("Keep the service levels: %s", row.Label), p.Translatef("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
+			p.Add(
+				row.Key, p.Translatef("Keep the service levels: %s", row.Label),
+				p.Translatef("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields,
+			)
 		}
 	}
 	return err
 }
 
 func (p *Proposer) addSlowCategories(ctx context.Context) error {
-	times, err := ComputeReport(ctx, p.ReadContext, "resolution", ReportParams{Period: TrendPeriod, By: ticket.FieldCategory}, DrillDown{}, p.Localizer)
+	times, err := ComputeReport(
+		ctx, p.ReadContext, "resolution", ReportParams{Period: TrendPeriod, By: ticket.FieldCategory}, DrillDown{}, p.Localizer,
+	)
 	for _, row := range times.Rows {
 		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value > *times.Total*slowFactor {
 			reason := p.Translatef("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
-			p.Add(row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason, improvementFields(&times, row.Text, times.Text, "category="+row.Key))
+			p.Add(
+				row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason,
+				improvementFields(&times, row.Text, times.Text, "category="+row.Key),
+			)
 		}
 	}
 	return err
 }
 
 func (p *Proposer) addCommonCauses() {
-	for _, cause := range p.Cache.Find(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
+	for _, cause := range p.Cache.Find(problem.Problem, map[string][]string{
+		query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
+	}) {
 		if count := len(p.Cache.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
 			fields := map[string]any{reporting.FieldMetric: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
 			reason := p.Translatef("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))

@@ -47,9 +47,12 @@ func (k *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 		since = finance.FirstOfMonth(sla.DateOf(since.In(k.localizer.Location))).Midnight(k.localizer.Location)
 		k.recordedSince[service.ID] = since
 		for _, part := range parts {
-			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.AsOf}, time.Time.Compare)
+			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare),
+				slices.MinFunc([]time.Time{part.To, k.AsOf}, time.Time.Compare)
 			if a := outage.ComputeAvailability(hours, from, to, own); a.Agreed >= time.Millisecond {
-				fact.Add(metrics.Point{Event: metrics.Uptime, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds()})
+				fact.Add(metrics.Point{
+					Event: metrics.Uptime, At: from.UnixMilli(), Value: (a.Agreed - a.Down).Milliseconds(), Weight: a.Agreed.Milliseconds(),
+				})
 			}
 		}
 		facts = append(facts, fact)
@@ -62,7 +65,9 @@ func (k *reportBuilder) ledgerEntries(q *metrics.Query) []finance.Entry {
 	after := func(at time.Time) sla.Date {
 		return sla.DateOf(at.Add(-time.Millisecond).In(k.localizer.Location)).Add(1)
 	}
-	entries, notes := financeapi.Ledger(k.ReadContext, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.localizer)
+	entries, notes := financeapi.Ledger(
+		k.ReadContext, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.localizer,
+	)
 	if q == &k.q {
 		k.report.Notes = notes
 	}
@@ -72,7 +77,8 @@ func (k *reportBuilder) ledgerEntries(q *metrics.Query) []finance.Entry {
 func (k *reportBuilder) costFacts(q *metrics.Query) (facts []metrics.Fact) {
 	for _, e := range k.ledgerEntries(q) {
 		fact := metrics.Fact{ID: e.Record.ID}
-		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = api.IDOrEmpty(e.Service), e.Source, e.Record.Space.Site()
+		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = api.IDOrEmpty(e.Service), e.Source,
+			e.Record.Space.Site()
 		fact.AddValue(metrics.Spent, e.Day.Midnight(k.localizer.Location), e.Cost)
 		facts = append(facts, fact)
 	}

@@ -37,7 +37,10 @@ type reportFileInput struct {
 }
 
 func (s routes) registerReportFiles(router huma.API) {
-	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, downloadReport))
+	api.HandleDownload(
+		router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF,
+		api.WithDocument(s.Server, downloadReport),
+	)
 }
 
 func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
@@ -52,7 +55,9 @@ func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput
 // reveals nothing that device could not see.
 func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
 	r := v.NewReadContext()
-	if device := r.Cache.Get(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
+	if device := r.Cache.Get(
+		identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device),
+	); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
 		r.Sites = append(identity.SitesOf(device), report.Space.Site())
 	}
 	return writeReport(ctx, r, &reportFileInput{
@@ -70,7 +75,9 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	if in.Name == serviceReport {
 		title = cmp.Or(in.Title, localizer.Translate("Service report"))
 	}
-	file.Name = attachment.SanitiseName(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
+	file.Name = attachment.SanitiseName(
+		strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format,
+	)
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
 		headings := localizer.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
@@ -93,8 +100,10 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
 		tiles = []metrics.Tile{
-			{Figure: "sla", By: "clock"}, {Figure: "availability", By: "service"}, {Figure: "satisfaction", By: "mark"}, {Figure: "created", By: "category"},
-			{Figure: "resolved", By: metrics.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"}, {Figure: "change_success"},
+			{Figure: "sla", By: "clock"}, {Figure: "availability", By: "service"}, {Figure: "satisfaction", By: "mark"},
+			{Figure: "created", By: "category"},
+			{Figure: "resolved", By: metrics.Time}, {Figure: "backlog", By: "age"}, {Figure: "resolution", By: "priority"},
+			{Figure: "change_success"},
 			{Figure: "cost", By: "category"},
 		}
 		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, customer.FieldCustomer) }) {
@@ -149,7 +158,8 @@ func reportCells(r *api.ReadContext, reports []Report, localizer api.Localizer) 
 			}
 			count := tabular.Cell{Text: strconv.Itoa(row.Count), Number: true}
 			rows = append(rows, []tabular.Cell{
-				{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes, {Text: report.Zone},
+				{Text: report.Label}, {Text: report.Period}, {Text: row.Label}, value, {Text: unit}, count, filters, notes,
+				{Text: report.Zone},
 			})
 		}
 	}

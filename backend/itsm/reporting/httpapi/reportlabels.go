@@ -56,12 +56,17 @@ func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 		parts := []string{k.localizer.Translatef("Answers: %s, tickets resolved: %s", count, k.formatValue(resolved.Value, metrics.Count))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Distribution), "[]"), " ", "/")
-			parts = append(parts, translate("mean")+" "+k.localizer.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread)
+			parts = append(
+				parts, translate("mean")+" "+k.localizer.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread,
+			)
 		}
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || k.q.Event == metrics.Uptime:
 	case k.q.IsDuration():
-		return api.JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.P90), translate("of")+" "+count)
+		return api.JoinNonEmpty(
+			" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.P90),
+			translate("of")+" "+count,
+		)
 	case k.q.Unit == metrics.Percent:
 		return translate("of") + " " + count
 	}

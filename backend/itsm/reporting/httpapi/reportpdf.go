@@ -64,5 +64,11 @@ func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	if more := len(r.Rows) - len(bars); more > 0 {
 		p.Note(localizer.Labelled("Further rows", strconv.Itoa(more)))
 	}
-	p.Note(api.JoinNonEmpty(" ", append([]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Translate(r.query.Definition)}, r.Notes...)...))
+	p.Note(api.JoinNonEmpty(
+		" ",
+		append(
+			[]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Translate(r.query.Definition)},
+			r.Notes...,
+		)...,
+	))
 }

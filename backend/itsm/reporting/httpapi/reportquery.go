@@ -110,7 +110,8 @@ func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) 
 
 // kindByDimension maps each dimension whose keys are record ids to the kind of those records.
 var kindByDimension = map[metrics.Dimension]string{
-	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Requester: identity.Person, metrics.Customer: customer.Customer,
+	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Requester: identity.Person,
+	metrics.Customer: customer.Customer,
 }
 
 // resolveKeys returns the keys that a filter value matches, by key or label. It rejects an unknown value, so that a typo does not look
@@ -134,7 +135,8 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 		}
 	}
 	known := slices.Concat(k.Choices(ticket.Incident, d.Name()), k.Choices(ticket.Request, d.Name()))
-	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) || d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
+	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) ||
+		d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
 		return []string{word}, nil
 	}
 	for _, key := range k.q.Keys(facts, d) {
@@ -149,7 +151,9 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	}
 	if len(keys) == 0 {
 		slices.Sort(labels)
-		return nil, fault.Newf(fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, api.Enumerate(slices.Compact(labels)))
+		return nil, fault.Newf(
+			fault.Invalid, opReport, "No %s is called %q. There are: %s.", d.Name(), word, api.Enumerate(slices.Compact(labels)),
+		)
 	}
 	return keys, nil
 }
@@ -189,8 +193,9 @@ type customerByPerson map[string]string
 // ReportParamsOf returns the report parameters stored in a record, such as a target or a saved report.
 func ReportParamsOf(state *record.State) ReportParams {
 	params := ReportParams{
-		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldGroupBy),
-		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldFilters),
+		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"),
+		By:     state.Text(reporting.FieldGroupBy), Statistic: state.Text(reporting.FieldStatistic),
+		Where: state.Texts(reporting.FieldFilters),
 	}
 	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
 		if id := state.Ref(d.Name()); id != (record.ID{}) {

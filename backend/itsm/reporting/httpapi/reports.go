@@ -103,8 +103,14 @@ type MetricView struct {
 }
 
 func (s routes) registerReports(router huma.API) {
-	api.Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", api.WithReadContext(s.Server, api.Localized(listMetrics)))
-	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReadContext(s.Server, api.Localized(getReport)))
+	api.Handle(
+		router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions",
+		api.WithReadContext(s.Server, api.Localized(listMetrics)),
+	)
+	api.Handle(
+		router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise",
+		api.WithReadContext(s.Server, api.Localized(getReport)),
+	)
 }
 
 func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (list MetricList, err error) {
@@ -141,14 +147,19 @@ type reportBuilder struct {
 }
 
 // ComputeReport computes a metric. Screens, scripts, PDFs and targets all use it, so their results agree.
-func ComputeReport(ctx context.Context, r *api.ReadContext, name string, params ReportParams, drillDown DrillDown, localizer api.Localizer) (Report, error) {
+func ComputeReport(
+	ctx context.Context, r *api.ReadContext, name string, params ReportParams, drillDown DrillDown, localizer api.Localizer,
+) (Report, error) {
 	f, err := knownMetrics(r).Lookup(name)
 	if err != nil {
 		return Report{}, err
 	}
 	k := &reportBuilder{ReadContext: r, localizer: localizer, q: metrics.Query{Metric: f, Now: r.AsOf, Statistic: params.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
-	k.report = Report{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, query: &k.q}
+	k.report = Report{
+		Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{},
+		query: &k.q,
+	}
 	k.report.Zone = localizer.Location.String()
 	if err := k.applyPeriod(params); err != nil {
 		return Report{}, err
@@ -187,7 +198,9 @@ func (k *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 		earlier := k.q
 		earlier.Period, earlier.By, earlier.Buckets = k.q.Previous(), nil, nil
 		before, _ := earlier.Run(k.factsFor(&earlier, cached))
-		r.Before = &ReportRow{"before", k.localizer.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count}
+		r.Before = &ReportRow{
+			"before", k.localizer.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count,
+		}
 	}
 	if drillDown.Explain {
 		r.Definition = k.localizer.Translate(k.q.Definition) + " " + k.localizer.Translate(lateEditsNote)

@@ -83,7 +83,9 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 	for _, one := range slices.Concat(board.Current, board.Past) {
 		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
 		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(one.Outage.ID))) {
-			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start)})
+			outages.Rows = append(outages.Rows, []string{
+				one.Outage.Title, api.JoinTitles(hit), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
+			})
 		}
 	}
 	changes := localizer.NewTable("Number", "Title", "Result")
@@ -97,7 +99,8 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
 		if state.Text(trait.FieldStatus) == reporting.Done && isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
-				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget), state.Text(reporting.FieldResult),
+				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget),
+				state.Text(reporting.FieldResult),
 			})
 		}
 	}
@@ -114,5 +117,7 @@ func targetLine(ctx context.Context, r *api.ReadContext, target *record.State, p
 		verdict = "✓ " + localizer.Translate("reached")
 	}
 	report := cmp.Or(g.Report, &Report{})
-	return []string{api.JoinNonEmpty(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}
+	return []string{
+		api.JoinNonEmpty(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict,
+	}
 }

@@ -44,9 +44,18 @@ type measureInput struct {
 }
 
 func (s routes) registerTargets(router huma.API) {
-	api.Handle(router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached", api.WithReadContext(s.Server, api.Localized(listTargets)))
-	api.Handle(router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for", api.WithReadContext(s.Server, api.Localized(getGauge)))
-	api.Handle(router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result", api.WithReadContext(s.Server, api.Localized(measureImprovement)))
+	api.Handle(
+		router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached",
+		api.WithReadContext(s.Server, api.Localized(listTargets)),
+	)
+	api.Handle(
+		router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for",
+		api.WithReadContext(s.Server, api.Localized(getGauge)),
+	)
+	api.Handle(
+		router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result",
+		api.WithReadContext(s.Server, api.Localized(measureImprovement)),
+	)
 }
 
 // ComputeGauge evaluates a record's metric against its target. It reports invalid settings in the gauge instead of failing, so that one
@@ -80,7 +89,9 @@ func isZeroWithoutData(ctx context.Context, r *api.ReadContext, report *Report, 
 	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.LowerIsBetter {
 		return false
 	}
-	created, err := ComputeReport(ctx, r, "created", ReportParams{Period: params.Period, From: params.From, To: params.To}, DrillDown{}, localizer)
+	created, err := ComputeReport(
+		ctx, r, "created", ReportParams{Period: params.Period, From: params.From, To: params.To}, DrillDown{}, localizer,
+	)
 	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
@@ -110,7 +121,9 @@ func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInpu
 	}
 	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldMetric), ReportParamsOf(state), DrillDown{}, localizer)
 	if err != nil || report.Total == nil {
-		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."))
+		return api.RecordView{}, cmp.Or[error](
+			err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."),
+		)
 	}
 	measured := state.SetMutation(in.Body.As, record.Text(report.Text+" ("+report.Period+")"))
 	return r.RecordResponse(r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{measured}}))

@@ -13,7 +13,9 @@ import (
 func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
 	service := p.CreateLiveService(t, "Billing")
-	p.Create(t, "expense", apptest.Fields{"title": "Cloud", "amount": 100, "currency": "USD", "paid_on": p.Clock.Day(-2), "service": service})
+	p.Create(t, "expense", apptest.Fields{
+		"title": "Cloud", "amount": 100, "currency": "USD", "paid_on": p.Clock.Day(-2), "service": service,
+	})
 	file := func(path string) string {
 		_, body := p.Fetch(t, "/reports/"+path)
 		return string(body)
@@ -24,7 +26,10 @@ func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 	}
 	apptest.AssertContains(t, strings.Join(rows[0], "|"), "Figure|Period|Group|Value|Unit|Count|Filters|Notes")
 	apptest.AssertContains(t, strings.Join(rows[1], "|"), "|Service: Billing|Left out: a payment in USD")
-	apptest.AssertContains(t, apptest.SheetXML(t, []byte(file("cost/file?format=xlsx&where=service=Billing"))), ">Service: Billing<", ">Left out: a payment in USD")
+	apptest.AssertContains(
+		t, apptest.SheetXML(t, []byte(file("cost/file?format=xlsx&where=service=Billing"))), ">Service: Billing<",
+		">Left out: a payment in USD",
+	)
 	apptest.AssertContains(t, file("resolution/file?format=csv&statistic=p90&where=status=open"), "Status: New, ", "Statistic: p90")
 	apptest.AssertContains(t, apptest.SheetXML(t, []byte(file("service/file?format=xlsx&where=priority=1"))),
 		"Left out: Availability", "by service and customer only")
@@ -33,10 +38,14 @@ func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 func TestAvailabilitySaysWhenItCoversOnlyPartOfThePeriod(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
 	old := p.CreateLiveService(t, "Mail")
-	p.Create(t, "outage", apptest.Fields{"title": "Down", "services": []string{old}, "extent": "down", "start": p.Clock.Day(-340), "end": p.Clock.Day(-339)})
+	p.Create(t, "outage", apptest.Fields{
+		"title": "Down", "services": []string{old}, "extent": "down", "start": p.Clock.Day(-340), "end": p.Clock.Day(-339),
+	})
 	p.CreateLiveService(t, "Billing")
 	p.Clock.Advance(time.Hour)
-	apptest.AssertContains(t, p.ReportText(t, "availability?period=12m&by=month"), "Covers only 1 Oct", "for Billing: there is no earlier data")
+	apptest.AssertContains(
+		t, p.ReportText(t, "availability?period=12m&by=month"), "Covers only 1 Oct", "for Billing: there is no earlier data",
+	)
 	for _, question := range []string{"period=12m&where=service=Mail", "period=month"} {
 		if said := p.ReportText(t, "availability?"+question); strings.Contains(said, "Covers") {
 			t.Errorf("%s is covered in full, but says %s", question, said)

@@ -24,9 +24,12 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	apptest.AssertContains(t, p.ReportText(t, "due_today?by=clock"), "|1|First response 1|")
 	p.Clock.AdvanceTo(time.Date(2026, 10, 26, 8, 0, 0, 0, time.UTC))
 	p.Resolve(t, id, service)
-	p.Create(t, "outage", apptest.Fields{"title": "Down", "services": []string{service}, "extent": "down", "start": "2026-04-10T10:00:00Z", "end": "2026-04-10T11:00:00Z"})
+	p.Create(t, "outage", apptest.Fields{
+		"title": "Down", "services": []string{service}, "extent": "down", "start": "2026-04-10T10:00:00Z", "end": "2026-04-10T11:00:00Z",
+	})
 	for question, want := range map[string]string{
-		"first_response": "|30 min|", "resolution": "|68.0 h|", "resolution_open": "|5.0 h|", "sla?by=clock": "|66.7 %|First response 50.0 %|Resolution 100.0 %|",
+		"first_response": "|30 min|", "resolution": "|68.0 h|", "resolution_open": "|5.0 h|",
+		"sla?by=clock":                        "|66.7 %|First response 50.0 %|Resolution 100.0 %|",
 		"sla?by=policy&where=service=billing": "|100.0 %|Standard 100.0 %|", "availability?from=2026-04-01&to=2026-05-01": "|99.861 %|",
 		"backlog?from=2026-10-25&by=day": "|1|2026-10-25 2|2026-10-26 1|",
 	} {
@@ -34,7 +37,10 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	}
 	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "No team is called")
 	file, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
-	effects, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"), false)
+	effects, err := ticketapi.PreviewSLAs(
+		t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"),
+		false,
+	)
 	if err != nil || *effects.Past.Kept != 100 || *effects.Past.Would != 50 {
 		t.Errorf("%+v: %v", effects.Past, err)
 	}
@@ -44,16 +50,26 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	proposed.Fields["owner"] = p.Actor().Person
 	apptest.Post[any](t, p, "/records/improvement", apptest.Fields{"id": proposed.ID, "fields": proposed.Fields})
 	p.Transition(t, proposed.ID, "under_way")
-	p.AssertRefused(t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "measured result")
+	p.AssertRefused(
+		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "measured result",
+	)
 	p.Set(t, proposed.ID, "measured_result", "much better")
-	p.AssertRefused(t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "a value of the figure")
-	apptest.AssertContains(t, p.Request(t, "POST", "/improvements/"+proposed.ID+"/measure", apptest.Fields{"as": "measured_result"}).Body.String(), `"value":"66.7 % (`)
+	p.AssertRefused(
+		t, "/records/"+proposed.ID+"/changes", apptest.EditBody(apptest.Fields{"op": "transition", "to": "done"}), "a value of the figure",
+	)
+	apptest.AssertContains(
+		t, p.Request(t, "POST", "/improvements/"+proposed.ID+"/measure", apptest.Fields{"as": "measured_result"}).Body.String(),
+		`"value":"66.7 % (`,
+	)
 	p.Transition(t, proposed.ID, "done")
 	if again := apptest.Get[reportingapi.Proposals](t, p, "/improvements/proposals"); len(again.Proposals) > 0 {
 		t.Error(again)
 	}
 	workbook := p.Request(t, "GET", "/reports/service/file?format=xlsx&from=2026-04-01&to=2026-11-01", nil).Body.Bytes()
-	apptest.AssertContains(t, apptest.SheetXML(t, workbook), ">Targets<", ">In time · Service levels kept<", ">✗ missed<", ">Outages<", ">Down<", ">None in this period.<")
+	apptest.AssertContains(
+		t, apptest.SheetXML(t, workbook), ">Targets<", ">In time · Service levels kept<", ">✗ missed<", ">Outages<", ">Down<",
+		">None in this period.<",
+	)
 }
 
 func TestASurveyAndAReportByMail(t *testing.T) {
@@ -65,7 +81,10 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 	p.Resolve(t, id, p.Create(t, "service", apptest.Fields{"title": "Scanning"}))
 	p.Transition(t, id, "closed")
 	answer := "In-Reply-To: <" + o.Sent(t, 3)[0].ID + ">"
-	all := o.Receive(t, integrationtest.Message("eva@k.example", answer, "1"), integrationtest.Message("eva@k.example", answer, "2 - too slow"), integrationtest.Message("eva@k.example", answer, "3 more jam"))
+	all := o.Receive(
+		t, integrationtest.Message("eva@k.example", answer, "1"), integrationtest.Message("eva@k.example", answer, "2 - too slow"),
+		integrationtest.Message("eva@k.example", answer, "3 more jam"),
+	)
 	if tasks, _ := p.Desk().Checklists().Tasks(all[0].ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
 		t.Fatalf("%d tickets, %d tasks", len(all), len(tasks))
 	}

@@ -28,7 +28,10 @@ func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Note,
 		States: []workflow.State{
-			{Key: Waiting, Label: "To be taken over", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, trait.FieldDescription}},
+			{
+				Key: Waiting, Label: "To be taken over", Phase: workflow.Open, Initial: true,
+				Required: []string{trait.FieldTitle, trait.FieldDescription},
+			},
 			{Key: Taken, Label: "Taken over", Phase: workflow.Closed, Required: []string{trait.FieldAssignee}},
 		},
 		Transitions: []workflow.Transition{

@@ -50,7 +50,9 @@ func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[C
 	}
 	list := ChildTickets{Parts: []ChildTicket{}}
 	for _, part := range parts {
-		view := ChildTicket{RecordSummary: v.RecordSummary(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText()}
+		view := ChildTicket{
+			RecordSummary: v.RecordSummary(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText(),
+		}
 		if view.Place == "" {
 			view.Place = part.Space.Site()
 		}

@@ -64,7 +64,10 @@ const (
 )
 
 func (s routes) registerHandover(router huma.API) {
-	api.Handle(router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here", s.listHandovers)
+	api.Handle(
+		router, http.MethodGet, "/handovers", "list-handovers", "The notes that the last shift left for the teams of whoever works here",
+		s.listHandovers,
+	)
 	api.Handle(router, http.MethodGet, "/handovers/attention", "list-attention",
 		"What is due, overdue or taken up again in the next shift, to begin a hand-over note with", s.listAttention)
 }
@@ -91,8 +94,9 @@ func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverLis
 			continue
 		}
 		list.Notes = append(list.Notes, HandoverView{
-			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()), Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()),
-			By: v.Ref(state.Created.Author), At: api.OriginTime(state.Created), Pending: state.Pending > 0,
+			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()),
+			Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), By: v.Ref(state.Created.Author), At: api.OriginTime(state.Created),
+			Pending: state.Pending > 0,
 		})
 	}
 	slices.SortFunc(list.Notes, func(a, b HandoverView) int { return b.At.Compare(a.At) })

@@ -44,7 +44,10 @@ type moveInput struct {
 
 func (s routes) registerSiteMoves(router huma.API) {
 	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.listMoveTargets)
-	api.Handle(router, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/move", "move-ticket",
+		"Move a ticket to another site; what is said here later goes after it", s.moveTicket,
+	)
 }
 
 func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[MoveTargets], error) {

@@ -96,17 +96,22 @@ func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
 		var newest *SLANotice
 		note := func(item *record.Item, step string) {
 			if at := item.When().Time(); newest == nil || !at.Before(newest.At) {
-				newest = &SLANotice{ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step, At: at}
+				newest = &SLANotice{
+					ID: item.ID.String(), Clock: string(c.Metric), Label: ClockLabels[string(c.Metric)], Party: c.PartyName, Step: step,
+					At: at,
+				}
 			}
 		}
 		for i := range reminders {
-			if r, ok := ticket.ParseReminder(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party && sameMillisecond(r.Start, c.Start) {
+			if r, ok := ticket.ParseReminder(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party &&
+				sameMillisecond(r.Start, c.Start) {
 				note(&reminders[i], r.Step)
 			}
 		}
 		for i := range breaches {
 			b, retracted, ok := ticket.ParseBreach(breaches[i].Value)
-			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party && sameMillisecond(b.Start, c.Start) {
+			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party &&
+				sameMillisecond(b.Start, c.Start) {
 				note(&breaches[i], "")
 			}
 		}

@@ -24,8 +24,14 @@ type ratingInput struct {
 }
 
 func (s routes) registerSurveys(router huma.API) {
-	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReadContext(s.Server, getSurvey))
-	api.Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", api.WithReadContext(s.Server, answerSurvey))
+	api.Handle(
+		router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket",
+		api.WithReadContext(s.Server, getSurvey),
+	)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating",
+		api.WithReadContext(s.Server, answerSurvey),
+	)
 }
 
 func getSurvey(ctx context.Context, r *api.ReadContext, in *api.ByID) (Survey, error) {

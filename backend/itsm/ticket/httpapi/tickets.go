@@ -78,7 +78,9 @@ func (s routes) registerTickets(router huma.API) {
 		})
 	api.Handle(router, http.MethodGet, "/tickets/form", "ticket-form", "The form of a new ticket, with templates", s.ticketForm)
 	api.Handle(router, http.MethodGet, "/tickets/{id}", "get-ticket", "One ticket with conversation, steps and clocks", s.getTicket)
-	api.Handle(router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket)
+	api.Handle(
+		router, http.MethodPost, "/tickets/{id}/take", "take-ticket", "Claim a ticket; the first claim that is agreed wins", s.takeTicket,
+	)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/reply", "reply-ticket", "Write to the caller",
 		func(ctx context.Context, in *entryInput) (*api.Body[TicketView], error) {
 			return s.addEntry(ctx, trait.FieldReplies, in)
@@ -208,7 +210,9 @@ func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketFo
 	}
 	for _, definition := range kind.Fields {
 		if strings.HasPrefix(definition.Name, record.CustomFieldPrefix) {
-			form.Fields = append(form.Fields, v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)))
+			form.Fields = append(
+				form.Fields, v.FormField(in.Kind, definition, definition.Required || slices.Contains(needed, definition.Name)),
+			)
 		}
 	}
 	form.Templates = v.Templates(in.Kind)
@@ -220,7 +224,8 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 	clocks := []SLAClock{}
 	for _, clock := range ticketservice.Clocks(v.Desk, state, v.Now()) {
 		view := SLAClock{
-			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status), Explain: clock.Deadline.Explanation.String(),
+			Name: string(clock.Metric), Label: ClockLabels[string(clock.Metric)], State: string(clock.Status),
+			Explain: clock.Deadline.Explanation.String(),
 		}
 		if due := clock.Deadline.Due; !due.IsZero() {
 			view.Due = &due
@@ -237,4 +242,6 @@ func slaClocks(v *api.Services, state *record.State) []SLAClock {
 }
 
 // ClockLabels maps each SLA clock to its English label.
-var ClockLabels = map[string]string{"first_response": "First response", "next_update": "Next update", "resolution": "Resolution", "approval": "Approval"}
+var ClockLabels = map[string]string{
+	"first_response": "First response", "next_update": "Next update", "resolution": "Resolution", "approval": "Approval",
+}

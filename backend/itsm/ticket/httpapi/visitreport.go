@@ -21,7 +21,10 @@ import (
 const maxPhotos = 24
 
 func (s routes) registerVisitReport(router huma.API) {
-	api.HandleDownload(router, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", api.MediaPDF, s.visitReport)
+	api.HandleDownload(
+		router, "/records/{id}/visits/report", "visit-report",
+		"What was done for a record on site, with times, parts, photos and signatures", api.MediaPDF, s.visitReport,
+	)
 }
 
 func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
@@ -115,11 +118,14 @@ func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day
 	for i := range visits.Visits {
 		one := &visits.Visits[i]
 		table.Rows = append(table.Rows, []string{
-			one.Technician.TitleOrEmpty(), localizer.TimeOfDay(one.SetOff, day), localizer.TimeOfDay(one.Arrived, day), localizer.TimeOfDay(one.Left, day), localizer.Duration(one.Travel), localizer.Duration(one.Work),
+			one.Technician.TitleOrEmpty(), localizer.TimeOfDay(one.SetOff, day), localizer.TimeOfDay(one.Arrived, day),
+			localizer.TimeOfDay(one.Left, day), localizer.Duration(one.Travel), localizer.Duration(one.Work),
 		})
 	}
 	if len(visits.Visits) > 1 {
-		table.Rows = append(table.Rows, []string{localizer.Translate("Together"), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work)})
+		table.Rows = append(table.Rows, []string{
+			localizer.Translate("Together"), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work),
+		})
 	}
 	p.Table(table)
 }
@@ -148,7 +154,8 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
 			at := visitStart(&one)
-			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
+			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() &&
+				!api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
 		})
 	}
 	var photos []pdf.Picture

@@ -101,7 +101,10 @@ type dayInput struct {
 }
 
 func (s routes) registerVisits(router huma.API) {
-	api.Handle(router, http.MethodGet, "/jobs", "list-jobs", "The open tickets and tasks of whoever works here, as a technician goes to them today", s.listJobs)
+	api.Handle(
+		router, http.MethodGet, "/jobs", "list-jobs",
+		"The open tickets and tasks of whoever works here, as a technician goes to them today", s.listJobs,
+	)
 	api.Handle(
 		router,
 		http.MethodGet,
@@ -292,8 +295,9 @@ func visitViews(v *api.Services, reports []visit.Report, pending map[record.ID]b
 	for _, r := range reports {
 		views = append(views, VisitView{
 			ID: r.ID.String(), Technician: v.Ref(r.Technician), Mine: r.Technician == v.Actor.Person,
-			SetOff: api.TimeOrNil(r.SetOff), Arrived: api.TimeOrNil(r.Arrived), Left: api.TimeOrNil(r.Left), Travel: r.TravelMinutes(), Work: r.WorkMinutes(), Misordered: r.IsOutOfOrder(),
-			Parts: append([]string{}, r.Parts...), Done: r.Done, Pending: pending[r.ID],
+			SetOff: api.TimeOrNil(r.SetOff), Arrived: api.TimeOrNil(r.Arrived), Left: api.TimeOrNil(r.Left), Travel: r.TravelMinutes(),
+			Work: r.WorkMinutes(), Misordered: r.IsOutOfOrder(), Parts: append([]string{}, r.Parts...), Done: r.Done,
+			Pending: pending[r.ID],
 		})
 	}
 	return views
@@ -413,7 +417,9 @@ func jobDevices(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 	}
 	presumed := len(found) == 0
 	if requester := about.Shown(trait.FieldCaller).AsRef(); presumed && requester != (record.ID{}) {
-		found = v.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldUser: {requester.String()}, query.FacetPhase: {string(workflow.Open)}})
+		found = v.Tables.For(asset.Asset).Matching(map[string][]string{
+			asset.FieldUser: {requester.String()}, query.FacetPhase: {string(workflow.Open)},
+		})
 		slices.SortFunc(found, func(a, b record.ID) int { return slices.Compare(a[:], b[:]) })
 		found = found[:min(len(found), maxPresumedDevices)]
 	}

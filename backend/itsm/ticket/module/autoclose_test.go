@@ -15,7 +15,8 @@ import (
 func resolveInProgress(t *testing.T, p *apptest.App, id record.ID) {
 	t.Helper()
 	p.CommitMutations(t, id, apptest.StatusMutation("in_progress", "resolved", record.Pair{Field: "service", Value: record.Ref(id)},
-		record.Pair{Field: "resolution_code", Value: record.Text("solved")}, record.Pair{Field: "resolution_text", Value: record.Text("Renewed")}))
+		record.Pair{Field: "resolution_code", Value: record.Text("solved")},
+		record.Pair{Field: "resolution_text", Value: record.Text("Renewed")}))
 }
 
 // countClosures returns how often a ticket was closed, and checks that the system closed it each time.

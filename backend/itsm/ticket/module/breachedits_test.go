@@ -57,7 +57,8 @@ func TestABreachIsRecordedOnceByAnyLeader(t *testing.T) {
 	h.Clock = made.Add(130 * time.Minute)
 	h.CommitAsLeader(pendingBreachEdits(h, id)...)
 	h.CommitAsLeader(first...)
-	if got := describeBreaches(h, id); !slices.Equal(got, []string{"first_response 1 hour", "resolution 2 hours"}) || len(pendingBreachEdits(h, id)) > 0 {
+	if got := describeBreaches(h, id); !slices.Equal(got, []string{"first_response 1 hour", "resolution 2 hours"}) ||
+		len(pendingBreachEdits(h, id)) > 0 {
 		t.Errorf("noted are %v, and %d are left", got, len(pendingBreachEdits(h, id)))
 	}
 	if at := h.States[id].Fields[ticket.FieldBreaches].Items[0]; at.Author != (record.ID{}) {
@@ -93,7 +94,9 @@ func TestARelaxedTargetKeepsABreach(t *testing.T) {
 	id := h.NewIncident().ID
 	h.Clock = h.Clock.Add(3 * time.Hour)
 	h.CommitAsLeader(pendingBreachEdits(h, id)...)
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: "impact", Value: record.Text("3"), Seen: h.States[id].SeenIn("impact")})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{
+		Op: record.OpSet, Field: "impact", Value: record.Text("3"), Seen: h.States[id].SeenIn("impact"),
+	})
 	if h.States[id].Shown("priority").AsText() == "1" {
 		t.Fatal("the priority did not change")
 	}
@@ -195,7 +198,8 @@ func TestBreachesOfImportedTicketsAreRecordedOnArrival(t *testing.T) {
 	}{
 		{"in_progress", 30 * time.Minute, nil},
 		{"in_progress", 90 * time.Minute, []string{"first_response 1 hour"}},
-		{"in_progress", 400 * 24 * time.Hour, []string{"first_response 1 hour", "resolution 2 hours"}}, // the priority follows from impact and urgency
+		// the priority follows from impact and urgency
+		{"in_progress", 400 * 24 * time.Hour, []string{"first_response 1 hour", "resolution 2 hours"}},
 		{"closed", 400 * 24 * time.Hour, nil},
 	} {
 		id := h.ImportTicket(c.status, h.Clock.Add(-c.ago))

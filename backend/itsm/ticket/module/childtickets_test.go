@@ -26,17 +26,23 @@ func TestOpenChildTicketsAreResolvedTogetherAndUndone(t *testing.T) {
 	p := apptest.New(t)
 	major, first, second, cancelled := p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)
 	service := record.ID{1}
-	created := p.Request(t, "POST", "/records/service", map[string]any{"id": service.String(), "fields": map[string]any{"title": "Network"}})
+	created := p.Request(t, "POST", "/records/service", map[string]any{
+		"id": service.String(), "fields": map[string]any{"title": "Network"},
+	})
 	if created.Code != 200 {
 		t.Fatalf("the service answered %d: %s", created.Code, created.Body)
 	}
 	p.CommitMutations(t, major, record.Mutation{Op: record.OpSet, Field: "service", Value: record.Ref(service)})
 	for _, id := range []record.ID{first, second, cancelled} {
-		if answer := p.Request(t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "part_of", "to": major.String()}); answer.Code != 200 {
+		if answer := p.Request(
+			t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "part_of", "to": major.String()},
+		); answer.Code != 200 {
 			t.Fatalf("linking answered %d: %s", answer.Code, answer.Body)
 		}
 	}
-	p.CommitMutations(t, cancelled, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
+	p.CommitMutations(
+		t, cancelled, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}),
+	)
 	p.Settle(t)
 	if parts := childTickets(t, p, major); len(parts) != 3 || parts[0].Caller == "" || parts[0].Place == "" {
 		t.Fatalf("%+v", parts)

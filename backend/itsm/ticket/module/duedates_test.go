@@ -72,11 +72,14 @@ func TestDueDatesFollowTheSLAOfAService(t *testing.T) {
 func TestATicketThatIsRefusedLeavesListsAndSearch(t *testing.T) {
 	p := apptest.New(t)
 	id := uuid.Must(uuid.NewV7())
-	_, err := p.Store().Append(t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: p.Actor().Person, Mutations: []record.Mutation{
-		{Op: record.OpCreate, Record: id, Kind: ticket.Incident},
-		// and no requester, which every incident needs
-		{Op: record.OpSet, Record: id, Field: trait.FieldTitle, Value: record.Text("Without a caller")},
-	}})
+	_, err := p.Store().Append(t.Context(), record.Draft{
+		Space: record.SiteSpace("LYO"), Author: p.Actor().Person,
+		Mutations: []record.Mutation{
+			{Op: record.OpCreate, Record: id, Kind: ticket.Incident},
+			// and no requester, which every incident needs
+			{Op: record.OpSet, Record: id, Field: trait.FieldTitle, Value: record.Text("Without a caller")},
+		},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -67,8 +67,10 @@ func newPhoneRequest(h *desktest.Harness, answers map[string]string) record.ID {
 	}
 	defer h.SwitchDevice("b")()
 	state, err := h.Create(h.T.Context(), desktest.Technician, desk.Creation{Kind: "request", Fields: map[string]record.Value{
-		"title": record.Text(filled.Title), "description": record.Text(filled.Text), "form": record.Text("phone"), "answers": record.Named(given),
-		"caller": record.Ref(desktest.Ben), "channel": record.Text("self_service"), "service": record.Ref(h.NewService()), "team": record.Ref(newFulfilmentTeam(h)),
+		"title": record.Text(filled.Title), "description": record.Text(filled.Text), "form": record.Text("phone"),
+		"answers": record.Named(given),
+		"caller":  record.Ref(desktest.Ben), "channel": record.Text("self_service"), "service": record.Ref(h.NewService()),
+		"team": record.Ref(newFulfilmentTeam(h)),
 	}})
 	desktest.Must(h.T, err)
 	return state.ID
@@ -77,7 +79,9 @@ func newPhoneRequest(h *desktest.Harness, answers map[string]string) record.ID {
 func newFulfilmentTeam(h *desktest.Harness) record.ID {
 	h.T.Helper()
 	defer h.SwitchDevice("a")()
-	state, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{"title": record.Text("Crew")}})
+	state, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{
+		Kind: identity.Team, Fields: map[string]record.Value{"title": record.Text("Crew")},
+	})
 	desktest.Must(h.T, err)
 	return state.ID
 }
@@ -137,7 +141,8 @@ func TestAnApprovedRequestIsFulfilledTaskByTask(t *testing.T) {
 	expectTasks(h, id, "approved", "Order the phone: open, Order the card: waiting, Set it up for Mia: waiting, Stick the label on: open")
 	defer h.SwitchDevice("b")()
 	finishTask(h, id, "Order the phone", "done")
-	expectTasks(h, id, "approved", "Order the phone: done, Order the card: open, Set it up for Mia: waiting, Stick the label on: open") // without a leader
+	// without a leader
+	expectTasks(h, id, "approved", "Order the phone: done, Order the card: open, Set it up for Mia: waiting, Stick the label on: open")
 	runFulfilment(h, id)
 	expectTasks(h, id, "in_fulfilment", "Order the phone: done, Order the card: open, Set it up for Mia: waiting, Stick the label on: open")
 	finishTask(h, id, "Order the card", "done")
@@ -208,7 +213,8 @@ func TestCancellationOrReapprovalDropsTheTasks(t *testing.T) {
 		t.Errorf("approved again it has %d tasks, %v", open, err)
 	}
 	h.MustEdit(desktest.Admin, id, record.Mutation{
-		Op: record.OpTransition, Field: "status", Value: record.Text("cancelled"), With: []record.Pair{{Field: "cancel_reason", Value: record.Text("Found one")}},
+		Op: record.OpTransition, Field: "status", Value: record.Text("cancelled"),
+		With: []record.Pair{{Field: "cancel_reason", Value: record.Text("Found one")}},
 	})
 	runFulfilment(h, id)
 	if open, err := h.Checklists().CountOpenTasks(id); err != nil || open != 0 {
@@ -221,7 +227,8 @@ func TestWhoeverRequestsForAColleagueHasNoVote(t *testing.T) {
 	service := h.NewService()
 	h.Device = "a"
 	state, err := h.Create(t.Context(), desktest.Admin, desk.Creation{Kind: "request", Fields: map[string]record.Value{ // Ana asks for Ben
-		"title": record.Text("A laptop"), "form": record.Text("laptop"), "caller": record.Ref(desktest.Ben), "channel": record.Text("phone"), "service": record.Ref(service),
+		"title": record.Text("A laptop"), "form": record.Text("laptop"), "caller": record.Ref(desktest.Ben),
+		"channel": record.Text("phone"), "service": record.Ref(service),
 	}})
 	desktest.Must(t, err)
 	h.Expect(record.Applied, "")

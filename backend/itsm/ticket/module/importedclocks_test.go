@@ -41,9 +41,14 @@ func TestClocksStopWhenALaterImportFinishesATicket(t *testing.T) {
 	id := h.ImportTicket("in_progress", h.Clock.Add(-30*time.Minute))
 	done := h.Clock.Add(-10 * time.Minute)
 	h.OnDevice("a", func() {
-		_, err := h.Append(t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: desktest.Ana, Action: desk.ActionImport, Mutations: []record.Mutation{{
-			Op: record.OpTransition, Record: id, Field: "status", From: "in_progress", Value: record.Text("resolved"), On: clock.At(done), Seen: h.States[id].SeenIn("status"),
-		}}})
+		_, err := h.Append(t.Context(), record.Draft{
+			Space: record.SiteSpace("LYO"), Author: desktest.Ana, Action: desk.ActionImport,
+			Mutations: []record.Mutation{{
+				Op: record.OpTransition, Record: id, Field: "status", From: "in_progress", Value: record.Text("resolved"),
+				On:   clock.At(done),
+				Seen: h.States[id].SeenIn("status"),
+			}},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

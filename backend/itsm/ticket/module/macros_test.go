@@ -16,7 +16,9 @@ import (
 func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 	p := apptest.New(t)
 	var offered api.Macros
-	if err := json.Unmarshal(p.Request(t, "GET", "/macros?kind=incident", nil).Body.Bytes(), &offered); err != nil || len(offered.Macros) != 3 {
+	if err := json.Unmarshal(
+		p.Request(t, "GET", "/macros?kind=incident", nil).Body.Bytes(), &offered,
+	); err != nil || len(offered.Macros) != 3 {
 		t.Fatalf("offered are %+v: %v", offered, err)
 	}
 	taking := offered.Macros[0]
@@ -25,9 +27,14 @@ func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 	}
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
 	closed := ids[2]
-	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
-	request := map[string]any{"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true}
-	if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
+	p.CommitMutations(
+		t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}),
+	)
+	request := map[string]any{
+		"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true,
+	}
+	if plan := apptest.Post[api.BulkEditResult](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 ||
+		plan.Reasons[0].Records[0].ID != closed.String() {
 		t.Errorf("the preview says %+v", plan)
 	}
 	delete(request, "dry")
@@ -40,7 +47,10 @@ func TestMacroEditsManyTicketsAndIsUndoneInOneStep(t *testing.T) {
 		}
 		replies := state.Fields[trait.FieldReplies].Items
 		if state.Shown(trait.FieldStatus).AsText() != "in_progress" || state.Shown(trait.FieldAssignee).AsRef() != me || len(replies) != 1 {
-			t.Fatalf("after the macro the ticket is %v for %v with %d replies", state.Shown(trait.FieldStatus), state.Shown(trait.FieldAssignee), len(replies))
+			t.Fatalf(
+				"after the macro the ticket is %v for %v with %d replies", state.Shown(trait.FieldStatus), state.Shown(trait.FieldAssignee),
+				len(replies),
+			)
 		}
 		text := replies[0].Value.AsNamed()[trait.ItemText].AsText()
 		if strings.Contains(text, "{") || !strings.Contains(text, state.Shown(trait.FieldTitle).AsText()) {

@@ -95,15 +95,20 @@ func TestOppositeOfflineMergesShowOneConversation(t *testing.T) {
 	}
 	want := []string{"Restarted the switch", "Called her back", "Cable replaced"}
 	for _, d := range []*apptest.App{p, ben, cem} {
-		waittest.Equal(t, "the number of conversation entries", len(want), func() int { return len(conversationTexts(ticketView(t, d, second))) })
+		waittest.Equal(t, "the number of conversation entries", len(want), func() int {
+			return len(conversationTexts(ticketView(t, d, second)))
+		})
 		target, merged := ticketView(t, d, second), ticketView(t, d, first)
-		if !slices.Equal(conversationTexts(target), want) || target.Status.Phase != "open" || len(target.Merged) != 1 || len(target.Parked)+len(merged.Parked) > 0 {
+		if !slices.Equal(conversationTexts(target), want) || target.Status.Phase != "open" || len(target.Merged) != 1 ||
+			len(target.Parked)+len(merged.Parked) > 0 {
 			t.Errorf("what stays is %s and says %q; merged: %+v", target.Status.Phase, conversationTexts(target), target.Merged)
 		}
 		if merged.Status.Phase != "merged" || merged.MergedInto == nil || merged.MergedInto.ID != second.String() {
 			t.Errorf("the other one is %s in %+v", merged.Status.Phase, merged.MergedInto)
 		}
-		if open := d.Tables().For(ticket.Incident).Matching(map[string][]string{"phase": {"open"}}); !slices.Equal(open, []record.ID{second}) {
+		if open := d.Tables().For(ticket.Incident).Matching(map[string][]string{"phase": {"open"}}); !slices.Equal(
+			open, []record.ID{second},
+		) {
 			t.Errorf("open are %v", open)
 		}
 	}
@@ -115,7 +120,8 @@ func TestOppositeOfflineMergesShowOneConversation(t *testing.T) {
 	for id, alone := range map[record.ID][]string{first: want[:2], second: want[2:]} {
 		waittest.For(t, "the ticket to be open with its own conversation", func() (any, bool) {
 			page := ticketView(t, ben, id)
-			return fmt.Sprint(page.Status.Phase, conversationTexts(page)), page.Status.Phase == "open" && len(conversationTexts(page)) == len(alone)
+			return fmt.Sprint(page.Status.Phase, conversationTexts(page)), page.Status.Phase == "open" &&
+				len(conversationTexts(page)) == len(alone)
 		})
 		if page := ticketView(t, ben, id); !slices.Equal(conversationTexts(page), alone) || len(page.Merged) > 0 {
 			t.Errorf("apart again, one says %q", conversationTexts(page))

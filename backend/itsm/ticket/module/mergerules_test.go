@@ -58,12 +58,15 @@ func TestTicketsStayMergedUntilTheMergeIsUndone(t *testing.T) {
 		t.Errorf("a merged ticket offers %d steps", len(steps))
 	}
 	// Ben has not heard of it, and goes on.
-	h.Force("b", desktest.Ben, second, "edit", record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("in_progress")},
+	h.Force("b", desktest.Ben, second, "edit",
+		record.Mutation{Op: record.OpTransition, Field: "status", From: "new", Value: record.Text("in_progress")},
 		desktest.CommentMutation("notes", "The switch was off", desktest.NewID(t)))
 	h.Expect(record.Applied, "")
 	expectMerged(h, stays, second, third)
 
-	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: second, Action: "unmerge", Mutations: []record.Mutation{mergeMutation(record.ID{})}}); err != nil {
+	if _, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{
+		Record: second, Action: "unmerge", Mutations: []record.Mutation{mergeMutation(record.ID{})},
+	}); err != nil {
 		t.Fatal(err)
 	}
 	expectMerged(h, stays)
@@ -150,7 +153,8 @@ func TestAnOpenTicketIsNotMergedIntoAFinishedOne(t *testing.T) {
 		h.ForceTransition(id, "new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")})
 	}
 	for _, target := range []record.ID{closed, inClosed} {
-		if result := mergeTickets(h, target, open); len(result.Refused) != 1 || fault.CodeOf(result.Refused[0].Why) != ticketservice.NotMergeable {
+		if result := mergeTickets(h, target, open); len(result.Refused) != 1 ||
+			fault.CodeOf(result.Refused[0].Why) != ticketservice.NotMergeable {
 			t.Errorf("the device accepts it: %+v", result)
 		}
 		// Ben was offline, and did not know that the target had been closed.

@@ -18,7 +18,9 @@ import (
 // moveAndComplete moves a record to Berlin, lets the leader complete the move, and returns its id there.
 func moveAndComplete(h *desktest.Harness, id record.ID) record.ID {
 	h.T.Helper()
-	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("b")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})
+	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("b")), "edit", record.Mutation{
+		Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER"),
+	})
 	moveToBerlin(h, "b", desktest.Ben, id)
 	h.Expect(record.Applied, "")
 	completeMove(h, id)
@@ -73,7 +75,8 @@ func TestWorkRecordedConcurrentlyWithAMoveFollowsTheTicket(t *testing.T) {
 		t.Errorf("the tasks there are %q", got)
 	}
 	notes := h.States[here].Fields["notes"].Items
-	if len(notes) != 1 || notes[0].Value.AsNamed()["text"].AsText() != "Visit from LYO: 0 min on the way, 45 min of work.\n\nCleaned the drum" {
+	if len(notes) != 1 ||
+		notes[0].Value.AsNamed()["text"].AsText() != "Visit from LYO: 0 min on the way, 45 min of work.\n\nCleaned the drum" {
 		t.Errorf("the notes there are %+v", notes)
 	}
 }

@@ -33,10 +33,15 @@ func withTwoSites(t *testing.T) *desktest.Harness {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.Cluster().Admit(t.Context(), desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
+	if _, err := h.Cluster().Admit(
+		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem},
+		"Cem", false,
+	); err != nil {
 		t.Fatal(err)
 	}
-	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})
+	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{
+		Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER"),
+	})
 	h.Expect(record.Applied, "")
 	return h
 }
@@ -68,7 +73,9 @@ func completeMove(h *desktest.Harness, id record.ID) {
 
 func moveToBerlin(h *desktest.Harness, device string, who, id record.ID) {
 	h.T.Helper()
-	h.Force(device, who, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
+	h.Force(device, who, id, desk.ActionMove, record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER"),
+	})
 }
 
 // arrivedTicket returns a moved ticket at its new site.
@@ -90,7 +97,8 @@ func TestAMovedTicketArrivesComplete(t *testing.T) {
 		record.Mutation{Op: record.OpAdd, Field: "tags", Value: record.Text("vpn")}, desktest.CommentMutation("replies", "On my way", item),
 		record.Mutation{Op: record.OpAppend, Field: attachment.Field, Item: fileID, Value: file.Value()})
 	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Cellar")})
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Attic")}) // saw nothing of the cellar
+	// saw nothing of the cellar
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Attic")})
 	h.Expect(record.Conflict, "")
 	before := h.States[id]
 	moveToBerlin(h, "c", cem, id)
@@ -98,7 +106,8 @@ func TestAMovedTicketArrivesComplete(t *testing.T) {
 	completeMove(h, id)
 
 	here := arrivedTicket(h, id)
-	if here.Space != berlin || here.Kind != before.Kind || here.Created.When() != before.Created.When() || here.Created.Author != before.Created.Author {
+	if here.Space != berlin || here.Kind != before.Kind || here.Created.When() != before.Created.When() ||
+		here.Created.Author != before.Created.Author {
 		t.Errorf("it arrived as %+v", here)
 	}
 	for _, field := range []string{"title", "description", "impact", "urgency", "priority", "status", "caller", "channel", "location"} {
@@ -113,7 +122,8 @@ func TestAMovedTicketArrivesComplete(t *testing.T) {
 	if got, ok := attachment.Find(here, fileID); !ok || got.Blob != file.Blob {
 		t.Errorf("the file arrived as %+v", got)
 	}
-	if notes := here.Fields["notes"].Items; len(notes) != 1 || !strings.Contains(notes[0].Value.AsNamed()[trait.ItemText].AsText(), "Cellar") {
+	if notes := here.Fields["notes"].Items; len(notes) != 1 ||
+		!strings.Contains(notes[0].Value.AsNamed()[trait.ItemText].AsText(), "Cellar") {
 		t.Errorf("the value that lost is told of as %v", notes)
 	}
 	number := here.Shown("number").AsText()
@@ -142,21 +152,31 @@ func TestMovingATicketNeedsADeviceForBothSites(t *testing.T) {
 	moveToBerlin(h, "b", desktest.Ben, id)
 	h.Expect(record.Parked, "not_your_site")
 	h.OnDevice("b", func() {
-		h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedAs, Value: record.Text("INC-BER-00001")})
+		h.Force("b", desktest.Ben, id, "edit", record.Mutation{
+			Op: record.OpSet, Field: sitemove.FieldMovedAs, Value: record.Text("INC-BER-00001"),
+		})
 		h.Expect(record.Parked, "not_a_move")
 	})
 	h.Force("c", cem, id, "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
 	h.Expect(record.Parked, "not_a_move")
-	h.Force("c", cem, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO")})
+	h.Force("c", cem, id, desk.ActionMove, record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO"),
+	})
 	h.Expect(record.Parked, "not_a_site")
-	h.Force("a", desktest.Ana, id, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("OSL")})
+	h.Force("a", desktest.Ana, id, desk.ActionMove, record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("OSL"),
+	})
 	h.Expect(record.Parked, "not_your_site")
-	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
+	h.Force("a", desktest.Ana, identity.DeviceRecord(h.DeviceID("c")), "edit", record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER"),
+	})
 	h.Expect(record.Parked, "not_a_move")
 	fields := desktest.TicketFields(nil)
 	made := h.ForceTicket("c", cem, desk.ActionImport, fields)
 	h.Expect(record.Applied, "")
-	h.Force("c", cem, made, desk.ActionImport, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER")})
+	h.Force("c", cem, made, desk.ActionImport, record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("BER"),
+	})
 	h.Expect(record.Parked, "not_a_move")
 	moveToBerlin(h, "a", desktest.Ana, id) // the founding device is a node, and Berlin is known
 	h.Expect(record.Applied, "")
@@ -172,7 +192,9 @@ func TestEditsConcurrentWithAMoveAreCopiedOrParked(t *testing.T) {
 	said, along := uuid.New(), uuid.New()
 	h.Force("b", desktest.Ben, id, "note", desktest.CommentMutation("notes", "Typed in the train", said))
 	h.Expect(record.Applied, "")
-	h.Force("b", desktest.Ben, id, "edit", desktest.CommentMutation("replies", "And this", along), record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("VPN is gone")})
+	h.Force("b", desktest.Ben, id, "edit", desktest.CommentMutation("replies", "And this", along), record.Mutation{
+		Op: record.OpSet, Field: "title", Value: record.Text("VPN is gone"),
+	})
 	h.Expect(record.Parked, "moved")
 	reason := h.LastOutcome().Reason
 	if !strings.Contains(reason.Sentence, "BER") || reason.Args["number"] != arrivedTicket(h, id).Shown("number").AsText() {
@@ -191,7 +213,9 @@ func TestEditsConcurrentWithAMoveAreCopiedOrParked(t *testing.T) {
 	if got := here.Shown("title").AsText(); got != "VPN drops" {
 		t.Errorf("the title there is %q", got)
 	}
-	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{Record: id, Mutations: []record.Mutation{{Op: record.OpSet, Field: "title", Value: record.Text("x")}}})
+	_, err := h.Edit(t.Context(), desktest.Admin, desk.Intent{
+		Record: id, Mutations: []record.Mutation{{Op: record.OpSet, Field: "title", Value: record.Text("x")}},
+	})
 	if !fault.Is(err, desk.ReasonMoved) {
 		t.Errorf("the desk lets it be changed where it was: %v", err)
 	}
@@ -221,7 +245,9 @@ func TestATicketCanBeMovedBack(t *testing.T) {
 	moveToBerlin(h, "c", cem, id)
 	completeMove(h, id)
 	there := arrivedTicket(h, id).ID
-	h.Force("c", cem, there, desk.ActionMove, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO")})
+	h.Force("c", cem, there, desk.ActionMove, record.Mutation{
+		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue("LYO"),
+	})
 	h.Expect(record.Applied, "")
 	item := uuid.New()
 	h.Force("b", desktest.Ben, id, "note", desktest.CommentMutation("notes", "Late", item)) // two moves behind
@@ -245,7 +271,9 @@ func TestATakenIDDoesNotKeepATicketFromArriving(t *testing.T) {
 		t.Fatal(err)
 	}
 	h.OnDevice("c", func() {
-		if _, err := h.Create(t.Context(), desk.Actor{Person: cem, Site: "BER"}, desk.Creation{ID: place, Kind: "incident", Fields: desktest.TicketFields(map[string]record.Value{"status": nil})}); err != nil {
+		if _, err := h.Create(t.Context(), desk.Actor{Person: cem, Site: "BER"}, desk.Creation{
+			ID: place, Kind: "incident", Fields: desktest.TicketFields(map[string]record.Value{"status": nil}),
+		}); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -355,7 +383,9 @@ func TestARecoveryRollsBackAMove(t *testing.T) {
 	id := h.NewIncident().ID
 	sent := *h.States[id]
 	sent.Fields = maps.Clone(sent.Fields)
-	sent.Fields[sitemove.FieldMovedTo] = record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.MovedToValue("BER")}}}
+	sent.Fields[sitemove.FieldMovedTo] = record.Field{
+		Rule: record.RuleRegister, Values: []record.Held{{Value: sitemove.MovedToValue("BER")}},
+	}
 	before := h.States[id]
 	h.States[id] = &sent // as the cluster decided it before the recovery
 	drafts, err := ticketservice.MoveEdits(h.Desk, h, id, false)
@@ -424,7 +454,9 @@ func TestAnArrivalLostInARecoveryIsRepeated(t *testing.T) {
 	})
 	h.Expect(record.Applied, "")
 	here := arrivedTicket(h, id)
-	if !slices.ContainsFunc(here.Fields[record.FieldFormerNumbers].Elements, func(e record.Element) bool { return e.Value.AsText() == number }) {
+	if !slices.ContainsFunc(here.Fields[record.FieldFormerNumbers].Elements, func(e record.Element) bool {
+		return e.Value.AsText() == number
+	}) {
 		t.Errorf("the old site points to %s, and it is not found by that", number)
 	}
 }
@@ -434,6 +466,8 @@ func TestTheTicketLeftAtTheOldSiteCanBeErased(t *testing.T) {
 	id := h.NewIncident().ID
 	moveToBerlin(h, "c", cem, id)
 	completeMove(h, id)
-	h.Force("a", desktest.Ana, id, record.ActionRedact, record.Mutation{Op: record.OpRedact, Field: trait.FieldTitle, Value: record.Text("It names a person.")})
+	h.Force("a", desktest.Ana, id, record.ActionRedact, record.Mutation{
+		Op: record.OpRedact, Field: trait.FieldTitle, Value: record.Text("It names a person."),
+	})
 	h.Expect(record.Applied, "")
 }

@@ -12,8 +12,13 @@ import (
 // A list of tickets can be searched by a person's name (also typed without umlauts), e-mail address or phone number.
 func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
 	p := apptest.New(t)
-	p.ImportTable(t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n", api.ImportCorrections{})
-	p.ImportDetected(t, "Title,Caller,Assignee,Priority\nScanner fails,Jörg Weiß,Ana Lima,High\nLamp breaks,Ana Lima,,Low\nAsk Weissmann,,,Low\n")
+	p.ImportTable(
+		t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n",
+		api.ImportCorrections{},
+	)
+	p.ImportDetected(
+		t, "Title,Caller,Assignee,Priority\nScanner fails,Jörg Weiß,Ana Lima,High\nLamp breaks,Ana Lima,,Low\nAsk Weissmann,,,Low\n",
+	)
 	for text, want := range map[string][]string{
 		"jorg weiss":       {"Scanner fails"},
 		"Joerg":            {"Scanner fails"},

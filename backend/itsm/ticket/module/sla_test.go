@@ -118,7 +118,9 @@ func TestSLADraftPreviewsItsEffectOnOpenTickets(t *testing.T) {
 			t.Errorf("with %s: %+v, %v", resolution, got, err)
 		}
 	}
-	none, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false)
+	none, err := ticketapi.PreviewSLAs(
+		t.Context(), p.Services(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false,
+	)
 	if err != nil || none.Later != 1 || none.Examples[0].After != nil {
 		t.Errorf("with nothing promised: %+v, %v", none, err)
 	}

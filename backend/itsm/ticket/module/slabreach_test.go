@@ -75,9 +75,13 @@ func TestImportedTicketsNeedNoFollowUpEdits(t *testing.T) {
 		value := func(field, rule, value string) map[string]any {
 			return map[string]any{"field": field, "value": value, "rule": rule, "by": origin["by"], "at": done}
 		}
-		if err := lines.Encode(map[string]any{"format": 1, "kind": "incident", "id": uuid.New(), "space": "site/LYO", "created": origin, "values": []any{
-			value("title", "register", fmt.Sprint("Printer ", n, " is silent")), value("status", "state", []string{"in_progress", "resolved", "resolved"}[n%3]), value("priority", "register", "2"),
-		}}); err != nil {
+		if err := lines.Encode(map[string]any{
+			"format": 1, "kind": "incident", "id": uuid.New(), "space": "site/LYO", "created": origin,
+			"values": []any{
+				value("title", "register", fmt.Sprint("Printer ", n, " is silent")),
+				value("status", "state", []string{"in_progress", "resolved", "resolved"}[n%3]), value("priority", "register", "2"),
+			},
+		}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -30,7 +30,9 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 	if clock := resolutionClock(t, p, id); clock.State != "paused" || longPause.MatchString(clock.Explain) {
 		t.Errorf("on hold: %+v", clock)
 	}
-	p.CommitMutations(t, id, apptest.StatusMutation("on_hold", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")}))
+	p.CommitMutations(
+		t, id, apptest.StatusMutation("on_hold", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Not needed")}),
+	)
 	p.Clock.Advance(40 * 24 * time.Hour)
 	for _, clock := range apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String()).Clocks {
 		if clock.State != "cancelled" || longPause.MatchString(clock.Explain) {

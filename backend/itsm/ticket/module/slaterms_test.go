@@ -64,7 +64,8 @@ func TestABreachUnderAFormerPriorityStays(t *testing.T) {
 	h.Clock = made.Add(3 * time.Hour)
 	lowerPriority(h, id)
 	resolution := latestClock(h, id, sla.Resolution)
-	if len(resolution.Breaches) != 1 || !resolution.Breaches[0].At.Equal(made.Add(2*time.Hour)) || !resolution.Deadline.Due.Equal(made.Add(4*time.Hour)) {
+	if len(resolution.Breaches) != 1 || !resolution.Breaches[0].At.Equal(made.Add(2*time.Hour)) ||
+		!resolution.Deadline.Due.Equal(made.Add(4*time.Hour)) {
 		t.Errorf("the resolution: %+v", resolution)
 	}
 }
@@ -76,14 +77,18 @@ func TestADueTimeSetByHandNeedsAReason(t *testing.T) {
 	set := record.Mutation{Op: record.OpSet, Field: ticket.FieldDueOverride, Value: record.Instant(clock.At(due))}
 	h.Force("a", desktest.Ana, id, "edit", set)
 	h.Expect(record.Parked, "reason_missing")
-	h.Force("a", desktest.Ana, id, "edit", set, record.Mutation{Op: record.OpSet, Field: ticket.FieldDueReason, Value: record.Text("The part comes on Thursday")})
+	h.Force("a", desktest.Ana, id, "edit", set, record.Mutation{
+		Op: record.OpSet, Field: ticket.FieldDueReason, Value: record.Text("The part comes on Thursday"),
+	})
 	h.Expect(record.Applied, "")
 	h.Clock = h.Clock.Add(time.Hour)
 	lowerPriority(h, id)
 	if got := latestClock(h, id, sla.Resolution).Deadline.Due; !got.Equal(due) {
 		t.Errorf("due %s, want what was set by hand, %s", got, due)
 	}
-	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpSet, Field: ticket.FieldDueOverride, Seen: h.States[id].SeenIn(ticket.FieldDueOverride)})
+	h.Force("a", desktest.Ana, id, "edit", record.Mutation{
+		Op: record.OpSet, Field: ticket.FieldDueOverride, Seen: h.States[id].SeenIn(ticket.FieldDueOverride),
+	})
 	h.Expect(record.Applied, "")
 	if got := latestClock(h, id, sla.Resolution).Deadline; !got.Explanation.FixedDue.IsZero() || got.Due.Equal(due) {
 		t.Errorf("released, and still due %s", got.Due)
@@ -113,14 +118,19 @@ func TestApprovalsAndTeamsHaveTheirOwnClocks(t *testing.T) {
 		t.Errorf("waiting for the decision: %+v", got)
 	}
 	h.Clock = asked.Add(time.Hour)
-	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpTransition, Field: "status", From: "awaiting_approval", Value: record.Text("approved")})
+	h.MustEdit(desktest.Admin, id, record.Mutation{
+		Op: record.OpTransition, Field: "status", From: "awaiting_approval", Value: record.Text("approved"),
+	})
 	h.Clock = asked.Add(5 * time.Hour)
-	if got := latestClock(h, id, sla.Approval); got.Status != sla.Met || got.Elapsed.Round(time.Minute) != time.Hour || len(got.Breaches) > 0 {
+	if got := latestClock(h, id, sla.Approval); got.Status != sla.Met || got.Elapsed.Round(time.Minute) != time.Hour ||
+		len(got.Breaches) > 0 {
 		t.Errorf("decided after an hour: %+v", got)
 	}
 	network, helpdesk := newNamedTeam(h, "Network"), newNamedTeam(h, "Helpdesk")
 	hand := func(team record.ID) {
-		h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpSet, Field: "team", Value: record.Ref(team), Seen: h.States[id].SeenIn("team")})
+		h.MustEdit(desktest.Admin, id, record.Mutation{
+			Op: record.OpSet, Field: "team", Value: record.Ref(team), Seen: h.States[id].SeenIn("team"),
+		})
 	}
 	hand(network)
 	h.Clock = h.Clock.Add(4 * time.Hour)
@@ -167,7 +177,9 @@ func TestEachReminderIsRecordedOnce(t *testing.T) {
 
 func newNamedTeam(h *desktest.Harness, name string) record.ID {
 	h.T.Helper()
-	state, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{Kind: "team", Fields: map[string]record.Value{"title": record.Text(name)}})
+	state, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{
+		Kind: "team", Fields: map[string]record.Value{"title": record.Text(name)},
+	})
 	if err != nil {
 		h.T.Fatal(err)
 	}

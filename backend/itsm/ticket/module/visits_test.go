@@ -29,10 +29,13 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	link := func(id string) {
 		apptest.Post[api.LinkList](t, p, "/records/"+id+"/links", map[string]any{"as": "relates_to", "to": printer})
 	}
-	before := p.Create(t, "incident", map[string]any{"title": "Paper jam", "caller": caller, "channel": "phone", "resolution_text": "Changed the **roller**"})
+	before := p.Create(t, "incident", map[string]any{
+		"title": "Paper jam", "caller": caller, "channel": "phone", "resolution_text": "Changed the **roller**",
+	})
 	link(before)
 	job := p.Create(t, "incident", map[string]any{
-		"title": "Empty pages", "description": "Since this morning.", "caller": caller, "channel": "phone", "assignee": me, "location": "Gate 2",
+		"title": "Empty pages", "description": "Since this morning.", "caller": caller, "channel": "phone", "assignee": me,
+		"location": "Gate 2",
 	})
 	link(job)
 	p.Create(t, "task", map[string]any{"title": "Next week", "assignee": me, "start": time.Now().AddDate(0, 0, 7).Format(time.RFC3339)})
@@ -50,7 +53,8 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	})
 	colleague := p.Create(t, "person", map[string]any{"title": "Ben"})
 	p.Create(t, "visit", map[string]any{
-		"title": "Empty pages", "visit_for": job, "technician": colleague, "arrived_at": clock(30), "left_at": clock(90), "parts": []string{"1 × toner 26X"},
+		"title": "Empty pages", "visit_for": job, "technician": colleague, "arrived_at": clock(30), "left_at": clock(90),
+		"parts": []string{"1 × toner 26X"},
 	})
 
 	waittest.For(t, "today's job with its visit, and one other job", func() (any, bool) {
@@ -59,14 +63,17 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	})
 	day := apptest.Get[ticketapi.DayOfJobs](t, p, "/jobs")
 	here := day.Today[0]
-	if here.ID != job || here.Place != "Gate 2" || here.Address != "12 quai des Étroits\n69005 Lyon" || here.Contact == nil || here.Contact.Phone != "+33 4 55 50 01 17" {
+	if here.ID != job || here.Place != "Gate 2" || here.Address != "12 quai des Étroits\n69005 Lyon" || here.Contact == nil ||
+		here.Contact.Phone != "+33 4 55 50 01 17" {
 		t.Errorf("the job is %+v with %+v", here, here.Contact)
 	}
 	visits := apptest.Get[ticketapi.JobVisits](t, p, "/records/"+job+"/visits")
-	if visits.Travel != 25 || visits.Work != 125 || !slices.Equal(visits.Parts, []string{"3 × Toner 26X"}) || len(visits.Visits) != 2 || !visits.Visits[0].Mine {
+	if visits.Travel != 25 || visits.Work != 125 || !slices.Equal(visits.Parts, []string{"3 × Toner 26X"}) || len(visits.Visits) != 2 ||
+		!visits.Visits[0].Mine {
 		t.Errorf("the visits come to %+v", visits)
 	}
-	if len(visits.Devices) != 1 || visits.Devices[0].Last == nil || visits.Devices[0].Last.ID != before || visits.Devices[0].Resolution != "Changed the **roller**" {
+	if len(visits.Devices) != 1 || visits.Devices[0].Last == nil || visits.Devices[0].Last.ID != before ||
+		visits.Devices[0].Resolution != "Changed the **roller**" {
 		t.Errorf("the device is %+v", visits.Devices)
 	}
 
@@ -74,7 +81,10 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 	attachSignature(t, p, job, "Zoë Łukasik", visits.Statement)
 	report := "/records/" + job + "/visits/report?language=de&zone=Europe/Paris"
 	text := p.PDFText(t, report, "visit-report")
-	apptest.AssertContainsVerbatim(t, text, "Lyon office", "Einsatzbericht", "Zoë Łukasik", "1 h 5 min", "2 h 5 min", "Toner 26X", "Cleaned the drum.", "drum.png", "Unterschrift")
+	apptest.AssertContainsVerbatim(
+		t, text, "Lyon office", "Einsatzbericht", "Zoë Łukasik", "1 h 5 min", "2 h 5 min", "Toner 26X", "Cleaned the drum.", "drum.png",
+		"Unterschrift",
+	)
 	if strings.Contains(text, "Unterschrieben wurde") {
 		t.Error("the signature does not hold although nothing was changed")
 	}
@@ -87,9 +97,13 @@ func TestFieldVisitsEndInASignedReport(t *testing.T) {
 		t.Errorf("after a later end the visits come to %d minutes of work, signed %+v", visits.Work, visits.Signatures)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, report, "visit-report-changed"), "Unterschrieben wurde", "2 × Toner 26X")
-	apptest.AssertContainsVerbatim(t, p.PDFText(t, "/records/"+job+"/paper?language=de&words=Incident%3DSt%C3%B6rung", "ticket"), "Störung", "Empty pages", "Since this morning.", "Gate 2")
+	apptest.AssertContainsVerbatim(
+		t, p.PDFText(t, "/records/"+job+"/paper?language=de&words=Incident%3DSt%C3%B6rung", "ticket"), "Störung", "Empty pages",
+		"Since this morning.", "Gate 2",
+	)
 	list := url.Values{
-		"kind": {"incident"}, "format": {"pdf"}, "title": {"Alles"}, "columns": {"title", "status"}, "headings": {"Titel", "Status"}, "language": {"de"}, "words": {"New=Neu"},
+		"kind": {"incident"}, "format": {"pdf"}, "title": {"Alles"}, "columns": {"title", "status"}, "headings": {"Titel", "Status"},
+		"language": {"de"}, "words": {"New=Neu"},
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, "/records/export?"+list.Encode(), "list"), "Alles", "Titel", "Neu")
 	list.Set("format", "csv")

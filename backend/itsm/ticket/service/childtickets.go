@@ -44,7 +44,9 @@ type ChildReply struct {
 
 // ReplyToChildren replies on all open child tickets of a ticket in one batch, and resolves them if the reply says so. With dry, nothing
 // is saved.
-func ReplyToChildren(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer ChildReply, dry bool) (*desk.BulkResult, error) {
+func ReplyToChildren(
+	ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer ChildReply, dry bool,
+) (*desk.BulkResult, error) {
 	const op = "desk.AnswerParts"
 	parent, err := d.Find(op, id)
 	if err != nil {
@@ -90,7 +92,8 @@ func ResolveChild(d *desk.Desk, parent, child *record.State, answer ChildReply) 
 		return record.Mutation{}, false
 	}
 	with := []record.Pair{
-		{Field: trait.FieldResolutionCode, Value: record.Text(answer.Resolve)}, {Field: trait.FieldResolutionText, Value: record.Text(answer.Text)},
+		{Field: trait.FieldResolutionCode, Value: record.Text(answer.Resolve)},
+		{Field: trait.FieldResolutionText, Value: record.Text(answer.Text)},
 	}
 	if service := parent.Shown(trait.FieldService); len(child.Shown(trait.FieldService)) == 0 && len(service) > 0 {
 		with = append(with, record.Pair{Field: trait.FieldService, Value: service})

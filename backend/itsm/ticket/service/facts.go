@@ -61,7 +61,10 @@ func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.
 	}
 	life.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
 	// A spreadsheet gives the time of resolution, but not that of each transition.
-	if end, resolvedAt := life.LastTransition(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt)); len(life.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
+	if end, resolvedAt := life.LastTransition(),
+		cmp.Or(
+			state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt),
+		); len(life.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
 		life.Transitions = nil
 		life.AddTransition(end.To, resolvedAt)
 	}

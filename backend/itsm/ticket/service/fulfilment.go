@@ -127,7 +127,8 @@ func (w *fulfilment) loadTasks() error {
 		if err != nil {
 			return err
 		}
-		if one != nil && one.Shown(task.FieldFor).AsRef() == w.request.ID && !slices.ContainsFunc(w.generated, func(m *record.State) bool { return m.ID == id }) {
+		if one != nil && one.Shown(task.FieldFor).AsRef() == w.request.ID &&
+			!slices.ContainsFunc(w.generated, func(m *record.State) bool { return m.ID == id }) {
 			w.all = append(w.all, one)
 		}
 	}
@@ -173,10 +174,13 @@ func (w *fulfilment) createTasks() ([]record.Mutation, error) {
 	var all []record.Mutation
 	for place, one := range filled.FulfilmentTasks() {
 		places[one.Key] = place
-		c := desk.Creation{Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{}}
+		c := desk.Creation{
+			Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{},
+		}
 		c.Fields = map[string]record.Value{
-			task.FieldFor: record.Ref(w.request.ID), task.FieldPosition: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
-			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
+			task.FieldFor:      record.Ref(w.request.ID),
+			task.FieldPosition: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
+			trait.FieldTitle:   record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
 			trait.FieldTeam: w.teamNamed(one.File, one.Team),
 		}
 		for _, before := range one.After {
@@ -216,7 +220,8 @@ func (w *fulfilment) teamNamed(file, name string) record.Value {
 func (w *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
 	for _, one := range w.all {
-		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) && w.desk.Checklists().IsTaskReady(one, w.all) {
+		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) &&
+			w.desk.Checklists().IsTaskReady(one, w.all) {
 			steps = append(steps, desk.TransitionTo(one, task.Open))
 		}
 	}
@@ -229,7 +234,8 @@ func (w *fulfilment) dropTasks() []record.Mutation {
 	machine, hasWorkflow := w.desk.Workflow(task.Task)
 	var steps []record.Mutation
 	for _, one := range w.generated {
-		if hasWorkflow && !one.Archived && !w.desk.IsFinished(one) && machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
+		if hasWorkflow && !one.Archived && !w.desk.IsFinished(one) &&
+			machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
 			steps = append(steps, desk.TransitionTo(one, task.Dropped))
 		}
 	}
@@ -284,7 +290,8 @@ func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 // field that only a person can fill in.
 func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutation {
 	m := desk.TransitionTo(w.request, path[len(path)-1].To)
-	if len(w.request.Shown(trait.FieldResolutionText)) == 0 && slices.Contains(w.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
+	if len(w.request.Shown(trait.FieldResolutionText)) == 0 &&
+		slices.Contains(w.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
 		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(w.resolutionText())}}
 	}
 	steps := desk.SplitTransition(w.machine, m, path)

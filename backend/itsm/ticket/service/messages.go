@@ -76,7 +76,9 @@ func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft 
 // ApplyTo adds the message's files to a draft, as attachments of the record on, and attributes all mutations to the sender.
 func (m *Message) ApplyTo(draft record.Draft, on record.ID) record.Draft {
 	for _, file := range m.Files {
-		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value()})
+		draft.Mutations = append(draft.Mutations, record.Mutation{
+			Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value(),
+		})
 	}
 	for i := range draft.Mutations {
 		draft.Mutations[i].By = m.From

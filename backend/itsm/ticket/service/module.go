@@ -1,4 +1,5 @@
-// Package service holds the rules and operations of incidents and requests: SLA clocks, merging, fulfilment, ratings and moves between sites.
+// Package service holds the rules and operations of incidents and requests: SLA clocks, merging, fulfilment, ratings and moves between
+// sites.
 package service
 
 import (
@@ -31,7 +32,10 @@ func Module() desk.Module {
 		Guards: []desk.Guard{
 			{Stage: desk.BeforeSave, Check: requireMergeTarget},
 			{Stage: desk.Ownership, Check: guardRating},
-			{Stage: desk.WholeEdit, Check: func(c *desk.GuardContext) (*record.Reason, error) { return refuseMerge(c.Desk, c.Reader, c.Mutations) }},
+			{
+				Stage: desk.WholeEdit,
+				Check: func(c *desk.GuardContext) (*record.Reason, error) { return refuseMerge(c.Desk, c.Reader, c.Mutations) },
+			},
 			{Stage: desk.Overrides, Check: guardManualDueTime},
 		},
 		Effects: []desk.Effect{

@@ -48,7 +48,9 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 	var sent []record.Mutation
 	for _, one := range tasks {
 		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < maxCopyItems {
-			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(here.Space.Site())})
+			sent = append(sent, record.Mutation{
+				Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(here.Space.Site()),
+			})
 		}
 	}
 	var drafts []record.Draft

@@ -30,7 +30,8 @@ func mayRate(state *record.State, author record.ID) bool {
 
 // IsRateable reports whether a ticket was resolved, not cancelled, so that its requester can rate it.
 func IsRateable(d *desk.Desk, state *record.State) bool {
-	return state != nil && ticket.IsTicket(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) && outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
+	return state != nil && ticket.IsTicket(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) &&
+		outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
 }
 
 // RatingEdit returns the system edit that records a requester's rating. A rating that turns bad creates a follow-up task for the team's
@@ -45,14 +46,18 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 		return draft, nil
 	}
 	records := d.Records()
-	team, service := cmp.Or(records.Get(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(records.Get(state.Ref(trait.FieldService)), &record.State{})
+	team, service := cmp.Or(records.Get(state.Ref(trait.FieldTeam)), &record.State{}),
+		cmp.Or(records.Get(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(desk.WithoutInactive(d.Views(), leads)...)
 	title := fmt.Sprintf(desk.InLanguage(records.Get(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
-	followUp, _, err := d.CreationDraft(desk.Actor{}, desk.Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)), task.FieldFor: record.Ref(state.ID),
-		trait.FieldTeam: record.Ref(team.ID), trait.FieldAssignee: record.Ref(lead),
-	}})
+	followUp, _, err := d.CreationDraft(desk.Actor{}, desk.Creation{
+		ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(),
+		Fields: map[string]record.Value{
+			trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)),
+			task.FieldFor: record.Ref(state.ID), trait.FieldTeam: record.Ref(team.ID), trait.FieldAssignee: record.Ref(lead),
+		},
+	})
 	draft.Mutations = append(draft.Mutations, followUp.Mutations...)
 	return draft, cmp.Or(err, records.Err())
 }

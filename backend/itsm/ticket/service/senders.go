@@ -28,7 +28,8 @@ func PersonByAddress(d *desk.Desk, book identity.AddressBook, who mail.Address, 
 		}
 		if person == nil {
 			drafts, err := d.UpsertDrafts(desk.Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
-				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email), identity.FieldActive: record.Flag(true),
+				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email),
+				identity.FieldActive: record.Flag(true),
 			}})
 			return id, drafts, err
 		}

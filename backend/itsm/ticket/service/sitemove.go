@@ -104,7 +104,9 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool
 
 // moveEditsFor appends to drafts the next edits for the ticket old, if it was moved. recent is the record whose change prompted the
 // call.
-func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, recent record.ID, recoverySettled bool, drafts []record.Draft) ([]record.Draft, error) {
+func moveEditsFor(
+	d *desk.Desk, r record.Reader, old *record.State, recent record.ID, recoverySettled bool, drafts []record.Draft,
+) ([]record.Draft, error) {
 	if old == nil || sitemove.MovedTo(old) == "" || !d.Kinds().Has(old.Kind, trait.Movable) {
 		return drafts, nil
 	}
@@ -169,7 +171,9 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	if err := remapTaskReferences(r, mutations); err != nil {
 		return record.Draft{}, err
 	}
-	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.ProvisionalNumber(d.Kinds(), old), old.Shown(sitemove.FieldMovedAs).AsText()} {
+	for _, number := range []string{
+		old.Shown(trait.FieldNumber).AsText(), desk.ProvisionalNumber(d.Kinds(), old), old.Shown(sitemove.FieldMovedAs).AsText(),
+	} {
 		if number != "" {
 			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: record.FieldFormerNumbers, Value: record.Text(number)})
 		}
@@ -196,7 +200,8 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 func copyField(name string, field *record.Field) []record.Mutation {
 	var mutations []record.Mutation
 	op := map[record.Rule]record.Op{
-		record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText, record.RuleState: record.OpTransition,
+		record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText,
+		record.RuleState: record.OpTransition,
 	}[field.Rule]
 	if op != "" && len(field.Values) > 0 && len(field.Values[0].Value) > 0 {
 		held := field.Values[0]

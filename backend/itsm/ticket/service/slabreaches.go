@@ -35,7 +35,9 @@ func BreachEdits(d *desk.Desk, r record.Reader, state *record.State, now time.Ti
 
 // breachEntries returns the entries that a ticket lacks: for SLA targets that were breached, and for recorded breaches that did not
 // happen.
-func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (breached, retracted []record.Mutation, next time.Time) {
+func breachEntries(
+	d *desk.Desk, r record.Reader, state *record.State, now time.Time,
+) (breached, retracted []record.Mutation, next time.Time) {
 	events := slaEvents(d, r, state)
 	if events == nil {
 		return nil, nil, time.Time{}
@@ -52,7 +54,9 @@ func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.
 			next = due
 		}
 		for _, b := range c.Breaches {
-			breach := ticket.Breach{Metric: string(c.Metric), Party: c.Party, Start: c.Start, Target: b.Target.String(), Policy: b.Policy, When: b.At}
+			breach := ticket.Breach{
+				Metric: string(c.Metric), Party: c.Party, Start: c.Start, Target: b.Target.String(), Policy: b.Policy, When: b.At,
+			}
 			real = append(real, breach)
 			if !recorded.IsActive(breach) {
 				turn := recorded.Toggle(breach)

@@ -27,7 +27,9 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 	}
 	var fresh []record.Mutation
 	for _, one := range reached {
-		noted := ticket.Reminder{Metric: string(one.Clock.Metric), Party: one.Clock.Party, Start: one.Clock.Start, Step: one.Reminder.String()}
+		noted := ticket.Reminder{
+			Metric: string(one.Clock.Metric), Party: one.Clock.Party, Start: one.Clock.Start, Step: one.Reminder.String(),
+		}
 		entry := noted.Mutation(state.ID)
 		entry.On = clock.At(one.At)
 		if !desk.HasAllEntries(state, []record.Mutation{entry}) {

@@ -41,12 +41,15 @@ func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []
 		return nil, false
 	}
 	if wasAnsweredInPerson(state) { // sorts after the creation, which has the same time
-		events = append(events, sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String() + " spoken", Type: sla.Answered})
+		events = append(events, sla.Event{
+			At: state.Created.When().Time(), Tie: state.Created.Edit.String() + " spoken", Type: sla.Answered,
+		})
 	}
 	if due := state.Shown(ticket.FieldDueOverride); len(due) > 0 {
 		set := state.Fields[ticket.FieldDueOverride].Values[0]
 		events = append(events, sla.Event{
-			At: set.When().Time(), Tie: set.Edit.String(), Type: sla.DueOverridden, Due: due.AsInstant().Time(), Reason: state.Shown(ticket.FieldDueReason).AsText(),
+			At: set.When().Time(), Tie: set.Edit.String(), Type: sla.DueOverridden, Due: due.AsInstant().Time(),
+			Reason: state.Shown(ticket.FieldDueReason).AsText(),
 		})
 	}
 	if current := events[len(events)-1].Targets; current == nil || len(current.Agreements) > 0 || !current.Approval.IsZero() {
@@ -162,7 +165,8 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 		terms.Chosen, terms.Level, terms.Priority = true, was.level, was.priority
 	}
 	targets := currentTargets(d, r, before)
-	if team := before.Shown(trait.FieldTeam).AsRef(); targets != nil && len(targets.Agreements) > 0 && team != state.Shown(trait.FieldTeam).AsRef() {
+	if team := before.Shown(trait.FieldTeam).AsRef(); targets != nil && len(targets.Agreements) > 0 &&
+		team != state.Shown(trait.FieldTeam).AsRef() {
 		agreed := agreementMatcher(d, r, team)
 		if slices.ContainsFunc(targets.Agreements, func(one sla.PartyTarget) bool { return agreed(&one) }) {
 			terms.Team, terms.TeamSince = team, before.Fields[trait.FieldTeam].Values[0].When().Time()

@@ -70,10 +70,13 @@ func Make(n int) Ticket {
 	thing, fault, beginning := m.pick(faultyItems), m.pick(faults), m.pick(onsets)
 	site, service := m.pick(sites), m.pick(services)
 	host := fmt.Sprintf("%s-%05d", strings.ToLower(site[:3]), m.IntN(20_000))
-	m.words = []any{thing, fault, beginning, 2 + m.IntN(90), host, fmt.Sprintf("0x%08X", 0x80070000+m.IntN(4096)), site, service, m.IntN(5000)}
+	m.words = []any{
+		thing, fault, beginning, 2 + m.IntN(90), host, fmt.Sprintf("0x%08X", 0x80070000+m.IntN(4096)), site, service, m.IntN(5000),
+	}
 	t := Ticket{
 		Title:  strings.ToUpper(service[:1]) + service[1:] + ": " + thing + " " + fault + " " + beginning,
-		Status: m.pick(states), Category: m.pick(categories), Channel: "phone", Location: "Building " + fmt.Sprint(1+m.IntN(12)), Site: site,
+		Status: m.pick(states), Category: m.pick(categories), Channel: "phone", Location: "Building " + fmt.Sprint(1+m.IntN(12)),
+		Site:    site,
 		Created: newest.Add(-time.Duration(m.IntN(365*24*3600)) * time.Second),
 	}
 	impact, urgency := 1+m.IntN(3), 1+m.IntN(3)
@@ -118,7 +121,8 @@ func (t *Ticket) Draft(space record.Space, author record.ID) record.Draft {
 	}
 	for _, note := range t.Notes {
 		add(clock.At(note.At), record.Mutation{
-			Op: record.OpAppend, Field: trait.FieldNotes, Item: note.ID, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note.Text)}),
+			Op: record.OpAppend, Field: trait.FieldNotes, Item: note.ID,
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(note.Text)}),
 		})
 	}
 	return draft

@@ -4,31 +4,43 @@ package tickettest
 // began, 4 a number of minutes or people, 5 a host, 6 an error code, 7 a site, 8 a service, 9 an article number.
 var (
 	services = []string{
-		"mail", "remote access", "wireless network", "order entry", "customer records", "file shares", "printing", "sign-in", "telephony", "video calls",
-		"stock scanners", "payroll", "intranet", "backup", "reporting", "virtual desktops", "door access", "phones on the road", "till", "archive",
+		"mail", "remote access", "wireless network", "order entry", "customer records", "file shares", "printing", "sign-in", "telephony",
+		"video calls",
+		"stock scanners", "payroll", "intranet", "backup", "reporting", "virtual desktops", "door access", "phones on the road", "till",
+		"archive",
 	}
 	sites = []string{
-		"Lyon", "Berlin", "Porto", "Leeds", "Graz", "Bergen", "Turku", "Ghent", "Malmö", "Cork", "Padua", "Zürich", "Kraków", "Brno", "Split", "Riga",
+		"Lyon", "Berlin", "Porto", "Leeds", "Graz", "Bergen", "Turku", "Ghent", "Malmö", "Cork", "Padua", "Zürich", "Kraków", "Brno",
+		"Split", "Riga",
 	}
 	categories = []string{"hardware", "software", "network", "access", "mail", "printing"}
 	tags       = []string{
-		"vip", "home-office", "recurring", "night-shift", "supplier", "audit", "new-starter", "leaver", "patch-day", "warranty", "training", "workaround",
+		"vip", "home-office", "recurring", "night-shift", "supplier", "audit", "new-starter", "leaver", "patch-day", "warranty", "training",
+		"workaround",
 	}
 	faultyItems = []string{
-		"notebook", "dock", "screen", "label printer", "floor printer", "switch", "access point", "firewall", "desk phone", "headset", "hand scanner", "mailbox",
-		"team calendar", "distribution list", "network drive", "certificate", "password safe", "browser add-on", "price list macro", "invoice run", "order form",
-		"night job", "replica", "backup agent", "virus scanner", "virtual machine", "volume", "badge reader", "meeting room panel", "card terminal",
+		"notebook", "dock", "screen", "label printer", "floor printer", "switch", "access point", "firewall", "desk phone", "headset",
+		"hand scanner", "mailbox",
+		"team calendar", "distribution list", "network drive", "certificate", "password safe", "browser add-on", "price list macro",
+		"invoice run", "order form",
+		"night job", "replica", "backup agent", "virus scanner", "virtual machine", "volume", "badge reader", "meeting room panel",
+		"card terminal",
 	}
 	faults = []string{
-		"does not start", "freezes again and again", "loses its connection every few minutes", "shows an error that nobody knows", "refuses the right password",
-		"has become very slow", "shows figures of yesterday", "forgets its settings", "does not find the server", "no longer synchronises", "prints blank pages",
-		"drops every second call", "asks for a licence", "closes right after the start", "shows garbled letters", "locks the account", "is out of space",
-		"refuses the update", "gives up after a minute", "makes every entry twice",
+		"does not start", "freezes again and again", "loses its connection every few minutes", "shows an error that nobody knows",
+		"refuses the right password",
+		"has become very slow", "shows figures of yesterday", "forgets its settings", "does not find the server", "no longer synchronises",
+		"prints blank pages",
+		"drops every second call", "asks for a licence", "closes right after the start", "shows garbled letters", "locks the account",
+		"is out of space", "refuses the update", "gives up after a minute", "makes every entry twice",
 	}
 	onsets = []string{
-		"since the last update", "since the maintenance at the weekend", "after the move to another office", "after a power cut", "when working from home",
-		"at the end of the month", "after a new password was set", "since the firewall was changed", "whenever several people sign in", "since the restore",
-		"after the certificate was renewed", "on the way from floor to floor", "at the first sign-in of the day", "while connected as a guest",
+		"since the last update", "since the maintenance at the weekend", "after the move to another office", "after a power cut",
+		"when working from home",
+		"at the end of the month", "after a new password was set", "since the firewall was changed", "whenever several people sign in",
+		"since the restore",
+		"after the certificate was renewed", "on the way from floor to floor", "at the first sign-in of the day",
+		"while connected as a guest",
 	}
 	descriptionTemplates = []string{
 		"The caller says that the %[1]s %[2]s %[3]s, and nothing else was changed.",
@@ -57,5 +69,7 @@ var (
 		"Started %[5]s anew, all services are up.",
 		"Replaced it by a spare one from the stock in %[7]s.",
 	}
-	states = []string{"new", "in_progress", "in_progress", "on_hold", "resolved", "resolved", "closed", "closed", "closed", "closed", "closed", "closed"}
+	states = []string{
+		"new", "in_progress", "in_progress", "on_hold", "resolved", "resolved", "closed", "closed", "closed", "closed", "closed", "closed",
+	}
 )

@@ -25,7 +25,8 @@ func Statement(reports []Report, named func(Report) string) string {
 	lines := make([]StatementLine, 0, len(reports))
 	for _, r := range reports {
 		lines = append(lines, StatementLine{
-			Visit: r.ID.String(), Technician: named(r), SetOff: utcTime(r.SetOff), Arrived: utcTime(r.Arrived), Left: utcTime(r.Left), Parts: r.Parts, Done: r.Done,
+			Visit: r.ID.String(), Technician: named(r), SetOff: utcTime(r.SetOff), Arrived: utcTime(r.Arrived), Left: utcTime(r.Left),
+			Parts: r.Parts, Done: r.Done,
 		})
 	}
 	text, err := json.Marshal(lines)

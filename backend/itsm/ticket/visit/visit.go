@@ -62,7 +62,8 @@ func Read(state *record.State) Report {
 	r := Report{
 		ID: state.ID, Technician: state.Shown(FieldTechnician).AsRef(), Done: state.Shown(FieldWorkDone).AsText(),
 		Times: Times{
-			SetOff: state.Shown(FieldDeparted).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(), Left: state.Shown(FieldLeft).AsInstant(),
+			SetOff: state.Shown(FieldDeparted).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(),
+			Left: state.Shown(FieldLeft).AsInstant(),
 		},
 	}
 	for _, element := range state.Fields[FieldParts].Elements {

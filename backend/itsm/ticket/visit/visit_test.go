@@ -29,7 +29,9 @@ func TestMinutesIgnoreSeconds(t *testing.T) {
 		{"left before arriving", visit.Times{Arrived: stamp(10, 0, 0), Left: stamp(9, 0, 0)}, 0, 0, true},
 	} {
 		if got := c.times; got.TravelMinutes() != c.travel || got.WorkMinutes() != c.work || got.IsOutOfOrder() != c.misordered {
-			t.Errorf("%s: %d minutes of travel, %d of work, misordered %t", c.name, got.TravelMinutes(), got.WorkMinutes(), got.IsOutOfOrder())
+			t.Errorf(
+				"%s: %d minutes of travel, %d of work, misordered %t", c.name, got.TravelMinutes(), got.WorkMinutes(), got.IsOutOfOrder(),
+			)
 		}
 	}
 }
