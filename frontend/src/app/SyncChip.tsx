@@ -12,7 +12,7 @@ import {
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { Arriving, SyncStatus } from '@/bridge/api.gen';
+import type { InitialSyncProgress, SyncStatus } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
@@ -76,7 +76,7 @@ export function chipAppearance(
 }
 
 /** Reports whether the initial sync is still receiving records, during which the count of conflicts may be incomplete. */
-function isInitialSync(status: SyncStatus): status is SyncStatus & { arriving: Arriving } {
+function isInitialSync(status: SyncStatus): status is SyncStatus & { arriving: InitialSyncProgress } {
   return status.state === 'sharing' && status.arriving !== undefined && status.arriving.records < status.arriving.of;
 }
 
@@ -85,7 +85,7 @@ const isNumberingStopped = (status: SyncStatus): boolean =>
 
 const hasNoPeers = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
 
-function initialSyncLabel(t: Catalogue, { records, of }: Arriving): string {
+function initialSyncLabel(t: Catalogue, { records, of }: InitialSyncProgress): string {
   return records < of ? t.frame.chip.arriving(Math.floor((100 * records) / of)) : t.frame.chip.historyArriving;
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { ClockNotice } from '@/bridge/api.gen';
+import type { SLANotice } from '@/bridge/api.gen';
 import { takeUndelivered } from './slaNotifications';
 
-const at = (id: string, when: string): ClockNotice => ({
+const at = (id: string, when: string): SLANotice => ({
   id,
   record: { id: 't', kind: 'incident', title: 'VPN drops' },
   clock: 'resolution',

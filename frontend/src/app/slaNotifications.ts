@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import type { ClockNotice } from '@/bridge/api.gen';
+import type { SLANotice } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { notify } from '@/bridge/window';
 import { readStoredJson, writeStoredJson } from '@/lib/storage';
@@ -17,7 +17,7 @@ const isList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((one) => typeof one === 'string');
 
 /** Returns the recent notifications that no tab on this computer has delivered yet, and marks them as delivered. */
-export function takeUndelivered<T extends Pick<ClockNotice, 'id' | 'at'>>(
+export function takeUndelivered<T extends Pick<SLANotice, 'id' | 'at'>>(
   notices: readonly T[],
   now: number,
   withinMs = maxAgeMs,

@@ -4280,28 +4280,30 @@ export interface components {
         AccessReview: {
             lines: components["schemas"]["ReviewLine"][];
         };
-        AddressWish: {
-            /** @description host:port */
-            address: string;
+        ActivityEntry: {
+            action: string;
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+            commit: string | null;
+            /** @description the values are dates without a time */
+            day?: boolean;
+            device: components["schemas"]["NamedID"];
+            edit: string;
+            field?: string;
+            from: unknown;
+            fromDisplay?: string;
+            label?: string;
+            record: components["schemas"]["Ref"];
+            /** @enum {string|null} */
+            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
+            to: unknown;
+            toDisplay?: string;
         };
-        Aftermath: {
-            /**
-             * Format: int64
-             * @description incidents that are linked as caused by it
-             */
-            caused: number;
-            /**
-             * Format: int64
-             * @description how many further ones there are
-             */
-            more: number;
-            /**
-             * Format: date-time
-             * @description the deadline, for an emergency change that awaits review
-             */
-            reviewBy?: string;
-            /** @description the first 20 incidents on impacted records, from its start until three days after its end */
-            suspects: components["schemas"]["LinkedView"][];
+        AffectedIncident: {
+            /** @description the requester's name */
+            caller: string;
+            incident: components["schemas"]["RecordSummary"];
         };
         Agenda: {
             /** @description you are among those present */
@@ -4316,7 +4318,7 @@ export interface components {
         };
         AgendaItem: {
             approval?: components["schemas"]["ApprovalView"];
-            change: components["schemas"]["LinkedView"];
+            change: components["schemas"]["RecordSummary"];
             /**
              * Format: int64
              * @description the number of schedule conflicts, while the change awaits approval
@@ -4338,7 +4340,7 @@ export interface components {
             /** Format: date-time */
             start: string | null;
         };
-        AgreedTarget: {
+        AgreementTarget: {
             /** @description the calendar whose business hours count */
             calendar: string;
             /** @description the service level that it is part of */
@@ -4348,7 +4350,7 @@ export interface components {
             within: string;
         };
         AlertView: {
-            alert: components["schemas"]["LinkedView"];
+            alert: components["schemas"]["RecordSummary"];
             /**
              * Format: int64
              * @description how often it was reported
@@ -4360,33 +4362,6 @@ export interface components {
             severity: string;
             /** Format: date-time */
             start: string;
-        };
-        Alternative: {
-            chosen: boolean;
-            /** Format: int64 */
-            cost: number;
-            left: components["schemas"]["Exposure"];
-            record: components["schemas"]["LinkedView"];
-            /**
-             * Format: int64
-             * @description the annual cost including the remaining expected losses; null without a loss or a rate
-             */
-            yearly: number | null;
-        };
-        Analysis: {
-            contradictions: components["schemas"]["Contradiction"][];
-            /** @description all its hard dependencies, nearest first */
-            needs: components["schemas"]["Need"][];
-        };
-        AnswerPartsInputBody: {
-            /** @description report what would happen, and change nothing */
-            dry?: boolean;
-            /** @description include the parent ticket */
-            itself?: boolean;
-            /** @description a resolution code with which to resolve them; if omitted, they stay open */
-            resolve?: string;
-            /** @description the reply to the requesters */
-            text: string;
         };
         AnswersInputBody: {
             /** @description by question; the key of a choice, yes, a whole number, a date such as 2026-12-01, or text */
@@ -4437,24 +4412,29 @@ export interface components {
              */
             until?: string;
         };
-        Arriving: {
-            /** Format: int64 */
-            of: number;
+        ArticleFeedback: {
+            /** @description the reply to the feedback */
+            answer?: string;
+            answered: boolean;
+            answerer?: components["schemas"]["Ref"];
+            /** Format: date-time */
+            at: string;
+            by: components["schemas"]["Ref"] | null;
+            helped: boolean;
+            item: string;
+            text: string;
+        };
+        ArticleToReview: {
+            article: components["schemas"]["Ref"];
+            /** Format: date-time */
+            changedAt: string;
+            /** @description unanswered feedback */
+            remarks: components["schemas"]["ArticleFeedback"][];
             /**
-             * Format: int64
-             * @description the recent rate; 0 if unknown
+             * Format: date-time
+             * @description since when its review is due
              */
-            perSecond: number;
-            /**
-             * Format: int64
-             * @description the number of records received; their history follows afterwards
-             */
-            records: number;
-            /**
-             * Format: int64
-             * @description until all records are received; 0 if unknown or complete
-             */
-            secondsLeft: number;
+            reviewOn?: string;
         };
         ArticleView: {
             /** @description the approvers and their votes */
@@ -4477,7 +4457,7 @@ export interface components {
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][];
+            next: components["schemas"]["Transition"][];
             number: string | null;
             /**
              * Format: int64
@@ -4486,7 +4466,7 @@ export interface components {
             pending: number;
             provisional: string;
             /** @description reader feedback, oldest first */
-            remarks: components["schemas"]["RemarkView"][];
+            remarks: components["schemas"]["ArticleFeedback"][];
             /** @description the article is due for review */
             reviewDue: boolean;
             /** @description a token for the values that a decision on this record depends on; send it back with the transition */
@@ -4495,14 +4475,8 @@ export interface components {
             space: string;
             title: string;
         };
-        AskedOf: {
-            approval: components["schemas"]["ApprovalView"];
-            /** @description present if the record is a change */
-            change?: components["schemas"]["ChangeBrief"];
-            record: components["schemas"]["Ref"];
-        };
-        AskedOfYou: {
-            records: components["schemas"]["AskedOf"][];
+        ArticlesToReview: {
+            articles: components["schemas"]["ArticleToReview"][];
         };
         AttachInputBody: {
             /** @description type and subtype; defaults to application/octet-stream */
@@ -4592,10 +4566,10 @@ export interface components {
             mistake?: string;
             /** Format: int64 */
             population: number;
-            records: components["schemas"]["LinkedView"][];
+            records: components["schemas"]["RecordSummary"][];
         };
         AuditView: {
-            findings: components["schemas"]["LinkedView"][];
+            findings: components["schemas"]["RecordSummary"][];
             /** @description empty if the audit has no seed */
             samples: components["schemas"]["AuditSample"][];
         };
@@ -4626,14 +4600,6 @@ export interface components {
         BackupInputBody: {
             /** @description an absolute path on this computer; the file must not exist */
             file: string;
-        };
-        BehindInputBody: {
-            /** @description the problem's fields; title and service default to those of the first incident */
-            fields?: {
-                [key: string]: unknown;
-            };
-            /** @description the ids of the incidents */
-            incidents: string[] | null;
         };
         BillingHistory: {
             inputs: components["schemas"]["BillingInput"][];
@@ -4678,24 +4644,51 @@ export interface components {
             /** @description the visit, ticket or other record for which they are used, or from which they are returned */
             for?: string;
         };
-        BookYear: {
-            /**
-             * Format: int64
-             * @description the closing book value; 0 after disposal
-             */
+        BookValueLine: {
+            /** Format: int64 */
             after: number;
-            /**
-             * Format: int64
-             * @description the opening book value; the price if it was bought in that year
-             */
+            asset: components["schemas"]["RecordSummary"];
+            /** Format: int64 */
             before: number;
-            /** @description its first day */
-            first: string;
-            last: string;
+            bought: string;
+            class: string;
+            /** @description it was sold or disposed of in the year */
+            left: boolean;
+            /** Format: int64 */
+            price: number;
             /** Format: int64 */
             writtenOff: number;
-            /** @description such as 2026, or 2026/27 where it does not begin in January */
+        };
+        BookValueReport: {
+            /** @description highest value first, at most 500; the export has all */
+            assets: components["schemas"]["BookValueLine"][];
+            /**
+             * Format: int64
+             * @description the calendar year in which the fiscal year begins; use it as the year parameter
+             */
+            begins: number;
+            /** @description highest value first */
+            classes: components["schemas"]["BookValueTotal"][];
+            currency: string;
+            first: string;
+            last: string;
+            total: components["schemas"]["BookValueTotal"];
             year: string;
+        };
+        BookValueTotal: {
+            /** Format: int64 */
+            after: number;
+            /** Format: int64 */
+            before: number;
+            /** @description empty for the total of all classes */
+            class: string;
+            /** Format: int64 */
+            count: number;
+            label: string;
+            /** Format: int64 */
+            price: number;
+            /** Format: int64 */
+            writtenOff: number;
         };
         BudgetLine: {
             /** Format: int64 */
@@ -4729,6 +4722,56 @@ export interface components {
             /** @description costs that are not included, and why */
             notes?: string[];
         };
+        BulkEditInputBody: {
+            action?: string;
+            /** @description as for one record; fields that a transition requires are filled only where empty */
+            changes?: components["schemas"]["MutationRequest"][];
+            /** @description report what would happen, and change nothing */
+            dry?: boolean;
+            /** @description selects all records of a list, on all its pages */
+            list?: components["schemas"]["BulkSelection"];
+            /** @description the key of a macro to apply to each record */
+            macro?: string;
+            /** @description record ids; give either these or list */
+            records?: string[];
+            /** @description the key of a canned response to apply to each record, with its placeholders filled in */
+            reply?: string;
+        };
+        BulkEditResult: {
+            /** Format: int64 */
+            changed: number;
+            /** @description the edits that were made, for undoing them */
+            edits: components["schemas"]["RecordEditRef"][];
+            /** @description what happens to each field of the records that change */
+            fields: components["schemas"]["FieldEffect"][];
+            /** @description why records were skipped, most frequent first */
+            reasons: components["schemas"]["BulkRejection"][];
+            /** Format: int64 */
+            refused: number;
+            /**
+             * Format: int64
+             * @description records that already had the values
+             */
+            same: number;
+        };
+        BulkRejection: {
+            code: string;
+            /** Format: int64 */
+            count: number;
+            /** @description the first affected records */
+            records: components["schemas"]["Ref"][];
+            sentence: string;
+        };
+        BulkSelection: {
+            filter?: string[];
+            kind: string[] | null;
+            q?: string;
+            view?: string;
+            zone?: string;
+        };
+        BulkUndoInputBody: {
+            edits: components["schemas"]["RecordEditRef"][] | null;
+        };
         BundleChunkInputBody: {
             /** @description at most 256 KiB, base64 */
             data: string;
@@ -4739,7 +4782,7 @@ export interface components {
             /** Format: int64 */
             size: number;
         };
-        BundleFileRead: {
+        BundleFileResult: {
             bundle?: string;
             name: string;
             /** Format: int64 */
@@ -4748,7 +4791,7 @@ export interface components {
             parts?: number;
             /** @enum {string} */
             state: "taken" | "known" | "refused";
-            trouble?: components["schemas"]["Trouble"];
+            trouble?: components["schemas"]["SyncError"];
         };
         BundleInfo: {
             bundle: string;
@@ -4778,8 +4821,8 @@ export interface components {
             site?: string;
             /** @description the content of the parts that were just read */
             spaces: components["schemas"]["BundleSpace"][];
-            taken: components["schemas"]["BundleTaken"][];
-            trouble?: components["schemas"]["Trouble"];
+            taken: components["schemas"]["BundleSpaceResult"][];
+            trouble?: components["schemas"]["SyncError"];
             /** @enum {string} */
             trust?: "trusted" | "expired" | "revoked";
         };
@@ -4791,20 +4834,14 @@ export interface components {
             done: number;
             id: string;
             problem?: components["schemas"]["Failure"];
-            read?: components["schemas"]["BundleRead"];
+            read?: components["schemas"]["BundleReadResult"];
             /** @enum {string} */
             state: "running" | "done" | "failed" | "cancelled";
-            written?: components["schemas"]["BundleWritten"];
+            written?: components["schemas"]["BundleWriteResult"];
         };
-        BundleRead: {
+        BundleReadResult: {
             bundles: components["schemas"]["BundleInfo"][];
-            files: components["schemas"]["BundleFileRead"][];
-        };
-        BundleReading: {
-            /** @description the ids of uploaded files */
-            files: string[] | null;
-            /** @description only inspect the content, and change nothing */
-            look?: boolean;
+            files: components["schemas"]["BundleFileResult"][];
         };
         BundleSpace: {
             /**
@@ -4828,7 +4865,7 @@ export interface components {
             /** @description contains a snapshot of the committed state */
             whole: boolean;
         };
-        BundleTaken: {
+        BundleSpaceResult: {
             /** Format: int64 */
             agreedKnown: number;
             /** Format: int64 */
@@ -4855,25 +4892,9 @@ export interface components {
             space: string;
             whole: boolean;
             /** @description why something was not imported */
-            why: components["schemas"]["Trouble"][];
+            why: components["schemas"]["SyncError"][];
         };
-        BundleWish: {
-            /**
-             * @description which committed edits to include: lacking (the default; those that the recipients are not known to have), all or none
-             * @enum {string}
-             */
-            commits?: "lacking" | "all" | "none";
-            /** @description the id of the target device; defaults to any device */
-            for?: string;
-            /** @description leave attached files out */
-            noFiles?: boolean;
-            /**
-             * Format: int64
-             * @description the maximum size of a part, at least 4 MiB; defaults to a single part
-             */
-            partBytes?: number;
-        };
-        BundleWritten: {
+        BundleWriteResult: {
             bundle: string;
             /** Format: int64 */
             files: number;
@@ -4890,9 +4911,6 @@ export interface components {
              */
             readers: number;
             spaces: components["schemas"]["BundleSpace"][];
-        };
-        BundlesWaiting: {
-            bundles: components["schemas"]["BundleInfo"][];
         };
         BytesInputBody: {
             /** @description at most 256 KiB, base64 */
@@ -4955,25 +4973,131 @@ export interface components {
         };
         CallTree: {
             contacts: components["schemas"]["RoleContact"][];
-            own?: components["schemas"]["Reach"];
+            own?: components["schemas"]["EmergencyContact"];
         };
-        Candidate: {
+        CannedResponse: {
+            /** @description the accompanying edits, which the client must send */
+            changes: components["schemas"]["MutationRequest"][];
+            key: string;
+            label: string;
+            /** @description it is an internal note */
+            note?: boolean;
+            /** @description a description of each edit */
+            says: string[];
+            /** @description with the record's requester, number, title and service filled in */
+            text: string;
+        };
+        CannedResponses: {
+            replies: components["schemas"]["CannedResponse"][];
+        };
+        ChangeEvent: {
+            config: boolean;
+            ids: string[];
+            kinds: string[];
+            present?: string[];
+            revision: string;
+            sync: boolean;
+        };
+        ChangeNotice: {
+            /** @description their e-mail addresses */
+            addresses: string[];
+            /** @description the users and owners of impacted records, and the change's watchers */
+            people: components["schemas"]["Ref"][];
+            /** @description a notice was sent since its state or times last changed */
+            sent: boolean;
+            text: string;
+            /**
+             * @description before, during or after; empty if there is nothing to announce yet
+             * @enum {string}
+             */
+            when: "" | "before" | "during" | "after";
+        };
+        ChangeOutcome: {
+            /**
+             * Format: int64
+             * @description incidents that are linked as caused by it
+             */
+            caused: number;
+            /**
+             * Format: int64
+             * @description how many further ones there are
+             */
+            more: number;
+            /**
+             * Format: date-time
+             * @description the deadline, for an emergency change that awaits review
+             */
+            reviewBy?: string;
+            /** @description the first 20 incidents on impacted records, from its start until three days after its end */
+            suspects: components["schemas"]["RecordSummary"][];
+        };
+        ChangeSummary: {
+            /**
+             * Format: int64
+             * @description the number of schedule conflicts, while the change awaits approval
+             */
+            clashes: number;
+            emergency: boolean;
+            risk: string;
             /** Format: date-time */
-            from: string;
-            /** @description oldest first */
-            incidents: components["schemas"]["LinkedView"][];
-            /** @description why they are shown, in one sentence */
-            reason: string;
-            service: components["schemas"]["Ref"] | null;
-            /** Format: date-time */
-            to: string;
-            /** @description the words that all their titles have in common */
-            words: string[];
+            start: string | null;
         };
-        CandidateList: {
-            candidates: components["schemas"]["Candidate"][];
+        Check: {
+            /** @description the subject, such as a node's name or a folder */
+            about?: string;
+            /**
+             * Format: int64
+             * @description the number in the message, such as days, nodes or edits
+             */
+            count?: number;
+            name: string;
+            ok: boolean;
+            sentence: string;
         };
-        Care: {
+        CheckBoard: {
+            checks: components["schemas"]["CheckView"][];
+        };
+        CheckView: {
+            check: components["schemas"]["Ref"];
+            sites: components["schemas"]["SiteCheckResult"][];
+            target: string;
+        };
+        ChildTicket: {
+            caller?: string;
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            /** @description the ticket's location, or else its site */
+            place?: string;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
+        ChildTickets: {
+            parts: components["schemas"]["ChildTicket"][];
+        };
+        Choice: {
+            hint?: string;
+            /** @description the name of its icon, such as laptop */
+            icon?: string;
+            key: string;
+            label: string;
+            /** @enum {string} */
+            phase?: "open" | "paused" | "resolved" | "closed";
+        };
+        ChunkInputBody: {
+            /** @description at most 256 KiB, base64 */
+            data: string;
+        };
+        ClockStatus: {
+            sentence?: string;
+            suspicious: boolean;
+        };
+        ClusterHealth: {
             /** @description the newest verified backup of this device */
             backup?: components["schemas"]["Backup"];
             /** @description a suggested path for the next backup */
@@ -4993,214 +5117,40 @@ export interface components {
              */
             recoveryKey: string | null;
         };
-        ChangeBrief: {
+        CommitWaitInputBody: {
+            /** @description taken before writing; with it the answer lists the refused edits */
+            mark?: components["schemas"]["EditMark"];
             /**
              * Format: int64
-             * @description the number of schedule conflicts, while the change awaits approval
+             * @description how long to wait at most; defaults to 30
              */
-            clashes: number;
-            emergency: boolean;
-            risk: string;
-            /** Format: date-time */
-            start: string | null;
+            seconds?: number;
         };
-        ChangeEvent: {
-            config: boolean;
-            ids: string[];
-            kinds: string[];
-            present?: string[];
-            revision: string;
-            sync: boolean;
-        };
-        ChangeInputBody: {
-            action?: string;
-            changes: components["schemas"]["ChangeWish"][] | null;
-        };
-        ChangeManyInputBody: {
-            action?: string;
-            /** @description as for one record; fields that a transition requires are filled only where empty */
-            changes?: components["schemas"]["ChangeWish"][];
-            /** @description report what would happen, and change nothing */
-            dry?: boolean;
-            /** @description selects all records of a list, on all its pages */
-            list?: components["schemas"]["ManyChoice"];
-            /** @description the key of a macro to apply to each record */
-            macro?: string;
-            /** @description record ids; give either these or list */
-            records?: string[];
-            /** @description the key of a canned response to apply to each record, with its placeholders filled in */
-            reply?: string;
-        };
-        ChangeNotice: {
-            /** @description their e-mail addresses */
-            addresses: string[];
-            /** @description the users and owners of impacted records, and the change's watchers */
-            people: components["schemas"]["Ref"][];
-            /** @description a notice was sent since its state or times last changed */
-            sent: boolean;
-            text: string;
-            /**
-             * @description before, during or after; empty if there is nothing to announce yet
-             * @enum {string}
-             */
-            when: "" | "before" | "during" | "after";
-        };
-        ChangeView: {
-            action: string;
-            /** Format: date-time */
-            at: string;
-            by: components["schemas"]["Ref"] | null;
-            commit: string | null;
-            /** @description the values are dates without a time */
-            day?: boolean;
-            device: components["schemas"]["NamedID"];
-            edit: string;
-            field?: string;
-            from: unknown;
-            fromDisplay?: string;
-            label?: string;
-            /** @enum {string|null} */
-            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
-            to: unknown;
-            toDisplay?: string;
-        };
-        ChangeWish: {
-            /** @description text: the text that the author saw */
-            base?: string;
-            /** Format: int64 */
-            delta?: number;
-            /** @description settle: the parked edit */
-            edit?: string;
-            /** @description claim: the value that the author saw */
-            expected?: string | null;
-            /** @description for a transition it defaults to the workflow state field */
-            field?: string;
-            from?: string;
-            item?: string;
-            /** @enum {string} */
-            op: "set" | "text" | "add" | "remove" | "append" | "count" | "transition" | "claim" | "archive" | "restore" | "settle";
-            /** @description the field's seen value, as shown to the author */
-            seen?: string[];
-            /** @description for transition: the record's sight value, as shown to the author; the decision is rejected if the record has changed since */
-            sight?: string;
-            to?: string;
-            value?: unknown;
-            /** @description for transition: the fields set together with it */
-            with?: {
-                [key: string]: unknown;
-            };
-        };
-        Check: {
-            /** @description the subject, such as a node's name or a folder */
-            about?: string;
-            /**
-             * Format: int64
-             * @description the number in the message, such as days, nodes or edits
-             */
-            count?: number;
-            name: string;
-            ok: boolean;
+        CommitWaitResult: {
+            /** @description the cluster has decided on all edits of this device */
+            agreed: boolean;
+            /** @description this device's person is inactive, so its edits go to review */
+            inactive?: boolean;
+            /** @description the edits made after the mark that the leader parked for review */
+            refused?: components["schemas"]["RefusedEdit"][];
+            /** @description the sync status as text */
             sentence: string;
-        };
-        CheckBoard: {
-            checks: components["schemas"]["CheckView"][];
-        };
-        CheckView: {
-            check: components["schemas"]["Ref"];
-            sites: components["schemas"]["SiteLook"][];
-            target: string;
-        };
-        Checkup: {
-            checks: components["schemas"]["Check"][];
-        };
-        Choice: {
-            hint?: string;
-            /** @description the name of its icon, such as laptop */
-            icon?: string;
-            key: string;
-            label: string;
-            /** @enum {string} */
-            phase?: "open" | "paused" | "resolved" | "closed";
-        };
-        ChunkInputBody: {
-            /** @description at most 256 KiB, base64 */
-            data: string;
-        };
-        ClashList: {
-            /** @description the longest first */
-            clashes: components["schemas"]["ClashView"][];
-            /**
-             * Format: date-time
-             * @description the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates
-             */
-            free: string | null;
-        };
-        ClashView: {
-            /** @description the asset of this change */
-            asset: components["schemas"]["Ref"] | null;
-            /** @description only an emergency change with a reason can be scheduled at this time */
-            blocks: boolean;
-            /**
-             * @description person: the same person implements both; window: the change is outside the maintenance window
-             * @enum {string}
-             */
-            kind: "asset" | "related" | "person" | "window" | "blackout";
-            /** @description the name of the maintenance window or blackout */
-            label?: string;
             /**
              * Format: int64
-             * @description the duration, rounded up
+             * @description the number of tentative edits of all devices
              */
-            minutes: number;
-            /** @description the other change; null for a maintenance window or a blackout */
-            other: components["schemas"]["LinkedView"] | null;
-            /** @description a description in one sentence */
-            reason: string;
-            /** @description the asset of the other change, if it differs */
-            touches: components["schemas"]["Ref"] | null;
+            waiting: number;
         };
-        ClashingChange: {
-            change: components["schemas"]["LinkedView"];
-            clashes: components["schemas"]["ClashView"][];
-        };
-        ClashingChanges: {
-            changes: components["schemas"]["ClashingChange"][];
-        };
-        Clock: {
+        ConcurrentValue: {
             /** Format: date-time */
-            due: string | null;
-            explain: string;
-            label: string;
-            name: string;
-            /** @enum {string} */
-            state: "running" | "paused" | "met" | "breached" | "cancelled";
-        };
-        ClockNotice: {
-            /**
-             * Format: date-time
-             * @description when the threshold was reached
-             */
             at: string;
-            /** @enum {string} */
-            clock: "first_response" | "next_update" | "resolution" | "approval" | "agreement";
-            /** Format: date-time */
-            due?: string;
-            /** @description a stable id, so that clients do not notify twice */
-            id: string;
-            /** @description the label of the SLA clock */
-            label: string;
-            /** @description for an agreement: the team or supplier */
-            party?: string;
-            record: components["schemas"]["Ref"];
-            /** @description the threshold, such as 75% or 30 minutes before; absent for a breach */
-            step?: string;
-        };
-        ClockNotices: {
-            notices: components["schemas"]["ClockNotice"][];
-        };
-        ClockStatus: {
-            sentence?: string;
-            suspicious: boolean;
+            /** @description for a text: the version that its author started from; absent if it is no longer retained */
+            base?: string;
+            by: components["schemas"]["Ref"] | null;
+            device: string;
+            display: string;
+            edit: string;
+            value: components["schemas"]["FieldValue"];
         };
         ConfigCommit: {
             /** Format: date-time */
@@ -5222,7 +5172,7 @@ export interface components {
             op: " " | "+" | "-";
             text: string;
         };
-        ConfigEdited: {
+        ConfigEditResult: {
             commit: string;
             /** @description ignored content, such as keys of a newer version */
             notices: components["schemas"]["ConfigProblem"][];
@@ -5254,9 +5204,17 @@ export interface components {
             /** Format: int64 */
             size: number;
         };
+        ConfigFileSchema: {
+            /** @description the initial text of a new file, such as a kind's built-in workflow; usually empty */
+            begin: string;
+            /** @description the file's purpose; empty if the path is not supported */
+            means: string;
+            /** @description every key that it may contain, with its type */
+            outline: string;
+        };
         ConfigForm: {
             /** @description for a calendar: its next opening hours; for a recurring record: its next occurrences */
-            opens: components["schemas"]["OpenSpan"][];
+            opens: components["schemas"]["TimeSpan"][];
             problems: components["schemas"]["ConfigProblem"][];
             /** @description the file's text; parts that the form did not change are preserved, including comments */
             text: string;
@@ -5275,13 +5233,13 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        ConfigLog: {
-            commits: components["schemas"]["ConfigCommit"][];
-        };
-        ConfigPlace: {
+        ConfigLocation: {
             means: string;
             /** @description the file's path, where * stands for a name of your choice */
             pattern: string;
+        };
+        ConfigLog: {
+            commits: components["schemas"]["ConfigCommit"][];
         };
         ConfigProblem: {
             allowed?: string;
@@ -5293,14 +5251,6 @@ export interface components {
             /** @description the most similar valid value */
             meant?: string;
             what: string;
-        };
-        ConfigShape: {
-            /** @description the initial text of a new file, such as a kind's built-in workflow; usually empty */
-            begin: string;
-            /** @description the file's purpose; empty if the path is not supported */
-            means: string;
-            /** @description every key that it may contain, with its type */
-            outline: string;
         };
         ConfigStatus: {
             branch: string;
@@ -5314,24 +5264,37 @@ export interface components {
             /** Format: date-time */
             publishedAt: string | null;
             /** @description supported files that the draft does not have */
-            unused: components["schemas"]["ConfigPlace"][];
+            unused: components["schemas"]["ConfigLocation"][];
         };
         ConfirmInputBody: {
             phone: string;
+        };
+        ConflictReview: {
+            conflicts: components["schemas"]["ConflictView"][];
+            parked: components["schemas"]["ParkedEdit"][];
+            /** Format: int64 */
+            total: number;
         };
         ConflictView: {
             field: string;
             label: string;
             mine: boolean;
-            others: components["schemas"]["Held"][];
+            others: components["schemas"]["ConcurrentValue"][];
             record: components["schemas"]["Ref"];
             /** @enum {string} */
             rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
             /** @description send it back with the edit that resolves the conflict */
             seen: string[];
-            shown: components["schemas"]["Held"];
+            shown: components["schemas"]["ConcurrentValue"];
             /** @enum {string} */
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
+        };
+        ConflictingChange: {
+            change: components["schemas"]["RecordSummary"];
+            clashes: components["schemas"]["ScheduleConflict"][];
+        };
+        ConflictingChanges: {
+            changes: components["schemas"]["ConflictingChange"][];
         };
         ConnectionBoard: {
             connections: components["schemas"]["ConnectionView"][];
@@ -5351,7 +5314,7 @@ export interface components {
             secret?: string;
         };
         ConnectionView: {
-            connection: components["schemas"]["LinkedView"];
+            connection: components["schemas"]["RecordSummary"];
             hasSecret: boolean;
             jobs: components["schemas"]["ConnectionJob"][];
             paused: boolean;
@@ -5370,26 +5333,26 @@ export interface components {
             person?: string;
             phone?: string;
         };
-        Contradiction: {
-            analysis: components["schemas"]["Ref"];
-            /**
-             * @description rto: a dependency recovers later; rpo: a dependency loses more data; harm: its own RTO exceeds the tolerable downtime
-             * @enum {string}
-             */
-            kind: "rto" | "rpo" | "harm";
-            on?: components["schemas"]["Ref"];
-            /** Format: int64 */
-            promised: number;
-            /** Format: int64 */
-            wanted: number;
-        };
         ControlList: {
             controls: components["schemas"]["ControlView"][];
+        };
+        ControlResult: {
+            label: string;
+            /** @enum {string} */
+            light: "none" | "green" | "amber" | "red";
+            /** @description up to 20 records: failing ones, then those without data; or the evidence of the last test */
+            records?: components["schemas"]["RecordSummary"][];
+            text: string;
+            /**
+             * Format: int64
+             * @description how many records had no data; they never count as passed
+             */
+            unknown: number;
         };
         ControlView: {
             aim: string;
             /** @description for a single control: all evidence, oldest first */
-            evidence?: components["schemas"]["LinkedView"][];
+            evidence?: components["schemas"]["RecordSummary"][];
             /** Format: date-time */
             lastHeld?: string;
             level: string;
@@ -5399,8 +5362,8 @@ export interface components {
              */
             light: "none" | "green" | "amber" | "red";
             owner: string;
-            proofs: components["schemas"]["Proof"][];
-            record: components["schemas"]["LinkedView"];
+            proofs: components["schemas"]["ControlResult"][];
+            record: components["schemas"]["RecordSummary"];
             /** @description for a single control: the requirements that it covers */
             serves?: string[];
         };
@@ -5452,75 +5415,6 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
-        CourseStep: {
-            /** @description the numbers of the steps on which it depends */
-            after: number[];
-            /** @description the options of a decision */
-            answers: string[];
-            /** Format: int64 */
-            begin: number;
-            contacts: components["schemas"]["RoleContact"][];
-            /** @description its record has a sync conflict */
-            contested: boolean;
-            /** Format: int64 */
-            end: number;
-            /** @description the included plan that it comes from */
-            from: string;
-            /** @description the chosen options; several if people decided separately */
-            given: string[];
-            /** @description the instructions, sanitised */
-            html: string;
-            key: string;
-            /**
-             * Format: int64
-             * @description its own delay, not counting time spent waiting for other steps
-             */
-            late: number;
-            mine: boolean;
-            /**
-             * Format: int64
-             * @description the planned duration
-             */
-            minutes: number;
-            /** Format: int64 */
-            number: number;
-            /** @description the decision answers for which the step applies */
-            onlyIf: string[];
-            /** @description the plan's direct step that is or includes this step */
-            own: string;
-            /** @description everybody who started or finished it, or else its assignee */
-            people: components["schemas"]["Ref"][];
-            /** Format: int64 */
-            ready: number;
-            role?: components["schemas"]["RoleContact"];
-            /** @description the path of its runbook */
-            runbook: string;
-            /**
-             * Format: int64
-             * @description 0 on the critical path
-             */
-            slack: number;
-            /** @enum {string} */
-            standing: "waiting" | "ready" | "begun" | "done" | "left_out";
-            title: string;
-            /** @description it passed to the deputy because it was not started in time */
-            toDeputy: boolean;
-        };
-        CoveredEntry: {
-            controls: components["schemas"]["ControlView"][];
-            indicator: string;
-            kinds: string[];
-            /**
-             * @description the worst of its controls and its indicator
-             * @enum {string}
-             */
-            light: "none" | "green" | "amber" | "red";
-            number: string;
-            proof?: components["schemas"]["Proof"];
-            /** @enum {string} */
-            tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
-            title: string;
-        };
         CreateInputBody: {
             action?: string;
             /** @description values by field; a set takes a list of them */
@@ -5532,6 +5426,14 @@ export interface components {
             site?: string;
             /** @description the template from which the fields came; its tasks are created with the record */
             template?: string;
+        };
+        CreateProblemInputBody: {
+            /** @description the problem's fields; title and service default to those of the first incident */
+            fields?: {
+                [key: string]: unknown;
+            };
+            /** @description the ids of the incidents */
+            incidents: string[] | null;
         };
         Dashboard: {
             key: string;
@@ -5548,11 +5450,83 @@ export interface components {
             /** @description false if it stays in this device's draft, because the draft has other edits or the user may not publish */
             published: boolean;
         };
+        DataQualityIssue: {
+            asset: components["schemas"]["CountedAsset"];
+            /**
+             * Format: date-time
+             * @description warranty: the day of the purchase
+             */
+            bought?: string;
+            /** @description for duplicate: the older asset with the same tag or serial number; for left: the user */
+            other: components["schemas"]["RecordSummary"] | null;
+            /**
+             * Format: date-time
+             * @description warranty: its last day
+             */
+            warranty?: string;
+            /**
+             * @description left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase
+             * @enum {string}
+             */
+            what: "duplicate" | "left" | "retired" | "warranty";
+        };
+        DataQualityIssues: {
+            /** @description the first issues */
+            found: components["schemas"]["DataQualityIssue"][];
+            /** Format: int64 */
+            total: number;
+        };
         DayOfJobs: {
             /** @description open ones that are not for today, next due first */
             others: components["schemas"]["JobView"][];
             /** @description in the order of time and place */
             today: components["schemas"]["JobView"][];
+        };
+        DepreciationSchedule: {
+            currency: string;
+            /**
+             * Format: int64
+             * @description the sale price minus the book value; negative for a loss
+             */
+            gain?: number;
+            /** @description empty fields that the calculation needs */
+            lacking: string[];
+            /** @description when it was sold or disposed of */
+            left?: string;
+            /**
+             * Format: int64
+             * @description the depreciation period
+             */
+            months: number;
+            /** Format: int64 */
+            price: number;
+            /** Format: int64 */
+            soldFor?: number;
+            /**
+             * Format: int64
+             * @description the book value today, or on disposal
+             */
+            value: number;
+            years: components["schemas"]["DepreciationYear"][];
+        };
+        DepreciationYear: {
+            /**
+             * Format: int64
+             * @description the closing book value; 0 after disposal
+             */
+            after: number;
+            /**
+             * Format: int64
+             * @description the opening book value; the price if it was bought in that year
+             */
+            before: number;
+            /** @description its first day */
+            first: string;
+            last: string;
+            /** Format: int64 */
+            writtenOff: number;
+            /** @description such as 2026, or 2026/27 where it does not begin in January */
+            year: string;
         };
         Device: {
             /**
@@ -5590,9 +5564,9 @@ export interface components {
              * @description when that ticket was created
              */
             at: string | null;
-            device: components["schemas"]["LinkedView"];
+            device: components["schemas"]["RecordSummary"];
             /** @description the newest other ticket about it */
-            last: components["schemas"]["LinkedView"] | null;
+            last: components["schemas"]["RecordSummary"] | null;
             /** @description the job names no asset, but its requester uses this one */
             presumed?: boolean;
             /** @description that ticket's resolution */
@@ -5603,6 +5577,12 @@ export interface components {
             name: string;
             person: components["schemas"]["Ref"] | null;
             site: string;
+        };
+        DeviceSitesRequest: {
+            /** @description the code of the device's home site */
+            site: string;
+            /** @description codes of further sites whose data it receives */
+            sites: string[] | null;
         };
         Devices: {
             devices: components["schemas"]["Device"][];
@@ -5620,6 +5600,11 @@ export interface components {
             /** @description the value at the time of the decision; empty for an entry added later */
             then: string;
         };
+        DirectStep: {
+            answers: string[];
+            id: string;
+            title: string;
+        };
         DirectoryRun: {
             applied: boolean;
             changed: components["schemas"]["Some"];
@@ -5629,6 +5614,12 @@ export interface components {
             new: components["schemas"]["Some"];
             /** Format: int64 */
             read: number;
+        };
+        DiscardEditsInputBody: {
+            edits: string[] | null;
+        };
+        DoctorReport: {
+            checks: components["schemas"]["Check"][];
         };
         Draft: {
             /**
@@ -5668,27 +5659,19 @@ export interface components {
         Drafts: {
             drafts: components["schemas"]["Draft"][];
         };
-        DryRun: {
-            /**
-             * Format: date-time
-             * @description the cut-off: records closed, or people made inactive, before this time
-             */
-            before: string;
-            mayRemove: boolean;
-            /** @description the oldest 100, which one run processes */
-            records: components["schemas"]["LinkedView"][];
-            /**
-             * Format: int64
-             * @description the number of texts and files in those records
-             */
-            texts: number;
-            /** Format: int64 */
-            total: number;
+        DueDateShift: {
+            /** Format: date-time */
+            after: string | null;
+            /** Format: date-time */
+            before: string | null;
+            id: string;
+            number: string;
+            title: string;
         };
         DueExercise: {
             /** Format: date-time */
             due: string;
-            plan: components["schemas"]["LinkedView"];
+            plan: components["schemas"]["RecordSummary"];
         };
         DueList: {
             /** @description the earliest first */
@@ -5697,14 +5680,14 @@ export interface components {
         DueRecord: {
             /** Format: date-time */
             on?: string;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /** @description the required action, as text */
             what: string;
         };
         DueReview: {
             /** Format: date-time */
             by: string | null;
-            change: components["schemas"]["LinkedView"];
+            change: components["schemas"]["RecordSummary"];
         };
         DueReviews: {
             /** @description earliest deadline first */
@@ -5715,13 +5698,17 @@ export interface components {
             base: string;
             text: string;
         };
+        EditInputBody: {
+            action?: string;
+            changes: components["schemas"]["MutationRequest"][] | null;
+        };
         EditMark: {
             /** @description pass it to settle, which then reports the later edits that were refused */
             after: string[] | null;
         };
         Emergencies: {
             /** @description you hold a role, and have to confirm your number */
-            confirm?: components["schemas"]["Reach"];
+            confirm?: components["schemas"]["EmergencyContact"];
             events: components["schemas"]["RunningEvent"][];
             /** @description exercises of your plans that are due within 30 days */
             exercises: components["schemas"]["DueExercise"][];
@@ -5729,49 +5716,49 @@ export interface components {
             /** @description why the emergency pack of this device is not current */
             pack?: string;
         };
-        Ending: {
-            /** @description for an asset: the label of its class */
-            class?: string;
-            /**
-             * Format: int64
-             * @description the annual cost of a contract, otherwise the price, in minor currency units
-             */
-            cost: number;
-            /**
-             * Format: int64
-             * @description days until a decision is due; negative if that has passed
-             */
-            daysLeft: number;
-            /** @description for a contract: it renews automatically without notice */
-            goesOn?: boolean;
-            /** @description for a contract: the notice deadline */
-            noticeUntil?: string;
-            /** @description its last day */
-            on: string;
-            owner: components["schemas"]["Ref"] | null;
-            record: components["schemas"]["LinkedView"];
-            /** @enum {string} */
-            what: "contract" | "licence" | "expiry" | "warranty";
+        EmergencyContact: {
+            /** Format: date-time */
+            confirmed?: string;
+            person: components["schemas"]["Ref"];
+            phone: string;
+            /** @description not confirmed for half a year */
+            stale: boolean;
         };
-        EndingList: {
-            currency: string;
-            /** Format: int64 */
-            days: number;
-            endings: components["schemas"]["Ending"][];
-            sums: components["schemas"]["EndingSum"][];
-        };
-        EndingSum: {
-            /** Format: int64 */
-            cost: number;
-            /** Format: int64 */
-            count: number;
-            /** @enum {string} */
-            what: "contract" | "licence" | "expiry" | "warranty";
-        };
+        EmptyResponse: Record<string, never>;
         EntryFile: {
             item: string;
             media: string;
             name: string;
+        };
+        EntryInputBody: {
+            /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
+            files?: string[];
+            /** @description generated by the client, so that a retry does not create a duplicate */
+            item?: string;
+            text: string;
+        };
+        EraseRequest: {
+            field: string;
+            /** @description for a list: the entry to erase; if omitted, every value that the field ever had */
+            item?: string;
+            /** @description the reason; it stays in the history, so it must not repeat the erased content */
+            why: string;
+        };
+        ErasureInputBody: {
+            places: components["schemas"]["ErasureTarget"][] | null;
+            /** @description the reason, which stays in the history */
+            why: string;
+        };
+        ErasureResult: {
+            /** Format: int64 */
+            removed: number;
+        };
+        ErasureTarget: {
+            field: string;
+            /** @description erase only the field's former values, and keep the current one */
+            former?: boolean;
+            item?: string;
+            record: string;
         };
         EventView: {
             /**
@@ -5791,7 +5778,7 @@ export interface components {
             /** @description it is not an exercise */
             real: boolean;
             /** @description several if people started the event separately while offline */
-            records: components["schemas"]["LinkedView"][];
+            records: components["schemas"]["RecordSummary"][];
             /**
              * Format: int64
              * @description when the last service is restored
@@ -5802,16 +5789,55 @@ export interface components {
              * @description 0: there is no objective
              */
             rto: number;
-            services: components["schemas"]["ServiceBack"][];
+            services: components["schemas"]["ServiceRecovery"][];
             /**
              * Format: date-time
              * @description the start of the outage
              */
             start: string;
             /** @description in dependency order */
-            steps: components["schemas"]["CourseStep"][];
+            steps: components["schemas"]["RecoveryStep"][];
             /** @description oldest first */
             timeline: components["schemas"]["TimelineLine"][] | null;
+        };
+        Expiry: {
+            /** @description for an asset: the label of its class */
+            class?: string;
+            /**
+             * Format: int64
+             * @description the annual cost of a contract, otherwise the price, in minor currency units
+             */
+            cost: number;
+            /**
+             * Format: int64
+             * @description days until a decision is due; negative if that has passed
+             */
+            daysLeft: number;
+            /** @description for a contract: it renews automatically without notice */
+            goesOn?: boolean;
+            /** @description for a contract: the notice deadline */
+            noticeUntil?: string;
+            /** @description its last day */
+            on: string;
+            owner: components["schemas"]["Ref"] | null;
+            record: components["schemas"]["RecordSummary"];
+            /** @enum {string} */
+            what: "contract" | "licence" | "expiry" | "warranty";
+        };
+        ExpiryList: {
+            currency: string;
+            /** Format: int64 */
+            days: number;
+            endings: components["schemas"]["Expiry"][];
+            sums: components["schemas"]["ExpiryTotal"][];
+        };
+        ExpiryTotal: {
+            /** Format: int64 */
+            cost: number;
+            /** Format: int64 */
+            count: number;
+            /** @enum {string} */
+            what: "contract" | "licence" | "expiry" | "warranty";
         };
         Exposure: {
             /** @enum {string} */
@@ -5901,7 +5927,7 @@ export interface components {
             /** Format: date-time */
             at?: string;
             by?: components["schemas"]["Ref"];
-            conflicts: components["schemas"]["Held"][];
+            conflicts: components["schemas"]["ConcurrentValue"][];
             /** @description for an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             display?: string;
@@ -5919,46 +5945,13 @@ export interface components {
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
             value: components["schemas"]["FieldValue"];
         };
-        FigureList: {
-            figures: components["schemas"]["FigureView"][];
-            periods: components["schemas"]["Choice"][];
-        };
-        FigureView: {
-            definition: string;
-            /** @description the fields available for grouping and filtering */
-            fields: components["schemas"]["Choice"][];
-            label: string;
-            name: string;
-            /** @description the metric accepts a period */
-            periodic: boolean;
-            /** @description the metric accepts a statistic */
-            timed: boolean;
-            unit: string;
-        };
-        FileFigures: {
-            /**
-             * Format: int64
-             * @description the size of those stored on this device
-             */
-            bytes: number;
-            /**
-             * Format: int64
-             * @description the number of attachments on all records
-             */
-            files: number;
-            /**
-             * Format: int64
-             * @description how many of them are stored on this device
-             */
-            here: number;
-        };
         FilePolicy: {
             /**
              * Format: int64
              * @description for recent: the maximum age in days
              */
             days: number;
-            figures: components["schemas"]["FileFigures"];
+            figures: components["schemas"]["FileStats"];
             /** @description the policy cannot be changed, because other devices rely on this one to store all files */
             fixed: boolean;
             /** @enum {string} */
@@ -5977,12 +5970,22 @@ export interface components {
             /** Format: int64 */
             megabytes: number;
         };
-        FileWish: {
-            /** @description type and subtype; defaults to application/octet-stream */
-            media?: string;
-            name: string;
-            /** Format: int64 */
-            size: number;
+        FileStats: {
+            /**
+             * Format: int64
+             * @description the size of those stored on this device
+             */
+            bytes: number;
+            /**
+             * Format: int64
+             * @description the number of attachments on all records
+             */
+            files: number;
+            /**
+             * Format: int64
+             * @description how many of them are stored on this device
+             */
+            here: number;
         };
         FirstSiteInputBody: {
             /** @description begin with Berlin office hours and German holidays */
@@ -6016,19 +6019,6 @@ export interface components {
             tickets?: number;
             /** @description the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's */
             zone?: string;
-        };
-        FittingArticle: {
-            article: components["schemas"]["LinkedView"];
-            /**
-             * Format: int64
-             * @description the number of tickets resolved with it
-             */
-            helped: number;
-            /** @description in Markdown */
-            text: string;
-        };
-        FittingArticles: {
-            articles: components["schemas"]["FittingArticle"][];
         };
         FormChoice: {
             key: string;
@@ -6088,20 +6078,12 @@ export interface components {
             tasks?: string[];
         };
         FrameworkCoverage: {
-            entries: components["schemas"]["CoveredEntry"][];
+            entries: components["schemas"]["RequirementCoverage"][];
             /** @description all available frameworks */
             frameworks: components["schemas"]["Choice"][];
             label: string;
             /** @description the number of entries in each tier */
             tiers: components["schemas"]["FacetCount"][];
-        };
-        Freed: {
-            /** @description incidents in progress; they stay unchanged */
-            open: components["schemas"]["LinkedView"][];
-            /** @description incidents on hold for the problem; they are resolved, and their requesters see the resolution */
-            solved: components["schemas"]["WorkaroundGoes"][];
-            /** @description applies only if the transition's values meet one of these conditions */
-            when: components["schemas"]["ShownWhen"][];
         };
         FromRunbookInputBody: {
             /** @description a runbook's path, such as runbooks/site-cut-off.md or holdfast/lost-node.md */
@@ -6111,11 +6093,6 @@ export interface components {
             /** @description used if the text has no title */
             title?: string;
         };
-        Gate: {
-            /** @description the missing fields with their labels */
-            missing: components["schemas"]["NamedID"][];
-            ready: boolean;
-        };
         Gauge: {
             by: string;
             figure: string;
@@ -6124,7 +6101,7 @@ export interface components {
             period: string;
             /** @description absent without a target or without data */
             reached?: boolean;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             report?: components["schemas"]["Report"];
             statistic: string;
             target: string;
@@ -6133,8 +6110,10 @@ export interface components {
         GaugeList: {
             targets: components["schemas"]["Gauge"][];
         };
-        GiveUpInputBody: {
-            edits: string[] | null;
+        GoLiveGate: {
+            /** @description the missing fields with their labels */
+            missing: components["schemas"]["NamedID"][];
+            ready: boolean;
         };
         HandOverInputBody: {
             /** @description ids of assets */
@@ -6176,19 +6155,27 @@ export interface components {
             cells: components["schemas"]["Exposure"][];
             risks: components["schemas"]["RatedRisk"][];
         };
-        Held: {
+        History: {
+            changes: components["schemas"]["HistoryEntry"][];
+        };
+        HistoryEntry: {
+            action: string;
             /** Format: date-time */
             at: string;
-            /** @description for a text: the version that its author started from; absent if it is no longer retained */
-            base?: string;
             by: components["schemas"]["Ref"] | null;
-            device: string;
-            display: string;
+            commit: string | null;
+            /** @description the values are dates without a time */
+            day?: boolean;
+            device: components["schemas"]["NamedID"];
             edit: string;
-            value: components["schemas"]["FieldValue"];
-        };
-        History: {
-            changes: components["schemas"]["ChangeView"][];
+            field?: string;
+            from: unknown;
+            fromDisplay?: string;
+            label?: string;
+            /** @enum {string|null} */
+            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
+            to: unknown;
+            toDisplay?: string;
         };
         Holiday: {
             /** @description the first day, such as 2026-12-24 */
@@ -6217,6 +6204,11 @@ export interface components {
         HolidaysInputBody: {
             text: string;
         };
+        ImpactAnalysis: {
+            contradictions: components["schemas"]["ObjectiveConflict"][];
+            /** @description all its hard dependencies, nearest first */
+            needs: components["schemas"]["RecoveryDependency"][];
+        };
         ImpactEdge: {
             /** @description the link type, from the first record's point of view */
             as: string;
@@ -6233,14 +6225,14 @@ export interface components {
             class?: string;
             /** @description it keeps working, and only loses a backup or a connection */
             loose: boolean;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /**
              * Format: int64
              * @description the distance from the roots
              */
             steps: number;
             /** @description open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest */
-            work: components["schemas"]["LinkedView"][];
+            work: components["schemas"]["RecordSummary"][];
             /** Format: int64 */
             workCount: number;
         };
@@ -6264,7 +6256,7 @@ export interface components {
             /** Format: int64 */
             peopleCount: number;
             /** @description the requested record */
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /**
              * Format: int64
              * @description the number of records reached, without the roots
@@ -6392,6 +6384,18 @@ export interface components {
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];
         };
+        ImportRequest: {
+            /**
+             * @description auto: detect the format; csv: a table, including workbooks
+             * @enum {string}
+             */
+            as: "auto" | "servicenow-log" | "csv" | "jsonl";
+            /** @description for csv: the kind of the records; detected from the headings by default */
+            kind?: string;
+            name: string;
+            /** Format: int64 */
+            size: number;
+        };
         ImportTable: {
             columns: components["schemas"]["ImportColumn"][];
             /** @description the fields to which a column can be mapped */
@@ -6404,7 +6408,19 @@ export interface components {
             /** @description the tool that exported the table, if its headings identify it */
             tool?: string;
             /** @description the values found for choice fields */
-            words: components["schemas"]["ImportWord"][];
+            words: components["schemas"]["ImportValueMapping"][];
+        };
+        ImportValueMapping: {
+            /** Format: int64 */
+            count: number;
+            field: string;
+            /** @description the value is imported unchanged, because a site can have categories beyond the configured ones */
+            kept?: boolean;
+            /** @description the choice to which it is mapped */
+            key?: string;
+            /** @description false if no choice matches; the value is then skipped unless it is kept, and a row with an unknown state is rejected */
+            known: boolean;
+            word: string;
         };
         ImportWarning: {
             /** @enum {string} */
@@ -6423,30 +6439,6 @@ export interface components {
             /** @description the first cell, shortened */
             sample: string;
         };
-        ImportWish: {
-            /**
-             * @description auto: detect the format; csv: a table, including workbooks
-             * @enum {string}
-             */
-            as: "auto" | "servicenow-log" | "csv" | "jsonl";
-            /** @description for csv: the kind of the records; detected from the headings by default */
-            kind?: string;
-            name: string;
-            /** Format: int64 */
-            size: number;
-        };
-        ImportWord: {
-            /** Format: int64 */
-            count: number;
-            field: string;
-            /** @description the value is imported unchanged, because a site can have categories beyond the configured ones */
-            kept?: boolean;
-            /** @description the choice to which it is mapped */
-            key?: string;
-            /** @description false if no choice matches; the value is then skipped unless it is kept, and a row with an unknown state is rejected */
-            known: boolean;
-            word: string;
-        };
         IncidentAlerts: {
             /** @description at most 20: firing ones first, then by severity */
             alerts: components["schemas"]["AlertView"][];
@@ -6459,6 +6451,28 @@ export interface components {
              * @description how many more the tool left out
              */
             unlisted: number;
+        };
+        IncompleteBundles: {
+            bundles: components["schemas"]["BundleInfo"][];
+        };
+        InitialSyncProgress: {
+            /** Format: int64 */
+            of: number;
+            /**
+             * Format: int64
+             * @description the recent rate; 0 if unknown
+             */
+            perSecond: number;
+            /**
+             * Format: int64
+             * @description the number of records received; their history follows afterwards
+             */
+            records: number;
+            /**
+             * Format: int64
+             * @description until all records are received; 0 if unknown or complete
+             */
+            secondsLeft: number;
         };
         Invite: {
             addresses: string[] | null;
@@ -6476,7 +6490,7 @@ export interface components {
             /** Format: date-time */
             used: string | null;
         };
-        InviteWish: {
+        InviteRequest: {
             /**
              * Format: int64
              * @description how long it can be used; defaults to 24
@@ -6493,7 +6507,7 @@ export interface components {
         };
         JobView: {
             /** @description the record that a task belongs to */
-            about?: components["schemas"]["LinkedView"];
+            about?: components["schemas"]["RecordSummary"];
             /** @description the site's address */
             address: string;
             contact: components["schemas"]["Contact"] | null;
@@ -6571,7 +6585,7 @@ export interface components {
             label: string;
             /** @description the plural label */
             many: string;
-            may: components["schemas"]["KindRights"];
+            may: components["schemas"]["KindPermissions"];
             name: string;
             prefix?: string;
             shared: boolean;
@@ -6587,7 +6601,7 @@ export interface components {
         KindList: {
             kinds: components["schemas"]["KindDetail"][];
         };
-        KindRights: {
+        KindPermissions: {
             create: boolean;
             edit: boolean;
             /** @description tables can be imported as records of this kind */
@@ -6609,7 +6623,7 @@ export interface components {
              * @description the similarity of its title and symptoms to the text, from 0 to 1
              */
             likeness: number;
-            problem: components["schemas"]["LinkedView"];
+            problem: components["schemas"]["RecordSummary"];
             service: components["schemas"]["Ref"] | null;
             /** @description the workaround as it was written */
             text: string;
@@ -6618,45 +6632,6 @@ export interface components {
         };
         KnownErrorList: {
             errors: components["schemas"]["KnownError"][];
-        };
-        LevelEffect: {
-            /** Format: date-time */
-            after: string | null;
-            /** Format: date-time */
-            before: string | null;
-            id: string;
-            number: string;
-            title: string;
-        };
-        LevelEffects: {
-            /**
-             * Format: int64
-             * @description tickets that would be due earlier, or would get a due date
-             */
-            earlier: number;
-            /** @description the first affected tickets, by new due date */
-            examples: components["schemas"]["LevelEffect"][];
-            /**
-             * Format: int64
-             * @description tickets that would be due later, or would lose their due date
-             */
-            later: number;
-            /**
-             * Format: int64
-             * @description the number of open tickets not examined; see the parameter all
-             */
-            left: number;
-            /**
-             * Format: int64
-             * @description tickets among the earlier ones that would be overdue at once
-             */
-            overdue: number;
-            past: components["schemas"]["PastLevels"];
-            /**
-             * Format: int64
-             * @description the number of open tickets examined
-             */
-            tickets: number;
         };
         LicencePart: {
             /** @description the licence is valid today */
@@ -6716,9 +6691,9 @@ export interface components {
         LinkList: {
             links: components["schemas"]["LinkView"][];
             /** @description the link types available for a new link */
-            meanings: components["schemas"]["LinkMeaning"][];
+            meanings: components["schemas"]["LinkType"][];
         };
-        LinkMeaning: {
+        LinkType: {
             as: string;
             label: string;
             /** @description the kinds for which this link type is typical */
@@ -6729,19 +6704,7 @@ export interface components {
             as: string;
             /** @description completes “this record …” */
             label: string;
-            record: components["schemas"]["LinkedView"];
-        };
-        LinkedView: {
-            /** @description for an asset: the icon of its class, such as laptop */
-            icon?: string;
-            id: string;
-            kind: string;
-            number?: string;
-            provisional?: string;
-            status?: string;
-            statusLabel?: string;
-            statusPhase?: string;
-            title: string;
+            record: components["schemas"]["RecordSummary"];
         };
         ListedStocktake: {
             /** Format: date-time */
@@ -6770,14 +6733,10 @@ export interface components {
         Macros: {
             macros: components["schemas"]["Macro"][];
         };
-        MadeOn: {
-            edit: string;
-            record: string;
-        };
         MajorCandidate: {
-            incident: components["schemas"]["LinkedView"];
+            incident: components["schemas"]["RecordSummary"];
             /** @description the major incident, if this incident or its parent was proposed as one */
-            major?: components["schemas"]["LinkedView"];
+            major?: components["schemas"]["RecordSummary"];
             /** @description the rules that propose it */
             reasons: ("priority" | "service" | "parts")[];
         };
@@ -6797,15 +6756,26 @@ export interface components {
              */
             tickets: number;
         };
+        MajorUpdateRequest: {
+            /** @description send it as a reply on the ticket and all its open child tickets */
+            callers?: boolean;
+            /** @description the title of the outage that the first public update creates; defaults to the service's name */
+            heading?: string;
+            /** @description whom you informed yourself, and how */
+            others?: string;
+            /** @description publish it on the status page */
+            public?: boolean;
+            text: string;
+        };
         MajorView: {
-            incident: components["schemas"]["LinkedView"];
-            major: components["schemas"]["LinkedView"];
+            incident: components["schemas"]["RecordSummary"];
+            major: components["schemas"]["RecordSummary"];
             /** @description proposals for the same incident that were made on offline devices */
-            others: components["schemas"]["LinkedView"][];
+            others: components["schemas"]["RecordSummary"][];
             /** @description the status page shows an ongoing outage for it */
             public: boolean;
             /** @description the incident and its child tickets */
-            reports: components["schemas"]["LinkedView"][];
+            reports: components["schemas"]["RecordSummary"][];
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */
@@ -6827,30 +6797,6 @@ export interface components {
             /** @enum {string} */
             part: "tasks" | "emergencies" | "reference";
             title: string;
-        };
-        ManyChanged: {
-            /** Format: int64 */
-            changed: number;
-            /** @description the edits that were made, for undoing them */
-            edits: components["schemas"]["MadeOn"][];
-            /** @description what happens to each field of the records that change */
-            fields: components["schemas"]["FieldEffect"][];
-            /** @description why records were skipped, most frequent first */
-            reasons: components["schemas"]["Refusal"][];
-            /** Format: int64 */
-            refused: number;
-            /**
-             * Format: int64
-             * @description records that already had the values
-             */
-            same: number;
-        };
-        ManyChoice: {
-            filter?: string[];
-            kind: string[] | null;
-            q?: string;
-            view?: string;
-            zone?: string;
         };
         Me: {
             /** @description the actions that the user's roles allow */
@@ -6892,7 +6838,7 @@ export interface components {
             /** Format: date-time */
             at?: string;
             by: components["schemas"]["Ref"] | null;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /** @description the reply or note as plain text; empty if there is none */
             text: string;
         };
@@ -6922,6 +6868,22 @@ export interface components {
             kinds: components["schemas"]["KindView"][];
             sites: components["schemas"]["SiteName"][];
         };
+        MetricList: {
+            figures: components["schemas"]["MetricView"][];
+            periods: components["schemas"]["Choice"][];
+        };
+        MetricView: {
+            definition: string;
+            /** @description the fields available for grouping and filtering */
+            fields: components["schemas"]["Choice"][];
+            label: string;
+            name: string;
+            /** @description the metric accepts a period */
+            periodic: boolean;
+            /** @description the metric accepts a statistic */
+            timed: boolean;
+            unit: string;
+        };
         MinuteInputBody: {
             /** Format: uuid */
             change: string;
@@ -6931,90 +6893,52 @@ export interface components {
             /** @description the code of the site */
             site: string;
         };
+        MoveTarget: {
+            code: string;
+            name: string;
+        };
+        MoveTargets: {
+            places: components["schemas"]["MoveTarget"][];
+        };
         MoveTaskInputBody: {
             /** @description the task of the same record before which it is placed; defaults to the end */
             before?: string;
         };
-        NameWish: {
-            name: string;
+        MutationRequest: {
+            /** @description text: the text that the author saw */
+            base?: string;
+            /** Format: int64 */
+            delta?: number;
+            /** @description settle: the parked edit */
+            edit?: string;
+            /** @description claim: the value that the author saw */
+            expected?: string | null;
+            /** @description for a transition it defaults to the workflow state field */
+            field?: string;
+            from?: string;
+            item?: string;
+            /** @enum {string} */
+            op: "set" | "text" | "add" | "remove" | "append" | "count" | "transition" | "claim" | "archive" | "restore" | "settle";
+            /** @description the field's seen value, as shown to the author */
+            seen?: string[];
+            /** @description for transition: the record's sight value, as shown to the author; the decision is rejected if the record has changed since */
+            sight?: string;
+            to?: string;
+            value?: unknown;
+            /** @description for transition: the fields set together with it */
+            with?: {
+                [key: string]: unknown;
+            };
         };
         NamedID: {
             id: string;
             name: string;
         };
-        Need: {
-            record: components["schemas"]["Ref"];
-            /** Format: int64 */
-            rpo?: number;
-            /**
-             * Format: int64
-             * @description 0 if there is none
-             */
-            rto: number;
-        };
-        NewTick: {
-            answer?: string;
-            /**
-             * Format: date-time
-             * @description when it happened, if not now
-             */
-            at?: string;
-            /**
-             * Format: uuid
-             * @description who did it, if not you
-             */
-            by?: string;
-            /**
-             * Format: uuid
-             * @description generated by the client, so that a retry does not create a duplicate
-             */
-            id?: string;
-            /** @description the step's key; optional for a note */
-            step?: string;
-            text?: string;
-            /** @enum {string} */
-            what: "begun" | "done" | "skipped" | "reopened" | "noted";
-        };
-        NewUpdate: {
-            /** @description send it as a reply on the ticket and all its open child tickets */
-            callers?: boolean;
-            /** @description the title of the outage that the first public update creates; defaults to the service's name */
-            heading?: string;
-            /** @description whom you informed yourself, and how */
-            others?: string;
-            /** @description publish it on the status page */
-            public?: boolean;
-            text: string;
-        };
-        Newest: {
-            changes: components["schemas"]["NewestChange"][];
-        };
-        NewestChange: {
-            action: string;
-            /** Format: date-time */
-            at: string;
-            by: components["schemas"]["Ref"] | null;
-            commit: string | null;
-            /** @description the values are dates without a time */
-            day?: boolean;
-            device: components["schemas"]["NamedID"];
-            edit: string;
-            field?: string;
-            from: unknown;
-            fromDisplay?: string;
-            label?: string;
-            record: components["schemas"]["Ref"];
-            /** @enum {string|null} */
-            result: "applied" | "merged" | "conflict" | "parked" | "poison" | null;
-            to: unknown;
-            toDisplay?: string;
+        NodeAddressRequest: {
+            /** @description host:port */
+            address: string;
         };
         None: Record<string, never>;
-        NotesDraft: {
-            /** @description in Markdown; empty: the release contains nothing yet */
-            notes: string;
-        };
-        Nothing: Record<string, never>;
         Notification: {
             /** Format: date-time */
             at: string;
@@ -7034,14 +6958,22 @@ export interface components {
             quiet: boolean;
             wishes: components["schemas"]["Wishes"];
         };
-        NumberKeeper: {
-            device: components["schemas"]["Ref"];
-            person?: components["schemas"]["Ref"];
-            you: boolean;
-        };
-        Numbered: {
+        NumberLookup: {
             /** @description absent if this device has no such record */
             record?: components["schemas"]["Ref"];
+        };
+        ObjectiveConflict: {
+            analysis: components["schemas"]["Ref"];
+            /**
+             * @description rto: a dependency recovers later; rpo: a dependency loses more data; harm: its own RTO exceeds the tolerable downtime
+             * @enum {string}
+             */
+            kind: "rto" | "rpo" | "harm";
+            on?: components["schemas"]["Ref"];
+            /** Format: int64 */
+            promised: number;
+            /** Format: int64 */
+            wanted: number;
         };
         OnCall: {
             /** @description periods in which nobody is on call */
@@ -7051,25 +6983,13 @@ export interface components {
             rotas: components["schemas"]["RotaView"][];
         };
         OpenMajor: {
-            major: components["schemas"]["LinkedView"];
+            major: components["schemas"]["RecordSummary"];
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */
             updateDue?: string;
             /** @description you lead it, or are responsible for communication while it is active */
             yours: boolean;
-        };
-        OpenSpan: {
-            /** Format: date-time */
-            from: string;
-            /** Format: date-time */
-            to: string;
-        };
-        Opened: {
-            records: components["schemas"]["Ref"][];
-        };
-        OpenedInputBody: {
-            id: string;
         };
         OutageView: {
             /** Format: date-time */
@@ -7090,12 +7010,7 @@ export interface components {
             /** Format: date-time */
             start: string;
         };
-        OwnStep: {
-            answers: string[];
-            id: string;
-            title: string;
-        };
-        PackOrder: {
+        PackSettings: {
             encrypted?: boolean;
             /** @description of this computer, in which it is written anew each week */
             folder?: string;
@@ -7132,7 +7047,12 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
-        Parked: {
+        PaperNumberIssuer: {
+            device: components["schemas"]["Ref"];
+            person?: components["schemas"]["Ref"];
+            you: boolean;
+        };
+        ParkedEdit: {
             action: string;
             /** Format: date-time */
             at: string;
@@ -7150,25 +7070,7 @@ export interface components {
             record: components["schemas"]["Ref"];
             texts: components["schemas"]["TypedText"][];
         };
-        PartList: {
-            parts: components["schemas"]["PartView"][];
-        };
-        PartView: {
-            caller?: string;
-            /** @description for an asset: the icon of its class, such as laptop */
-            icon?: string;
-            id: string;
-            kind: string;
-            number?: string;
-            /** @description the ticket's location, or else its site */
-            place?: string;
-            provisional?: string;
-            status?: string;
-            statusLabel?: string;
-            statusPhase?: string;
-            title: string;
-        };
-        PastLevels: {
+        PastSLACompliance: {
             /** Format: double */
             kept?: number;
             /** Format: int64 */
@@ -7187,12 +7089,43 @@ export interface components {
             /** @description the peer has everything that this device has */
             covered: boolean;
             device: string;
-            error?: components["schemas"]["Trouble"];
+            error?: components["schemas"]["SyncError"];
             /** Format: date-time */
             lastExchange: string | null;
             name: string;
             person?: components["schemas"]["Ref"];
             role: string;
+        };
+        PendingApproval: {
+            approval: components["schemas"]["ApprovalView"];
+            /** @description present if the record is a change */
+            change?: components["schemas"]["ChangeSummary"];
+            record: components["schemas"]["Ref"];
+        };
+        PendingApprovals: {
+            records: components["schemas"]["PendingApproval"][];
+        };
+        PendingEdit: {
+            action: string;
+            /** Format: date-time */
+            at: string;
+            /** @description the earlier edit of the same device that blocks it */
+            behind?: string;
+            by: components["schemas"]["Ref"] | null;
+            device: string;
+            edit: string;
+            /** @description missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes */
+            lacks: string[];
+            /** @description made by a newer Holdfast; it is kept, and takes effect after an update */
+            newer: boolean;
+            record: components["schemas"]["Ref"];
+            /** @description what was typed */
+            texts: components["schemas"]["TypedText"][];
+        };
+        PendingEdits: {
+            edits: components["schemas"]["PendingEdit"][];
+            /** Format: int64 */
+            total: number;
         };
         PeriodTime: {
             /** @description such as 2026-12-18 22:00 */
@@ -7218,7 +7151,7 @@ export interface components {
             /** @description the names that were searched for */
             names: string[];
             /** @description at most 2,000 matches, erasable ones first */
-            places: components["schemas"]["PersonalPlace"][];
+            places: components["schemas"]["PersonalDataMatch"][];
             /** Format: int64 */
             total: number;
             /**
@@ -7227,7 +7160,7 @@ export interface components {
              */
             unread: number;
         };
-        PersonalPlace: {
+        PersonalDataMatch: {
             field: string;
             /**
              * @description filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched
@@ -7236,18 +7169,11 @@ export interface components {
             how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread";
             item?: string;
             label: string;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             removable: boolean;
             /** @description the file is also attached to other people's records, where it stays */
             shared?: boolean;
             text: string;
-        };
-        Place: {
-            code: string;
-            name: string;
-        };
-        Places: {
-            places: components["schemas"]["Place"][];
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
@@ -7292,7 +7218,7 @@ export interface components {
             findings: number;
             /** @description it applies at this device's site */
             here: boolean;
-            plan: components["schemas"]["LinkedView"];
+            plan: components["schemas"]["RecordSummary"];
             /** Format: int64 */
             recovery: number;
             /** Format: int64 */
@@ -7304,7 +7230,7 @@ export interface components {
         PlanView: {
             findings: components["schemas"]["PlanFinding"][];
             /** @description the plan's direct steps, as written */
-            own: components["schemas"]["OwnStep"][];
+            own: components["schemas"]["DirectStep"][];
             /**
              * Format: int64
              * @description when the last service is restored
@@ -7315,9 +7241,9 @@ export interface components {
              * @description 0: there is no objective
              */
             rto: number;
-            services: components["schemas"]["ServiceBack"][];
+            services: components["schemas"]["ServiceRecovery"][];
             /** @description in dependency order */
-            steps: components["schemas"]["CourseStep"][];
+            steps: components["schemas"]["RecoveryStep"][];
         };
         PolicyReadInputBody: {
             /** @description the id of the version that was read */
@@ -7397,18 +7323,29 @@ export interface components {
             overridden: boolean;
             reason: string;
         };
-        Proof: {
-            label: string;
-            /** @enum {string} */
-            light: "none" | "green" | "amber" | "red";
-            /** @description up to 20 records: failing ones, then those without data; or the evidence of the last test */
-            records?: components["schemas"]["LinkedView"][];
-            text: string;
-            /**
-             * Format: int64
-             * @description how many records had no data; they never count as passed
-             */
-            unknown: number;
+        ProblemCandidate: {
+            /** Format: date-time */
+            from: string;
+            /** @description oldest first */
+            incidents: components["schemas"]["RecordSummary"][];
+            /** @description why they are shown, in one sentence */
+            reason: string;
+            service: components["schemas"]["Ref"] | null;
+            /** Format: date-time */
+            to: string;
+            /** @description the words that all their titles have in common */
+            words: string[];
+        };
+        ProblemCandidates: {
+            candidates: components["schemas"]["ProblemCandidate"][];
+        };
+        ProblemFixEffect: {
+            /** @description incidents in progress; they stay unchanged */
+            open: components["schemas"]["RecordSummary"][];
+            /** @description incidents on hold for the problem; they are resolved, and their requesters see the resolution */
+            solved: components["schemas"]["AffectedIncident"][];
+            /** @description applies only if the transition's values meet one of these conditions */
+            when: components["schemas"]["ShownWhen"][];
         };
         Proposal: {
             fields: {
@@ -7451,13 +7388,13 @@ export interface components {
         };
         RatedRisk: {
             /** @description for a single risk: its treatment options; the first is to do nothing */
-            alternatives?: components["schemas"]["Alternative"][];
+            alternatives?: components["schemas"]["TreatmentOption"][];
             before: components["schemas"]["Exposure"];
             currency?: string;
             /** @description the residual risk, given its effective controls */
             now: components["schemas"]["Exposure"];
             owner: string;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
         };
         Rating: {
             /** Format: int64 */
@@ -7466,16 +7403,14 @@ export interface components {
             recommend?: number;
             text?: string;
         };
-        Reach: {
-            /** Format: date-time */
-            confirmed?: string;
-            person: components["schemas"]["Ref"];
-            phone: string;
-            /** @description not confirmed for half a year */
-            stale: boolean;
+        ReadBundleRequest: {
+            /** @description the ids of uploaded files */
+            files: string[] | null;
+            /** @description only inspect the content, and change nothing */
+            look?: boolean;
         };
         Readiness: {
-            contradictions: components["schemas"]["Contradiction"][];
+            contradictions: components["schemas"]["ObjectiveConflict"][];
             /** @description those that apply here first */
             plans: components["schemas"]["PlanReadiness"][];
             /**
@@ -7484,22 +7419,7 @@ export interface components {
              */
             staleContacts: number;
             /** @description services with an RTO that no event has restored, most urgent first */
-            unproven: components["schemas"]["Unproven"][];
-        };
-        ReadyReplies: {
-            replies: components["schemas"]["ReadyReply"][];
-        };
-        ReadyReply: {
-            /** @description the accompanying edits, which the client must send */
-            changes: components["schemas"]["ChangeWish"][];
-            key: string;
-            label: string;
-            /** @description it is an internal note */
-            note?: boolean;
-            /** @description a description of each edit */
-            says: string[];
-            /** @description with the record's requester, number, title and service filled in */
-            text: string;
+            unproven: components["schemas"]["UntestedService"][];
         };
         ReasonView: {
             code: string;
@@ -7511,8 +7431,17 @@ export interface components {
             /** @description the id of the active person who decides instead */
             to: string;
         };
+        RecentActivity: {
+            changes: components["schemas"]["ActivityEntry"][];
+        };
         RecentChanges: {
-            changes: components["schemas"]["LinkedView"][];
+            changes: components["schemas"]["RecordSummary"][];
+        };
+        RecentRecordInputBody: {
+            id: string;
+        };
+        RecentRecords: {
+            records: components["schemas"]["Ref"][];
         };
         RecordDetail: {
             /** @description the approvers and their votes */
@@ -7536,10 +7465,10 @@ export interface components {
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             /** @description the available transitions; empty for a kind without a workflow */
-            next: components["schemas"]["Step"][];
+            next: components["schemas"]["Transition"][];
             number: string | null;
             /** @description edits to the record that could not be applied */
-            parked: components["schemas"]["Parked"][];
+            parked: components["schemas"]["ParkedEdit"][];
             /**
              * Format: int64
              * @description the number of tentative edits to this record
@@ -7555,6 +7484,10 @@ export interface components {
             site: string;
             space: string;
             title: string;
+        };
+        RecordEditRef: {
+            edit: string;
+            record: string;
         };
         RecordList: {
             /** @description by field: how many records have each value */
@@ -7625,6 +7558,18 @@ export interface components {
                 [key: string]: string;
             };
         };
+        RecordSummary: {
+            /** @description for an asset: the icon of its class, such as laptop */
+            icon?: string;
+            id: string;
+            kind: string;
+            number?: string;
+            provisional?: string;
+            status?: string;
+            statusLabel?: string;
+            statusPhase?: string;
+            title: string;
+        };
         RecordView: {
             archived: boolean;
             /** Format: date-time */
@@ -7658,9 +7603,73 @@ export interface components {
             device: string;
             generation: string;
         };
+        RecoveryDependency: {
+            record: components["schemas"]["Ref"];
+            /** Format: int64 */
+            rpo?: number;
+            /**
+             * Format: int64
+             * @description 0 if there is none
+             */
+            rto: number;
+        };
         RecoveryKey: {
             /** @description shown once and kept nowhere */
             key: string;
+        };
+        RecoveryStep: {
+            /** @description the numbers of the steps on which it depends */
+            after: number[];
+            /** @description the options of a decision */
+            answers: string[];
+            /** Format: int64 */
+            begin: number;
+            contacts: components["schemas"]["RoleContact"][];
+            /** @description its record has a sync conflict */
+            contested: boolean;
+            /** Format: int64 */
+            end: number;
+            /** @description the included plan that it comes from */
+            from: string;
+            /** @description the chosen options; several if people decided separately */
+            given: string[];
+            /** @description the instructions, sanitised */
+            html: string;
+            key: string;
+            /**
+             * Format: int64
+             * @description its own delay, not counting time spent waiting for other steps
+             */
+            late: number;
+            mine: boolean;
+            /**
+             * Format: int64
+             * @description the planned duration
+             */
+            minutes: number;
+            /** Format: int64 */
+            number: number;
+            /** @description the decision answers for which the step applies */
+            onlyIf: string[];
+            /** @description the plan's direct step that is or includes this step */
+            own: string;
+            /** @description everybody who started or finished it, or else its assignee */
+            people: components["schemas"]["Ref"][];
+            /** Format: int64 */
+            ready: number;
+            role?: components["schemas"]["RoleContact"];
+            /** @description the path of its runbook */
+            runbook: string;
+            /**
+             * Format: int64
+             * @description 0 on the critical path
+             */
+            slack: number;
+            /** @enum {string} */
+            standing: "waiting" | "ready" | "begun" | "done" | "left_out";
+            title: string;
+            /** @description it passed to the deputy because it was not started in time */
+            toDeputy: boolean;
         };
         Ref: {
             id: string;
@@ -7668,80 +7677,22 @@ export interface components {
             number?: string;
             title: string;
         };
-        Refusal: {
-            code: string;
-            /** Format: int64 */
-            count: number;
-            /** @description the first affected records */
-            records: components["schemas"]["Ref"][];
-            sentence: string;
-        };
         RefusedEdit: {
             edit: string;
             reason: components["schemas"]["ReasonView"];
             /** @description the ids of the records that it changes */
             records: string[];
         };
-        Rehearsal: {
-            /** @description the newest matching records */
-            examples: components["schemas"]["Rehearsed"][];
-            /**
-             * Format: int64
-             * @description the number of records not examined; see the parameter all
-             */
-            left: number;
-            /**
-             * Format: int64
-             * @description the number of records on which the rule would have fired
-             */
-            met: number;
-            /**
-             * Format: int64
-             * @description the number of records examined, newest first
-             */
-            records: number;
-            /**
-             * Format: date-time
-             * @description when the oldest of them was created
-             */
-            since: string;
-            /**
-             * Format: int64
-             * @description how often it would have fired in total
-             */
-            times: number;
-        };
-        Rehearsed: {
-            /**
-             * Format: date-time
-             * @description when it would last have fired
-             */
-            at: string;
-            id: string;
-            kind: string;
-            number: string;
-            /** Format: int64 */
-            times: number;
-            title: string;
-        };
-        RemarkView: {
-            /** @description the reply to the feedback */
-            answer?: string;
-            answered: boolean;
-            answerer?: components["schemas"]["Ref"];
-            /** Format: date-time */
-            at: string;
-            by: components["schemas"]["Ref"] | null;
-            helped: boolean;
-            item: string;
-            text: string;
+        ReleaseNotesDraft: {
+            /** @description in Markdown; empty: the release contains nothing yet */
+            notes: string;
         };
         ReminderList: {
             reminders: components["schemas"]["ReminderView"][];
         };
         ReminderView: {
             /** @description the chain of renewals, oldest first, including this contract */
-            chain: components["schemas"]["LinkedView"][];
+            chain: components["schemas"]["RecordSummary"][];
             contract: components["schemas"]["Ref"];
             currency: string;
             /**
@@ -7771,40 +7722,30 @@ export interface components {
              */
             yearly: number;
         };
-        RemovalWish: {
-            field: string;
-            /** @description for a list: the entry to erase; if omitted, every value that the field ever had */
-            item?: string;
-            /** @description the reason; it stays in the history, so it must not repeat the erased content */
-            why: string;
+        RenameDeviceRequest: {
+            name: string;
         };
-        Removals: {
-            /** Format: int64 */
-            removed: number;
-        };
-        RemovalsInputBody: {
-            places: components["schemas"]["RemovedPlace"][] | null;
-            /** @description the reason, which stays in the history */
-            why: string;
-        };
-        RemovedPlace: {
-            field: string;
-            /** @description erase only the field's former values, and keep the current one */
-            former?: boolean;
-            item?: string;
-            record: string;
-        };
-        Rendered: {
+        RenderedMarkdown: {
             /** @description sanitised */
             html: string;
         };
-        Renumbered: {
+        RenumberedRecords: {
             records: components["schemas"]["Renumbering"][];
         };
         Renumbering: {
             /** @description its former numbers, which searches still find */
             former: string[];
             record: components["schemas"]["Ref"];
+        };
+        ReplyToChildrenInputBody: {
+            /** @description report what would happen, and change nothing */
+            dry?: boolean;
+            /** @description include the parent ticket */
+            itself?: boolean;
+            /** @description a resolution code with which to resolve them; if omitted, they stay open */
+            resolve?: string;
+            /** @description the reply to the requesters */
+            text: string;
         };
         Report: {
             /** @description the total of the previous period */
@@ -7863,7 +7804,7 @@ export interface components {
         ReportRecord: {
             /** Format: date-time */
             at: string;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /** @description its contribution */
             text: string;
         };
@@ -7897,18 +7838,44 @@ export interface components {
             id?: string;
             service: string;
         };
+        RequirementCoverage: {
+            controls: components["schemas"]["ControlView"][];
+            indicator: string;
+            kinds: string[];
+            /**
+             * @description the worst of its controls and its indicator
+             * @enum {string}
+             */
+            light: "none" | "green" | "amber" | "red";
+            number: string;
+            proof?: components["schemas"]["ControlResult"];
+            /** @enum {string} */
+            tier: "core" | "supporting" | "linked" | "data" | "register" | "reference";
+            title: string;
+        };
+        RetentionDryRun: {
+            /**
+             * Format: date-time
+             * @description the cut-off: records closed, or people made inactive, before this time
+             */
+            before: string;
+            mayRemove: boolean;
+            /** @description the oldest 100, which one run processes */
+            records: components["schemas"]["RecordSummary"][];
+            /**
+             * Format: int64
+             * @description the number of texts and files in those records
+             */
+            texts: number;
+            /** Format: int64 */
+            total: number;
+        };
         RetentionInputBody: {
             /** @description the records from the dry run; nothing else is erased */
             records: string[] | null;
         };
         RetryInputBody: {
             edit: string;
-        };
-        Review: {
-            conflicts: components["schemas"]["ConflictView"][];
-            parked: components["schemas"]["Parked"][];
-            /** Format: int64 */
-            total: number;
         };
         ReviewAnswer: {
             access: string;
@@ -7922,17 +7889,21 @@ export interface components {
             /** @description you may answer */
             may: boolean;
             note: string;
-            record: components["schemas"]["LinkedView"];
+            record: components["schemas"]["RecordSummary"];
             /** @description who answered or is asked to; empty if nobody is eligible */
             reviewer: string;
         };
-        RiskInputBody: {
-            /** @description the zero-based index of the answer, by question; merged with the existing answers */
-            answers: {
-                [key: string]: number;
-            };
+        RevokeDeviceRequest: {
+            /**
+             * @description left: its tentative edits go to review; compromised: they are quarantined
+             * @enum {string}
+             */
+            as: "left" | "compromised";
+            why: string;
+            /** @description erase its data the next time it reaches a node */
+            wipe?: boolean;
         };
-        RiskPast: {
+        RiskHistory: {
             /** @enum {string} */
             by: "procedure" | "team";
             /** Format: int64 */
@@ -7948,6 +7919,12 @@ export interface components {
              */
             successful: number;
         };
+        RiskInputBody: {
+            /** @description the zero-based index of the answer, by question; merged with the existing answers */
+            answers: {
+                [key: string]: number;
+            };
+        };
         RiskQuestion: {
             /**
              * Format: int64
@@ -7959,7 +7936,7 @@ export interface components {
             key: string;
             label: string;
             /** @description the track record of earlier changes */
-            past?: components["schemas"]["RiskPast"];
+            past?: components["schemas"]["RiskHistory"];
             /** Format: int64 */
             weight: number;
         };
@@ -7992,8 +7969,8 @@ export interface components {
              * @description its depth in the call tree
              */
             depth: number;
-            deputy?: components["schemas"]["Reach"];
-            holder?: components["schemas"]["Reach"];
+            deputy?: components["schemas"]["EmergencyContact"];
+            holder?: components["schemas"]["EmergencyContact"];
             hotline: string;
             role: components["schemas"]["Ref"];
         };
@@ -8007,7 +7984,7 @@ export interface components {
             changesAt?: string;
             /** @description the active ones in their order, as last edited */
             members: components["schemas"]["Ref"][];
-            rota: components["schemas"]["LinkedView"];
+            rota: components["schemas"]["RecordSummary"];
             shifts: components["schemas"]["ShiftView"][];
             /** @description the effective time zone; UTC if the rota's is unknown */
             zone: string;
@@ -8064,6 +8041,48 @@ export interface components {
             /** @description the person who uses the asset */
             user?: components["schemas"]["Ref"];
         };
+        RuleDryRun: {
+            /** @description the newest matching records */
+            examples: components["schemas"]["RuleDryRunMatch"][];
+            /**
+             * Format: int64
+             * @description the number of records not examined; see the parameter all
+             */
+            left: number;
+            /**
+             * Format: int64
+             * @description the number of records on which the rule would have fired
+             */
+            met: number;
+            /**
+             * Format: int64
+             * @description the number of records examined, newest first
+             */
+            records: number;
+            /**
+             * Format: date-time
+             * @description when the oldest of them was created
+             */
+            since: string;
+            /**
+             * Format: int64
+             * @description how often it would have fired in total
+             */
+            times: number;
+        };
+        RuleDryRunMatch: {
+            /**
+             * Format: date-time
+             * @description when it would last have fired
+             */
+            at: string;
+            id: string;
+            kind: string;
+            number: string;
+            /** Format: int64 */
+            times: number;
+            title: string;
+        };
         Runbook: {
             html: string;
             path: string;
@@ -8073,19 +8092,74 @@ export interface components {
             runbooks: components["schemas"]["Runbook"][];
         };
         RunningEvent: {
-            event: components["schemas"]["LinkedView"];
+            event: components["schemas"]["RecordSummary"];
             real: boolean;
             /** Format: date-time */
             start: string;
             /** @description the titles of the steps that need your action */
             yours: string[];
         };
-        SayInputBody: {
-            /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
-            files?: string[];
-            /** @description generated by the client, so that a retry does not create a duplicate */
-            item?: string;
-            text: string;
+        SLAClock: {
+            /** Format: date-time */
+            due: string | null;
+            explain: string;
+            label: string;
+            name: string;
+            /** @enum {string} */
+            state: "running" | "paused" | "met" | "breached" | "cancelled";
+        };
+        SLAImpact: {
+            /**
+             * Format: int64
+             * @description tickets that would be due earlier, or would get a due date
+             */
+            earlier: number;
+            /** @description the first affected tickets, by new due date */
+            examples: components["schemas"]["DueDateShift"][];
+            /**
+             * Format: int64
+             * @description tickets that would be due later, or would lose their due date
+             */
+            later: number;
+            /**
+             * Format: int64
+             * @description the number of open tickets not examined; see the parameter all
+             */
+            left: number;
+            /**
+             * Format: int64
+             * @description tickets among the earlier ones that would be overdue at once
+             */
+            overdue: number;
+            past: components["schemas"]["PastSLACompliance"];
+            /**
+             * Format: int64
+             * @description the number of open tickets examined
+             */
+            tickets: number;
+        };
+        SLANotice: {
+            /**
+             * Format: date-time
+             * @description when the threshold was reached
+             */
+            at: string;
+            /** @enum {string} */
+            clock: "first_response" | "next_update" | "resolution" | "approval" | "agreement";
+            /** Format: date-time */
+            due?: string;
+            /** @description a stable id, so that clients do not notify twice */
+            id: string;
+            /** @description the label of the SLA clock */
+            label: string;
+            /** @description for an agreement: the team or supplier */
+            party?: string;
+            record: components["schemas"]["Ref"];
+            /** @description the threshold, such as 75% or 30 minutes before; absent for a breach */
+            step?: string;
+        };
+        SLANotices: {
+            notices: components["schemas"]["SLANotice"][];
         };
         ScanInputBody: {
             /** @description the id of a device that was seen without a scan */
@@ -8093,7 +8167,7 @@ export interface components {
             /** @description what the scanner read: an asset tag, serial number or number */
             code?: string;
         };
-        Scanned: {
+        ScanResult: {
             /** @description it was already seen in this stock-take */
             again: boolean;
             /** @description null where it is unknown */
@@ -8112,6 +8186,39 @@ export interface components {
             /** @description sorted by name; a change with several values appears in several rows */
             rows: components["schemas"]["ScheduleRow"][];
         };
+        ScheduleConflict: {
+            /** @description the asset of this change */
+            asset: components["schemas"]["Ref"] | null;
+            /** @description only an emergency change with a reason can be scheduled at this time */
+            blocks: boolean;
+            /**
+             * @description person: the same person implements both; window: the change is outside the maintenance window
+             * @enum {string}
+             */
+            kind: "asset" | "related" | "person" | "window" | "blackout";
+            /** @description the name of the maintenance window or blackout */
+            label?: string;
+            /**
+             * Format: int64
+             * @description the duration, rounded up
+             */
+            minutes: number;
+            /** @description the other change; null for a maintenance window or a blackout */
+            other: components["schemas"]["RecordSummary"] | null;
+            /** @description a description in one sentence */
+            reason: string;
+            /** @description the asset of the other change, if it differs */
+            touches: components["schemas"]["Ref"] | null;
+        };
+        ScheduleConflicts: {
+            /** @description the longest first */
+            clashes: components["schemas"]["ScheduleConflict"][];
+            /**
+             * Format: date-time
+             * @description the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates
+             */
+            free: string | null;
+        };
         ScheduleHoliday: {
             /** @description such as 2026-12-25 */
             day: string;
@@ -8120,7 +8227,7 @@ export interface components {
         SchedulePeriod: {
             blackout: boolean;
             label: string;
-            spans: components["schemas"]["OpenSpan"][];
+            spans: components["schemas"]["TimeSpan"][];
         };
         ScheduleRow: {
             /** @description null for changes without a value */
@@ -8153,68 +8260,6 @@ export interface components {
             statusPhase?: string;
             title: string;
         };
-        ScoreView: {
-            /**
-             * Format: int64
-             * @description assets from this supplier that are not retired
-             */
-            assets: number;
-            /**
-             * Format: int64
-             * @description assets on order
-             */
-            awaited: number;
-            /** Format: int64 */
-            broken: number;
-            contacts: components["schemas"]["Contact"][];
-            /** @description current and future contracts first */
-            contracts: components["schemas"]["LinkedView"][];
-            currency: string;
-            /**
-             * Format: int64
-             * @description the median number of days from order to arrival
-             */
-            days: number | null;
-            /**
-             * Format: int64
-             * @description the number of ordered assets that arrived
-             */
-            deliveries: number;
-            /**
-             * Format: int64
-             * @description how often the target was met
-             */
-            kept: number;
-            /**
-             * Format: int64
-             * @description deliveries that arrived late or are overdue
-             */
-            late: number;
-            /**
-             * Format: int64
-             * @description the median resolution time in business minutes; null without data
-             */
-            minutes: number | null;
-            /**
-             * Format: int64
-             * @description deliveries that arrived by the expected date
-             */
-            onTime: number;
-            /** Format: int64 */
-            openTickets: number;
-            /** @description the targets agreed with the team that represents the supplier */
-            targets: components["schemas"]["AgreedTarget"][];
-            /**
-             * Format: int64
-             * @description the number of tickets assigned to that team
-             */
-            tickets: number;
-            /**
-             * Format: int64
-             * @description the annual cost of the active contracts
-             */
-            yearly: number;
-        };
         SearchHit: {
             /** Format: date-time */
             changedAt: string;
@@ -8244,7 +8289,7 @@ export interface components {
         SendNoticeInputBody: {
             text: string;
         };
-        ServiceBack: {
+        ServiceRecovery: {
             /** Format: int64 */
             back: number;
             /** Format: int64 */
@@ -8289,7 +8334,7 @@ export interface components {
             createdBy: components["schemas"]["Ref"] | null;
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
-            gate: components["schemas"]["Gate"];
+            gate: components["schemas"]["GoLiveGate"];
             /** @description rendered fields, sanitised */
             html: {
                 [key: string]: string;
@@ -8298,7 +8343,7 @@ export interface components {
             kind: string;
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][];
+            next: components["schemas"]["Transition"][];
             number: string | null;
             /**
              * Format: int64
@@ -8321,30 +8366,6 @@ export interface components {
             nearby: boolean;
             /** @enum {string} */
             theme: "system" | "light" | "dark";
-        };
-        SettleInputBody: {
-            /** @description taken before writing; with it the answer lists the refused edits */
-            mark?: components["schemas"]["EditMark"];
-            /**
-             * Format: int64
-             * @description how long to wait at most; defaults to 30
-             */
-            seconds?: number;
-        };
-        Settled: {
-            /** @description the cluster has decided on all edits of this device */
-            agreed: boolean;
-            /** @description this device's person is inactive, so its edits go to review */
-            inactive?: boolean;
-            /** @description the edits made after the mark that the leader parked for review */
-            refused?: components["schemas"]["RefusedEdit"][];
-            /** @description the sync status as text */
-            sentence: string;
-            /**
-             * Format: int64
-             * @description the number of tentative edits of all devices
-             */
-            waiting: number;
         };
         Setup: {
             dataFolder: string;
@@ -8378,16 +8399,6 @@ export interface components {
             field: string;
             values: string[] | null;
         };
-        ShutOutWish: {
-            /**
-             * @description left: its tentative edits go to review; compromised: they are quarantined
-             * @enum {string}
-             */
-            as: "left" | "compromised";
-            why: string;
-            /** @description erase its data the next time it reaches a node */
-            wipe?: boolean;
-        };
         Signature: {
             /** Format: date-time */
             at: string;
@@ -8397,7 +8408,7 @@ export interface components {
             item: string;
             signer: string;
         };
-        SiteLook: {
+        SiteCheckResult: {
             /** Format: date-time */
             at: string;
             /**
@@ -8425,12 +8436,6 @@ export interface components {
             name: string;
             /** @description the site's IANA time zone, given by /setup; left out if the site has none */
             zone?: string;
-        };
-        SitesWish: {
-            /** @description the code of the device's home site */
-            site: string;
-            /** @description codes of further sites whose data it receives */
-            sites: string[] | null;
         };
         Some: {
             /** Format: int64 */
@@ -8461,7 +8466,7 @@ export interface components {
             /** @enum {string} */
             occasion: "exercise" | "real";
         };
-        StarterNews: {
+        StarterUpdates: {
             files: string[];
         };
         StateDetail: {
@@ -8469,9 +8474,9 @@ export interface components {
             key: string;
             label: string;
             phase: string;
-            steps: components["schemas"]["StateStep"][];
+            steps: components["schemas"]["StateTransition"][];
         };
-        StateStep: {
+        StateTransition: {
             label: string;
             /** @description the fields that the transition requires */
             required: string[];
@@ -8479,7 +8484,7 @@ export interface components {
         };
         Status: {
             /** @description the progress of this device's first sync, while it runs */
-            arriving?: components["schemas"]["Arriving"];
+            arriving?: components["schemas"]["InitialSyncProgress"];
             /** @description the newest verified backup of this device */
             backup?: components["schemas"]["Backup"];
             checks: components["schemas"]["Check"][] | null;
@@ -8542,25 +8547,28 @@ export interface components {
             label: string;
             phase: string;
         };
-        Step: {
-            allowed: boolean;
-            /** @description what happens to the open incidents if the transition fixes a problem */
-            frees?: components["schemas"]["Freed"];
-            label: string;
-            /** @description optional fields of the transition */
-            offered?: components["schemas"]["FormField"][];
-            /** @description the phase of the state that it leads to */
-            phase?: string;
-            reason?: string;
-            required: components["schemas"]["FormField"][];
+        StepUpdateRequest: {
+            answer?: string;
             /**
-             * Format: int64
-             * @description the number of open tasks, if the transition ends the work; ask for confirmation first
+             * Format: date-time
+             * @description when it happened, if not now
              */
-            tasks?: number;
-            /** @description the labels of the intermediate states, if it takes several transitions */
-            through?: string[];
-            to: string;
+            at?: string;
+            /**
+             * Format: uuid
+             * @description who did it, if not you
+             */
+            by?: string;
+            /**
+             * Format: uuid
+             * @description generated by the client, so that a retry does not create a duplicate
+             */
+            id?: string;
+            /** @description the step's key; optional for a note */
+            step?: string;
+            text?: string;
+            /** @enum {string} */
+            what: "begun" | "done" | "skipped" | "reopened" | "noted";
         };
         Stocktake: {
             /** @description seen, and belong to another place or to none */
@@ -8585,6 +8593,81 @@ export interface components {
         };
         StocktakeList: {
             stocktakes: components["schemas"]["ListedStocktake"][];
+        };
+        SuggestedArticle: {
+            article: components["schemas"]["RecordSummary"];
+            /**
+             * Format: int64
+             * @description the number of tickets resolved with it
+             */
+            helped: number;
+            /** @description in Markdown */
+            text: string;
+        };
+        SuggestedArticles: {
+            articles: components["schemas"]["SuggestedArticle"][];
+        };
+        SupplierScorecard: {
+            /**
+             * Format: int64
+             * @description assets from this supplier that are not retired
+             */
+            assets: number;
+            /**
+             * Format: int64
+             * @description assets on order
+             */
+            awaited: number;
+            /** Format: int64 */
+            broken: number;
+            contacts: components["schemas"]["Contact"][];
+            /** @description current and future contracts first */
+            contracts: components["schemas"]["RecordSummary"][];
+            currency: string;
+            /**
+             * Format: int64
+             * @description the median number of days from order to arrival
+             */
+            days: number | null;
+            /**
+             * Format: int64
+             * @description the number of ordered assets that arrived
+             */
+            deliveries: number;
+            /**
+             * Format: int64
+             * @description how often the target was met
+             */
+            kept: number;
+            /**
+             * Format: int64
+             * @description deliveries that arrived late or are overdue
+             */
+            late: number;
+            /**
+             * Format: int64
+             * @description the median resolution time in business minutes; null without data
+             */
+            minutes: number | null;
+            /**
+             * Format: int64
+             * @description deliveries that arrived by the expected date
+             */
+            onTime: number;
+            /** Format: int64 */
+            openTickets: number;
+            /** @description the targets agreed with the team that represents the supplier */
+            targets: components["schemas"]["AgreementTarget"][];
+            /**
+             * Format: int64
+             * @description the number of tickets assigned to that team
+             */
+            tickets: number;
+            /**
+             * Format: int64
+             * @description the annual cost of the active contracts
+             */
+            yearly: number;
         };
         SupplyList: {
             supplies: components["schemas"]["SupplyView"][];
@@ -8620,9 +8703,13 @@ export interface components {
             open: boolean;
             rating?: components["schemas"]["Rating"];
         };
+        SyncError: {
+            code: string;
+            sentence: string;
+        };
         SyncStatus: {
             /** @description the progress of this device's first sync, while it runs */
-            arriving?: components["schemas"]["Arriving"];
+            arriving?: components["schemas"]["InitialSyncProgress"];
             clock: components["schemas"]["ClockStatus"];
             cluster: components["schemas"]["NamedID"];
             /**
@@ -8653,9 +8740,6 @@ export interface components {
              * @description the number of tentative edits
              */
             waiting: number;
-        };
-        TakeBackInputBody: {
-            edits: components["schemas"]["MadeOn"][] | null;
         };
         TakeInputBody: {
             /** @description the assignee that was shown, or null */
@@ -8705,7 +8789,7 @@ export interface components {
         };
         TermsView: {
             /** @description the chain of renewals, oldest first, including this contract */
-            chain: components["schemas"]["LinkedView"][];
+            chain: components["schemas"]["RecordSummary"][];
             currency: string;
             /**
              * Format: int64
@@ -8733,13 +8817,21 @@ export interface components {
             fields: components["schemas"]["FormField"][];
             templates: components["schemas"]["FormTemplate"][];
         };
+        TicketMove: {
+            code: string;
+            name: string;
+            /** @description its number there, once it has one */
+            number?: string;
+            /** @description the ticket there, when this device holds that site */
+            ticket?: components["schemas"]["Ref"];
+        };
         TicketView: {
             /** @description the approvers and their votes */
             approval?: components["schemas"]["ApprovalView"];
             archived: boolean;
             /** Format: date-time */
             changedAt: string;
-            clocks: components["schemas"]["Clock"][];
+            clocks: components["schemas"]["SLAClock"][];
             conversation: components["schemas"]["ConversationEntry"][];
             /** Format: date-time */
             createdAt: string;
@@ -8751,16 +8843,16 @@ export interface components {
             /** @description the tickets merged into this one */
             merged?: components["schemas"]["MergedTicket"][];
             /** @description the ticket into which this one was merged */
-            mergedInto?: components["schemas"]["LinkedView"];
+            mergedInto?: components["schemas"]["RecordSummary"];
             /** @description the site that the ticket came from */
-            movedFrom?: components["schemas"]["Whereabouts"];
+            movedFrom?: components["schemas"]["TicketMove"];
             /** @description the site to which the ticket was moved; this record is the stub left behind */
-            movedTo?: components["schemas"]["Whereabouts"];
+            movedTo?: components["schemas"]["TicketMove"];
             /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
-            next: components["schemas"]["Step"][];
+            next: components["schemas"]["Transition"][];
             number: string | null;
-            parked: components["schemas"]["Parked"][];
+            parked: components["schemas"]["ParkedEdit"][];
             /**
              * Format: int64
              * @description the number of tentative edits to this record
@@ -8782,6 +8874,12 @@ export interface components {
             figure: string;
             where?: string[];
         };
+        TimeSpan: {
+            /** Format: date-time */
+            from: string;
+            /** Format: date-time */
+            to: string;
+        };
         TimelineLine: {
             answer: string;
             /** Format: date-time */
@@ -8800,10 +8898,6 @@ export interface components {
             text: string;
             /** @enum {string} */
             what: "started" | "begun" | "done" | "skipped" | "reopened" | "noted" | "attached" | "ended";
-        };
-        Told: {
-            /** Format: int64 */
-            told: number;
         };
         TrackRecordView: {
             /** Format: int64 */
@@ -8839,9 +8933,37 @@ export interface components {
             /** @description sender or recipient */
             who: string;
         };
-        Trouble: {
-            code: string;
-            sentence: string;
+        Transition: {
+            allowed: boolean;
+            /** @description what happens to the open incidents if the transition fixes a problem */
+            frees?: components["schemas"]["ProblemFixEffect"];
+            label: string;
+            /** @description optional fields of the transition */
+            offered?: components["schemas"]["FormField"][];
+            /** @description the phase of the state that it leads to */
+            phase?: string;
+            reason?: string;
+            required: components["schemas"]["FormField"][];
+            /**
+             * Format: int64
+             * @description the number of open tasks, if the transition ends the work; ask for confirmation first
+             */
+            tasks?: number;
+            /** @description the labels of the intermediate states, if it takes several transitions */
+            through?: string[];
+            to: string;
+        };
+        TreatmentOption: {
+            chosen: boolean;
+            /** Format: int64 */
+            cost: number;
+            left: components["schemas"]["Exposure"];
+            record: components["schemas"]["RecordSummary"];
+            /**
+             * Format: int64
+             * @description the annual cost including the remaining expected losses; null without a loss or a rate
+             */
+            yearly: number | null;
         };
         TypedText: {
             field: string;
@@ -8860,38 +8982,12 @@ export interface components {
             /** @description when nothing else opens the folder */
             recoveryCode?: string;
         };
-        Unproven: {
+        UntestedService: {
             /** @description a recovery plan covers it */
             planned: boolean;
             /** Format: int64 */
             rto: number;
             service: components["schemas"]["Ref"];
-        };
-        Untidy: {
-            asset: components["schemas"]["CountedAsset"];
-            /**
-             * Format: date-time
-             * @description warranty: the day of the purchase
-             */
-            bought?: string;
-            /** @description for duplicate: the older asset with the same tag or serial number; for left: the user */
-            other: components["schemas"]["LinkedView"] | null;
-            /**
-             * Format: date-time
-             * @description warranty: its last day
-             */
-            warranty?: string;
-            /**
-             * @description left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase
-             * @enum {string}
-             */
-            what: "duplicate" | "left" | "retired" | "warranty";
-        };
-        UntidyList: {
-            /** @description the first issues */
-            found: components["schemas"]["Untidy"][];
-            /** Format: int64 */
-            total: number;
         };
         Upload: {
             /** @description the file is already attached to the record */
@@ -8905,78 +9001,12 @@ export interface components {
              */
             received: number;
         };
-        ValueLine: {
+        UploadRequest: {
+            /** @description type and subtype; defaults to application/octet-stream */
+            media?: string;
+            name: string;
             /** Format: int64 */
-            after: number;
-            asset: components["schemas"]["LinkedView"];
-            /** Format: int64 */
-            before: number;
-            bought: string;
-            class: string;
-            /** @description it was sold or disposed of in the year */
-            left: boolean;
-            /** Format: int64 */
-            price: number;
-            /** Format: int64 */
-            writtenOff: number;
-        };
-        ValueList: {
-            /** @description highest value first, at most 500; the export has all */
-            assets: components["schemas"]["ValueLine"][];
-            /**
-             * Format: int64
-             * @description the calendar year in which the fiscal year begins; use it as the year parameter
-             */
-            begins: number;
-            /** @description highest value first */
-            classes: components["schemas"]["ValueSum"][];
-            currency: string;
-            first: string;
-            last: string;
-            total: components["schemas"]["ValueSum"];
-            year: string;
-        };
-        ValueSum: {
-            /** Format: int64 */
-            after: number;
-            /** Format: int64 */
-            before: number;
-            /** @description empty for the total of all classes */
-            class: string;
-            /** Format: int64 */
-            count: number;
-            label: string;
-            /** Format: int64 */
-            price: number;
-            /** Format: int64 */
-            writtenOff: number;
-        };
-        ValueView: {
-            currency: string;
-            /**
-             * Format: int64
-             * @description the sale price minus the book value; negative for a loss
-             */
-            gain?: number;
-            /** @description empty fields that the calculation needs */
-            lacking: string[];
-            /** @description when it was sold or disposed of */
-            left?: string;
-            /**
-             * Format: int64
-             * @description the depreciation period
-             */
-            months: number;
-            /** Format: int64 */
-            price: number;
-            /** Format: int64 */
-            soldFor?: number;
-            /**
-             * Format: int64
-             * @description the book value today, or on disposal
-             */
-            value: number;
-            years: components["schemas"]["BookYear"][];
+            size: number;
         };
         VersionInputBody: {
             commit: string;
@@ -9031,51 +9061,6 @@ export interface components {
             /** @enum {string} */
             vote?: "yes" | "no";
         };
-        Waiting: {
-            edits: components["schemas"]["WaitingEdit"][];
-            /** Format: int64 */
-            total: number;
-        };
-        WaitingArticle: {
-            article: components["schemas"]["Ref"];
-            /** Format: date-time */
-            changedAt: string;
-            /** @description unanswered feedback */
-            remarks: components["schemas"]["RemarkView"][];
-            /**
-             * Format: date-time
-             * @description since when its review is due
-             */
-            reviewOn?: string;
-        };
-        WaitingArticles: {
-            articles: components["schemas"]["WaitingArticle"][];
-        };
-        WaitingEdit: {
-            action: string;
-            /** Format: date-time */
-            at: string;
-            /** @description the earlier edit of the same device that blocks it */
-            behind?: string;
-            by: components["schemas"]["Ref"] | null;
-            device: string;
-            edit: string;
-            /** @description missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes */
-            lacks: string[];
-            /** @description made by a newer Holdfast; it is kept, and takes effect after an update */
-            newer: boolean;
-            record: components["schemas"]["Ref"];
-            /** @description what was typed */
-            texts: components["schemas"]["TypedText"][];
-        };
-        Whereabouts: {
-            code: string;
-            name: string;
-            /** @description its number there, once it has one */
-            number?: string;
-            /** @description the ticket there, when this device holds that site */
-            ticket?: components["schemas"]["Ref"];
-        };
         Wishes: {
             /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts */
             off: string[] | null;
@@ -9084,27 +9069,42 @@ export interface components {
             /** @description of the quiet hours, such as Europe/Berlin */
             zone: string;
         };
-        WorkaroundGoes: {
-            /** @description the requester's name */
-            caller: string;
-            incident: components["schemas"]["LinkedView"];
-        };
         WorkaroundInputBody: {
             /** @description the ids of the incidents to notify; defaults to all open ones */
             incidents?: string[];
             /** @description the message; defaults to the problem's workaround */
             text?: string;
         };
+        WorkaroundSent: {
+            /** Format: int64 */
+            told: number;
+        };
         WorkaroundView: {
             /** @description the rendered workaround, sanitised; empty if there is none */
             html: string;
             /** @description incidents whose requesters have not received it yet */
-            to: components["schemas"]["WorkaroundGoes"][];
+            to: components["schemas"]["AffectedIncident"][];
             /**
              * Format: int64
              * @description the number of requesters who have already received this text
              */
             told: number;
+        };
+        WriteBundleRequest: {
+            /**
+             * @description which committed edits to include: lacking (the default; those that the recipients are not known to have), all or none
+             * @enum {string}
+             */
+            commits?: "lacking" | "all" | "none";
+            /** @description the id of the target device; defaults to any device */
+            for?: string;
+            /** @description leave attached files out */
+            noFiles?: boolean;
+            /**
+             * Format: int64
+             * @description the maximum size of a part, at least 4 MiB; defaults to a single part
+             */
+            partBytes?: number;
         };
     };
     responses: never;
@@ -9114,22 +9114,19 @@ export interface components {
     pathItems: never;
 }
 export type AccessReview = components['schemas']['AccessReview'];
-export type AddressWish = components['schemas']['AddressWish'];
-export type Aftermath = components['schemas']['Aftermath'];
+export type ActivityEntry = components['schemas']['ActivityEntry'];
+export type AffectedIncident = components['schemas']['AffectedIncident'];
 export type Agenda = components['schemas']['Agenda'];
 export type AgendaItem = components['schemas']['AgendaItem'];
-export type AgreedTarget = components['schemas']['AgreedTarget'];
+export type AgreementTarget = components['schemas']['AgreementTarget'];
 export type AlertView = components['schemas']['AlertView'];
-export type Alternative = components['schemas']['Alternative'];
-export type Analysis = components['schemas']['Analysis'];
-export type AnswerPartsInputBody = components['schemas']['AnswerPartsInputBody'];
 export type AnswersInputBody = components['schemas']['AnswersInputBody'];
 export type ApprovalGroup = components['schemas']['ApprovalGroup'];
 export type ApprovalView = components['schemas']['ApprovalView'];
-export type Arriving = components['schemas']['Arriving'];
+export type ArticleFeedback = components['schemas']['ArticleFeedback'];
+export type ArticleToReview = components['schemas']['ArticleToReview'];
 export type ArticleView = components['schemas']['ArticleView'];
-export type AskedOf = components['schemas']['AskedOf'];
-export type AskedOfYou = components['schemas']['AskedOfYou'];
+export type ArticlesToReview = components['schemas']['ArticlesToReview'];
 export type AttachInputBody = components['schemas']['AttachInputBody'];
 export type Attachment = components['schemas']['Attachment'];
 export type Attachments = components['schemas']['Attachments'];
@@ -9140,117 +9137,132 @@ export type AuditSample = components['schemas']['AuditSample'];
 export type AuditView = components['schemas']['AuditView'];
 export type Backup = components['schemas']['Backup'];
 export type BackupInputBody = components['schemas']['BackupInputBody'];
-export type BehindInputBody = components['schemas']['BehindInputBody'];
 export type BillingHistory = components['schemas']['BillingHistory'];
 export type BillingInput = components['schemas']['BillingInput'];
 export type BillingVersion = components['schemas']['BillingVersion'];
 export type Board = components['schemas']['Board'];
 export type BoardColumn = components['schemas']['BoardColumn'];
 export type BookInputBody = components['schemas']['BookInputBody'];
-export type BookYear = components['schemas']['BookYear'];
+export type BookValueLine = components['schemas']['BookValueLine'];
+export type BookValueReport = components['schemas']['BookValueReport'];
+export type BookValueTotal = components['schemas']['BookValueTotal'];
 export type BudgetLine = components['schemas']['BudgetLine'];
 export type BudgetList = components['schemas']['BudgetList'];
+export type BulkEditInputBody = components['schemas']['BulkEditInputBody'];
+export type BulkEditResult = components['schemas']['BulkEditResult'];
+export type BulkRejection = components['schemas']['BulkRejection'];
+export type BulkSelection = components['schemas']['BulkSelection'];
+export type BulkUndoInputBody = components['schemas']['BulkUndoInputBody'];
 export type BundleChunkInputBody = components['schemas']['BundleChunkInputBody'];
 export type BundleFile = components['schemas']['BundleFile'];
-export type BundleFileRead = components['schemas']['BundleFileRead'];
+export type BundleFileResult = components['schemas']['BundleFileResult'];
 export type BundleInfo = components['schemas']['BundleInfo'];
 export type BundleJob = components['schemas']['BundleJob'];
-export type BundleRead = components['schemas']['BundleRead'];
-export type BundleReading = components['schemas']['BundleReading'];
+export type BundleReadResult = components['schemas']['BundleReadResult'];
 export type BundleSpace = components['schemas']['BundleSpace'];
-export type BundleTaken = components['schemas']['BundleTaken'];
-export type BundleWish = components['schemas']['BundleWish'];
-export type BundleWritten = components['schemas']['BundleWritten'];
-export type BundlesWaiting = components['schemas']['BundlesWaiting'];
+export type BundleSpaceResult = components['schemas']['BundleSpaceResult'];
+export type BundleWriteResult = components['schemas']['BundleWriteResult'];
 export type BytesInputBody = components['schemas']['BytesInputBody'];
 export type Calendar = components['schemas']['Calendar'];
 export type CalendarDay = components['schemas']['CalendarDay'];
 export type CalendarEntry = components['schemas']['CalendarEntry'];
 export type CallTree = components['schemas']['CallTree'];
-export type Candidate = components['schemas']['Candidate'];
-export type CandidateList = components['schemas']['CandidateList'];
-export type Care = components['schemas']['Care'];
-export type ChangeBrief = components['schemas']['ChangeBrief'];
+export type CannedResponse = components['schemas']['CannedResponse'];
+export type CannedResponses = components['schemas']['CannedResponses'];
 export type ChangeEvent = components['schemas']['ChangeEvent'];
-export type ChangeInputBody = components['schemas']['ChangeInputBody'];
-export type ChangeManyInputBody = components['schemas']['ChangeManyInputBody'];
 export type ChangeNotice = components['schemas']['ChangeNotice'];
-export type ChangeView = components['schemas']['ChangeView'];
-export type ChangeWish = components['schemas']['ChangeWish'];
+export type ChangeOutcome = components['schemas']['ChangeOutcome'];
+export type ChangeSummary = components['schemas']['ChangeSummary'];
 export type Check = components['schemas']['Check'];
 export type CheckBoard = components['schemas']['CheckBoard'];
 export type CheckView = components['schemas']['CheckView'];
-export type Checkup = components['schemas']['Checkup'];
+export type ChildTicket = components['schemas']['ChildTicket'];
+export type ChildTickets = components['schemas']['ChildTickets'];
 export type Choice = components['schemas']['Choice'];
 export type ChunkInputBody = components['schemas']['ChunkInputBody'];
-export type ClashList = components['schemas']['ClashList'];
-export type ClashView = components['schemas']['ClashView'];
-export type ClashingChange = components['schemas']['ClashingChange'];
-export type ClashingChanges = components['schemas']['ClashingChanges'];
-export type Clock = components['schemas']['Clock'];
-export type ClockNotice = components['schemas']['ClockNotice'];
-export type ClockNotices = components['schemas']['ClockNotices'];
 export type ClockStatus = components['schemas']['ClockStatus'];
+export type ClusterHealth = components['schemas']['ClusterHealth'];
+export type CommitWaitInputBody = components['schemas']['CommitWaitInputBody'];
+export type CommitWaitResult = components['schemas']['CommitWaitResult'];
+export type ConcurrentValue = components['schemas']['ConcurrentValue'];
 export type ConfigCommit = components['schemas']['ConfigCommit'];
 export type ConfigDiff = components['schemas']['ConfigDiff'];
 export type ConfigDiffLine = components['schemas']['ConfigDiffLine'];
-export type ConfigEdited = components['schemas']['ConfigEdited'];
+export type ConfigEditResult = components['schemas']['ConfigEditResult'];
 export type ConfigEffectsInputBody = components['schemas']['ConfigEffectsInputBody'];
 export type ConfigFile = components['schemas']['ConfigFile'];
 export type ConfigFileDiff = components['schemas']['ConfigFileDiff'];
 export type ConfigFileInfo = components['schemas']['ConfigFileInfo'];
+export type ConfigFileSchema = components['schemas']['ConfigFileSchema'];
 export type ConfigForm = components['schemas']['ConfigForm'];
 export type ConfigFormInputBody = components['schemas']['ConfigFormInputBody'];
+export type ConfigLocation = components['schemas']['ConfigLocation'];
 export type ConfigLog = components['schemas']['ConfigLog'];
-export type ConfigPlace = components['schemas']['ConfigPlace'];
 export type ConfigProblem = components['schemas']['ConfigProblem'];
-export type ConfigShape = components['schemas']['ConfigShape'];
 export type ConfigStatus = components['schemas']['ConfigStatus'];
 export type ConfirmInputBody = components['schemas']['ConfirmInputBody'];
+export type ConflictReview = components['schemas']['ConflictReview'];
 export type ConflictView = components['schemas']['ConflictView'];
+export type ConflictingChange = components['schemas']['ConflictingChange'];
+export type ConflictingChanges = components['schemas']['ConflictingChanges'];
 export type ConnectionBoard = components['schemas']['ConnectionBoard'];
 export type ConnectionJob = components['schemas']['ConnectionJob'];
 export type ConnectionSecret = components['schemas']['ConnectionSecret'];
 export type ConnectionView = components['schemas']['ConnectionView'];
 export type Contact = components['schemas']['Contact'];
-export type Contradiction = components['schemas']['Contradiction'];
 export type ControlList = components['schemas']['ControlList'];
+export type ControlResult = components['schemas']['ControlResult'];
 export type ControlView = components['schemas']['ControlView'];
 export type ConversationEntry = components['schemas']['ConversationEntry'];
 export type CountedAsset = components['schemas']['CountedAsset'];
 export type CountedAssets = components['schemas']['CountedAssets'];
-export type CourseStep = components['schemas']['CourseStep'];
-export type CoveredEntry = components['schemas']['CoveredEntry'];
 export type CreateInputBody = components['schemas']['CreateInputBody'];
+export type CreateProblemInputBody = components['schemas']['CreateProblemInputBody'];
 export type Dashboard = components['schemas']['Dashboard'];
 export type DashboardList = components['schemas']['DashboardList'];
 export type DashboardSaved = components['schemas']['DashboardSaved'];
+export type DataQualityIssue = components['schemas']['DataQualityIssue'];
+export type DataQualityIssues = components['schemas']['DataQualityIssues'];
 export type DayOfJobs = components['schemas']['DayOfJobs'];
+export type DepreciationSchedule = components['schemas']['DepreciationSchedule'];
+export type DepreciationYear = components['schemas']['DepreciationYear'];
 export type Device = components['schemas']['Device'];
 export type DeviceAtJob = components['schemas']['DeviceAtJob'];
 export type DeviceSelf = components['schemas']['DeviceSelf'];
+export type DeviceSitesRequest = components['schemas']['DeviceSitesRequest'];
 export type Devices = components['schemas']['Devices'];
 export type Diagnostics = components['schemas']['Diagnostics'];
 export type DifferenceView = components['schemas']['DifferenceView'];
+export type DirectStep = components['schemas']['DirectStep'];
 export type DirectoryRun = components['schemas']['DirectoryRun'];
+export type DiscardEditsInputBody = components['schemas']['DiscardEditsInputBody'];
+export type DoctorReport = components['schemas']['DoctorReport'];
 export type Draft = components['schemas']['Draft'];
 export type DraftInputBody = components['schemas']['DraftInputBody'];
 export type DraftStatus = components['schemas']['DraftStatus'];
 export type Drafts = components['schemas']['Drafts'];
-export type DryRun = components['schemas']['DryRun'];
+export type DueDateShift = components['schemas']['DueDateShift'];
 export type DueExercise = components['schemas']['DueExercise'];
 export type DueList = components['schemas']['DueList'];
 export type DueRecord = components['schemas']['DueRecord'];
 export type DueReview = components['schemas']['DueReview'];
 export type DueReviews = components['schemas']['DueReviews'];
 export type EditConfigInputBody = components['schemas']['EditConfigInputBody'];
+export type EditInputBody = components['schemas']['EditInputBody'];
 export type EditMark = components['schemas']['EditMark'];
 export type Emergencies = components['schemas']['Emergencies'];
-export type Ending = components['schemas']['Ending'];
-export type EndingList = components['schemas']['EndingList'];
-export type EndingSum = components['schemas']['EndingSum'];
+export type EmergencyContact = components['schemas']['EmergencyContact'];
+export type EmptyResponse = components['schemas']['EmptyResponse'];
 export type EntryFile = components['schemas']['EntryFile'];
+export type EntryInputBody = components['schemas']['EntryInputBody'];
+export type EraseRequest = components['schemas']['EraseRequest'];
+export type ErasureInputBody = components['schemas']['ErasureInputBody'];
+export type ErasureResult = components['schemas']['ErasureResult'];
+export type ErasureTarget = components['schemas']['ErasureTarget'];
 export type EventView = components['schemas']['EventView'];
+export type Expiry = components['schemas']['Expiry'];
+export type ExpiryList = components['schemas']['ExpiryList'];
+export type ExpiryTotal = components['schemas']['ExpiryTotal'];
 export type Exposure = components['schemas']['Exposure'];
 export type FacetCount = components['schemas']['FacetCount'];
 export type Failure = components['schemas']['Failure'];
@@ -9259,36 +9271,30 @@ export type FieldEffect = components['schemas']['FieldEffect'];
 export type FieldMeta = components['schemas']['FieldMeta'];
 export type FieldValue = components['schemas']['FieldValue'];
 export type FieldView = components['schemas']['FieldView'];
-export type FigureList = components['schemas']['FigureList'];
-export type FigureView = components['schemas']['FigureView'];
-export type FileFigures = components['schemas']['FileFigures'];
 export type FilePolicy = components['schemas']['FilePolicy'];
 export type FilePolicyInputBody = components['schemas']['FilePolicyInputBody'];
-export type FileWish = components['schemas']['FileWish'];
+export type FileStats = components['schemas']['FileStats'];
 export type FirstSiteInputBody = components['schemas']['FirstSiteInputBody'];
-export type FittingArticle = components['schemas']['FittingArticle'];
-export type FittingArticles = components['schemas']['FittingArticles'];
 export type FormChoice = components['schemas']['FormChoice'];
 export type FormField = components['schemas']['FormField'];
 export type FormQuestion = components['schemas']['FormQuestion'];
 export type FormState = components['schemas']['FormState'];
 export type FormTemplate = components['schemas']['FormTemplate'];
 export type FrameworkCoverage = components['schemas']['FrameworkCoverage'];
-export type Freed = components['schemas']['Freed'];
 export type FromRunbookInputBody = components['schemas']['FromRunbookInputBody'];
-export type Gate = components['schemas']['Gate'];
 export type Gauge = components['schemas']['Gauge'];
 export type GaugeList = components['schemas']['GaugeList'];
-export type GiveUpInputBody = components['schemas']['GiveUpInputBody'];
+export type GoLiveGate = components['schemas']['GoLiveGate'];
 export type HandOverInputBody = components['schemas']['HandOverInputBody'];
 export type HandoverList = components['schemas']['HandoverList'];
 export type HandoverView = components['schemas']['HandoverView'];
 export type HeatMap = components['schemas']['HeatMap'];
-export type Held = components['schemas']['Held'];
 export type History = components['schemas']['History'];
+export type HistoryEntry = components['schemas']['HistoryEntry'];
 export type Holiday = components['schemas']['Holiday'];
 export type Holidays = components['schemas']['Holidays'];
 export type HolidaysInputBody = components['schemas']['HolidaysInputBody'];
+export type ImpactAnalysis = components['schemas']['ImpactAnalysis'];
 export type ImpactEdge = components['schemas']['ImpactEdge'];
 export type ImpactNode = components['schemas']['ImpactNode'];
 export type ImpactView = components['schemas']['ImpactView'];
@@ -9300,46 +9306,43 @@ export type ImportError = components['schemas']['ImportError'];
 export type ImportMatch = components['schemas']['ImportMatch'];
 export type ImportPlan = components['schemas']['ImportPlan'];
 export type ImportQuestion = components['schemas']['ImportQuestion'];
+export type ImportRequest = components['schemas']['ImportRequest'];
 export type ImportTable = components['schemas']['ImportTable'];
+export type ImportValueMapping = components['schemas']['ImportValueMapping'];
 export type ImportWarning = components['schemas']['ImportWarning'];
-export type ImportWish = components['schemas']['ImportWish'];
-export type ImportWord = components['schemas']['ImportWord'];
 export type IncidentAlerts = components['schemas']['IncidentAlerts'];
+export type IncompleteBundles = components['schemas']['IncompleteBundles'];
+export type InitialSyncProgress = components['schemas']['InitialSyncProgress'];
 export type Invite = components['schemas']['Invite'];
-export type InviteWish = components['schemas']['InviteWish'];
+export type InviteRequest = components['schemas']['InviteRequest'];
 export type Invites = components['schemas']['Invites'];
 export type JobView = components['schemas']['JobView'];
 export type JobVisits = components['schemas']['JobVisits'];
 export type JoinInputBody = components['schemas']['JoinInputBody'];
 export type KindDetail = components['schemas']['KindDetail'];
 export type KindList = components['schemas']['KindList'];
-export type KindRights = components['schemas']['KindRights'];
+export type KindPermissions = components['schemas']['KindPermissions'];
 export type KindView = components['schemas']['KindView'];
 export type KnownError = components['schemas']['KnownError'];
 export type KnownErrorList = components['schemas']['KnownErrorList'];
-export type LevelEffect = components['schemas']['LevelEffect'];
-export type LevelEffects = components['schemas']['LevelEffects'];
 export type LicencePart = components['schemas']['LicencePart'];
 export type LicencePosition = components['schemas']['LicencePosition'];
 export type LicencePositions = components['schemas']['LicencePositions'];
 export type LicenceUse = components['schemas']['LicenceUse'];
 export type LinkInputBody = components['schemas']['LinkInputBody'];
 export type LinkList = components['schemas']['LinkList'];
-export type LinkMeaning = components['schemas']['LinkMeaning'];
+export type LinkType = components['schemas']['LinkType'];
 export type LinkView = components['schemas']['LinkView'];
-export type LinkedView = components['schemas']['LinkedView'];
 export type ListedStocktake = components['schemas']['ListedStocktake'];
 export type Macro = components['schemas']['Macro'];
 export type Macros = components['schemas']['Macros'];
-export type MadeOn = components['schemas']['MadeOn'];
 export type MajorCandidate = components['schemas']['MajorCandidate'];
 export type MajorCandidates = components['schemas']['MajorCandidates'];
 export type MajorUpdate = components['schemas']['MajorUpdate'];
+export type MajorUpdateRequest = components['schemas']['MajorUpdateRequest'];
 export type MajorView = components['schemas']['MajorView'];
 export type Manual = components['schemas']['Manual'];
 export type ManualPage = components['schemas']['ManualPage'];
-export type ManyChanged = components['schemas']['ManyChanged'];
-export type ManyChoice = components['schemas']['ManyChoice'];
 export type Me = components['schemas']['Me'];
 export type MeasureInputBody = components['schemas']['MeasureInputBody'];
 export type Member = components['schemas']['Member'];
@@ -9349,44 +9352,39 @@ export type MentionView = components['schemas']['MentionView'];
 export type MergeAssetInputBody = components['schemas']['MergeAssetInputBody'];
 export type MergedTicket = components['schemas']['MergedTicket'];
 export type Meta = components['schemas']['Meta'];
+export type MetricList = components['schemas']['MetricList'];
+export type MetricView = components['schemas']['MetricView'];
 export type MinuteInputBody = components['schemas']['MinuteInputBody'];
 export type MoveInputBody = components['schemas']['MoveInputBody'];
+export type MoveTarget = components['schemas']['MoveTarget'];
+export type MoveTargets = components['schemas']['MoveTargets'];
 export type MoveTaskInputBody = components['schemas']['MoveTaskInputBody'];
-export type NameWish = components['schemas']['NameWish'];
+export type MutationRequest = components['schemas']['MutationRequest'];
 export type NamedID = components['schemas']['NamedID'];
-export type Need = components['schemas']['Need'];
-export type NewTick = components['schemas']['NewTick'];
-export type NewUpdate = components['schemas']['NewUpdate'];
-export type Newest = components['schemas']['Newest'];
-export type NewestChange = components['schemas']['NewestChange'];
+export type NodeAddressRequest = components['schemas']['NodeAddressRequest'];
 export type None = components['schemas']['None'];
-export type NotesDraft = components['schemas']['NotesDraft'];
-export type Nothing = components['schemas']['Nothing'];
 export type Notification = components['schemas']['Notification'];
 export type Notifications = components['schemas']['Notifications'];
-export type NumberKeeper = components['schemas']['NumberKeeper'];
-export type Numbered = components['schemas']['Numbered'];
+export type NumberLookup = components['schemas']['NumberLookup'];
+export type ObjectiveConflict = components['schemas']['ObjectiveConflict'];
 export type OnCall = components['schemas']['OnCall'];
 export type OpenMajor = components['schemas']['OpenMajor'];
-export type OpenSpan = components['schemas']['OpenSpan'];
-export type Opened = components['schemas']['Opened'];
-export type OpenedInputBody = components['schemas']['OpenedInputBody'];
 export type OutageView = components['schemas']['OutageView'];
-export type OwnStep = components['schemas']['OwnStep'];
-export type PackOrder = components['schemas']['PackOrder'];
+export type PackSettings = components['schemas']['PackSettings'];
 export type Page = components['schemas']['Page'];
-export type Parked = components['schemas']['Parked'];
-export type PartList = components['schemas']['PartList'];
-export type PartView = components['schemas']['PartView'];
-export type PastLevels = components['schemas']['PastLevels'];
+export type PaperNumberIssuer = components['schemas']['PaperNumberIssuer'];
+export type ParkedEdit = components['schemas']['ParkedEdit'];
+export type PastSLACompliance = components['schemas']['PastSLACompliance'];
 export type Peer = components['schemas']['Peer'];
+export type PendingApproval = components['schemas']['PendingApproval'];
+export type PendingApprovals = components['schemas']['PendingApprovals'];
+export type PendingEdit = components['schemas']['PendingEdit'];
+export type PendingEdits = components['schemas']['PendingEdits'];
 export type PeriodTime = components['schemas']['PeriodTime'];
 export type PeriodTimes = components['schemas']['PeriodTimes'];
 export type PeriodTimesInputBody = components['schemas']['PeriodTimesInputBody'];
 export type PersonalData = components['schemas']['PersonalData'];
-export type PersonalPlace = components['schemas']['PersonalPlace'];
-export type Place = components['schemas']['Place'];
-export type Places = components['schemas']['Places'];
+export type PersonalDataMatch = components['schemas']['PersonalDataMatch'];
 export type PlanFinding = components['schemas']['PlanFinding'];
 export type PlanInputBody = components['schemas']['PlanInputBody'];
 export type PlanReadiness = components['schemas']['PlanReadiness'];
@@ -9403,7 +9401,9 @@ export type PresentPeople = components['schemas']['PresentPeople'];
 export type PresentPerson = components['schemas']['PresentPerson'];
 export type PreviewInputBody = components['schemas']['PreviewInputBody'];
 export type PriorityView = components['schemas']['PriorityView'];
-export type Proof = components['schemas']['Proof'];
+export type ProblemCandidate = components['schemas']['ProblemCandidate'];
+export type ProblemCandidates = components['schemas']['ProblemCandidates'];
+export type ProblemFixEffect = components['schemas']['ProblemFixEffect'];
 export type Proposal = components['schemas']['Proposal'];
 export type Proposals = components['schemas']['Proposals'];
 export type ProposedValue = components['schemas']['ProposedValue'];
@@ -9411,47 +9411,49 @@ export type Publication = components['schemas']['Publication'];
 export type PublishInputBody = components['schemas']['PublishInputBody'];
 export type RatedRisk = components['schemas']['RatedRisk'];
 export type Rating = components['schemas']['Rating'];
-export type Reach = components['schemas']['Reach'];
+export type ReadBundleRequest = components['schemas']['ReadBundleRequest'];
 export type Readiness = components['schemas']['Readiness'];
-export type ReadyReplies = components['schemas']['ReadyReplies'];
-export type ReadyReply = components['schemas']['ReadyReply'];
 export type ReasonView = components['schemas']['ReasonView'];
 export type ReassignInputBody = components['schemas']['ReassignInputBody'];
+export type RecentActivity = components['schemas']['RecentActivity'];
 export type RecentChanges = components['schemas']['RecentChanges'];
+export type RecentRecordInputBody = components['schemas']['RecentRecordInputBody'];
+export type RecentRecords = components['schemas']['RecentRecords'];
 export type RecordDetail = components['schemas']['RecordDetail'];
+export type RecordEditRef = components['schemas']['RecordEditRef'];
 export type RecordList = components['schemas']['RecordList'];
 export type RecordRow = components['schemas']['RecordRow'];
+export type RecordSummary = components['schemas']['RecordSummary'];
 export type RecordView = components['schemas']['RecordView'];
 export type Recovery = components['schemas']['Recovery'];
+export type RecoveryDependency = components['schemas']['RecoveryDependency'];
 export type RecoveryKey = components['schemas']['RecoveryKey'];
+export type RecoveryStep = components['schemas']['RecoveryStep'];
 export type Ref = components['schemas']['Ref'];
-export type Refusal = components['schemas']['Refusal'];
 export type RefusedEdit = components['schemas']['RefusedEdit'];
-export type Rehearsal = components['schemas']['Rehearsal'];
-export type Rehearsed = components['schemas']['Rehearsed'];
-export type RemarkView = components['schemas']['RemarkView'];
+export type ReleaseNotesDraft = components['schemas']['ReleaseNotesDraft'];
 export type ReminderList = components['schemas']['ReminderList'];
 export type ReminderView = components['schemas']['ReminderView'];
-export type RemovalWish = components['schemas']['RemovalWish'];
-export type Removals = components['schemas']['Removals'];
-export type RemovalsInputBody = components['schemas']['RemovalsInputBody'];
-export type RemovedPlace = components['schemas']['RemovedPlace'];
-export type Rendered = components['schemas']['Rendered'];
-export type Renumbered = components['schemas']['Renumbered'];
+export type RenameDeviceRequest = components['schemas']['RenameDeviceRequest'];
+export type RenderedMarkdown = components['schemas']['RenderedMarkdown'];
+export type RenumberedRecords = components['schemas']['RenumberedRecords'];
 export type Renumbering = components['schemas']['Renumbering'];
+export type ReplyToChildrenInputBody = components['schemas']['ReplyToChildrenInputBody'];
 export type Report = components['schemas']['Report'];
 export type ReportRecord = components['schemas']['ReportRecord'];
 export type ReportRow = components['schemas']['ReportRow'];
 export type RequestForm = components['schemas']['RequestForm'];
 export type RequestForms = components['schemas']['RequestForms'];
 export type RequestInputBody = components['schemas']['RequestInputBody'];
+export type RequirementCoverage = components['schemas']['RequirementCoverage'];
+export type RetentionDryRun = components['schemas']['RetentionDryRun'];
 export type RetentionInputBody = components['schemas']['RetentionInputBody'];
 export type RetryInputBody = components['schemas']['RetryInputBody'];
-export type Review = components['schemas']['Review'];
 export type ReviewAnswer = components['schemas']['ReviewAnswer'];
 export type ReviewLine = components['schemas']['ReviewLine'];
+export type RevokeDeviceRequest = components['schemas']['RevokeDeviceRequest'];
+export type RiskHistory = components['schemas']['RiskHistory'];
 export type RiskInputBody = components['schemas']['RiskInputBody'];
-export type RiskPast = components['schemas']['RiskPast'];
 export type RiskQuestion = components['schemas']['RiskQuestion'];
 export type RiskView = components['schemas']['RiskView'];
 export type RoleContact = components['schemas']['RoleContact'];
@@ -9459,92 +9461,90 @@ export type RotaView = components['schemas']['RotaView'];
 export type RotationOrderInputBody = components['schemas']['RotationOrderInputBody'];
 export type RoundView = components['schemas']['RoundView'];
 export type Row = components['schemas']['Row'];
+export type RuleDryRun = components['schemas']['RuleDryRun'];
+export type RuleDryRunMatch = components['schemas']['RuleDryRunMatch'];
 export type Runbook = components['schemas']['Runbook'];
 export type Runbooks = components['schemas']['Runbooks'];
 export type RunningEvent = components['schemas']['RunningEvent'];
-export type SayInputBody = components['schemas']['SayInputBody'];
+export type SLAClock = components['schemas']['SLAClock'];
+export type SLAImpact = components['schemas']['SLAImpact'];
+export type SLANotice = components['schemas']['SLANotice'];
+export type SLANotices = components['schemas']['SLANotices'];
 export type ScanInputBody = components['schemas']['ScanInputBody'];
-export type Scanned = components['schemas']['Scanned'];
+export type ScanResult = components['schemas']['ScanResult'];
 export type Schedule = components['schemas']['Schedule'];
+export type ScheduleConflict = components['schemas']['ScheduleConflict'];
+export type ScheduleConflicts = components['schemas']['ScheduleConflicts'];
 export type ScheduleHoliday = components['schemas']['ScheduleHoliday'];
 export type SchedulePeriod = components['schemas']['SchedulePeriod'];
 export type ScheduleRow = components['schemas']['ScheduleRow'];
 export type ScheduledChange = components['schemas']['ScheduledChange'];
-export type ScoreView = components['schemas']['ScoreView'];
 export type SearchHit = components['schemas']['SearchHit'];
 export type SearchResult = components['schemas']['SearchResult'];
 export type Secrets = components['schemas']['Secrets'];
 export type SendNoticeInputBody = components['schemas']['SendNoticeInputBody'];
-export type ServiceBack = components['schemas']['ServiceBack'];
+export type ServiceRecovery = components['schemas']['ServiceRecovery'];
 export type ServiceStatus = components['schemas']['ServiceStatus'];
 export type ServiceView = components['schemas']['ServiceView'];
 export type Settings = components['schemas']['Settings'];
-export type SettleInputBody = components['schemas']['SettleInputBody'];
-export type Settled = components['schemas']['Settled'];
 export type Setup = components['schemas']['Setup'];
 export type ShiftView = components['schemas']['ShiftView'];
 export type ShownWhen = components['schemas']['ShownWhen'];
-export type ShutOutWish = components['schemas']['ShutOutWish'];
 export type Signature = components['schemas']['Signature'];
-export type SiteLook = components['schemas']['SiteLook'];
+export type SiteCheckResult = components['schemas']['SiteCheckResult'];
 export type SiteName = components['schemas']['SiteName'];
-export type SitesWish = components['schemas']['SitesWish'];
 export type Some = components['schemas']['Some'];
 export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
 export type StartEventInputBody = components['schemas']['StartEventInputBody'];
-export type StarterNews = components['schemas']['StarterNews'];
+export type StarterUpdates = components['schemas']['StarterUpdates'];
 export type StateDetail = components['schemas']['StateDetail'];
-export type StateStep = components['schemas']['StateStep'];
+export type StateTransition = components['schemas']['StateTransition'];
 export type Status = components['schemas']['Status'];
 export type StatusBoard = components['schemas']['StatusBoard'];
 export type StatusView = components['schemas']['StatusView'];
-export type Step = components['schemas']['Step'];
+export type StepUpdateRequest = components['schemas']['StepUpdateRequest'];
 export type Stocktake = components['schemas']['Stocktake'];
 export type StocktakeList = components['schemas']['StocktakeList'];
+export type SuggestedArticle = components['schemas']['SuggestedArticle'];
+export type SuggestedArticles = components['schemas']['SuggestedArticles'];
+export type SupplierScorecard = components['schemas']['SupplierScorecard'];
 export type SupplyList = components['schemas']['SupplyList'];
 export type SupplyView = components['schemas']['SupplyView'];
 export type Survey = components['schemas']['Survey'];
+export type SyncError = components['schemas']['SyncError'];
 export type SyncStatus = components['schemas']['SyncStatus'];
-export type TakeBackInputBody = components['schemas']['TakeBackInputBody'];
 export type TakeInputBody = components['schemas']['TakeInputBody'];
 export type TaskList = components['schemas']['TaskList'];
 export type TaskView = components['schemas']['TaskView'];
 export type TeamLoad = components['schemas']['TeamLoad'];
 export type TermsView = components['schemas']['TermsView'];
 export type TicketForm = components['schemas']['TicketForm'];
+export type TicketMove = components['schemas']['TicketMove'];
 export type TicketView = components['schemas']['TicketView'];
 export type Tile = components['schemas']['Tile'];
+export type TimeSpan = components['schemas']['TimeSpan'];
 export type TimelineLine = components['schemas']['TimelineLine'];
-export type Told = components['schemas']['Told'];
 export type TrackRecordView = components['schemas']['TrackRecordView'];
 export type Traffic = components['schemas']['Traffic'];
 export type TrafficLine = components['schemas']['TrafficLine'];
-export type Trouble = components['schemas']['Trouble'];
+export type Transition = components['schemas']['Transition'];
+export type TreatmentOption = components['schemas']['TreatmentOption'];
 export type TypedText = components['schemas']['TypedText'];
 export type UnknownCode = components['schemas']['UnknownCode'];
 export type UnlockInputBody = components['schemas']['UnlockInputBody'];
-export type Unproven = components['schemas']['Unproven'];
-export type Untidy = components['schemas']['Untidy'];
-export type UntidyList = components['schemas']['UntidyList'];
+export type UntestedService = components['schemas']['UntestedService'];
 export type Upload = components['schemas']['Upload'];
-export type ValueLine = components['schemas']['ValueLine'];
-export type ValueList = components['schemas']['ValueList'];
-export type ValueSum = components['schemas']['ValueSum'];
-export type ValueView = components['schemas']['ValueView'];
+export type UploadRequest = components['schemas']['UploadRequest'];
 export type VersionInputBody = components['schemas']['VersionInputBody'];
 export type VisitView = components['schemas']['VisitView'];
 export type VoteInputBody = components['schemas']['VoteInputBody'];
 export type Voter = components['schemas']['Voter'];
-export type Waiting = components['schemas']['Waiting'];
-export type WaitingArticle = components['schemas']['WaitingArticle'];
-export type WaitingArticles = components['schemas']['WaitingArticles'];
-export type WaitingEdit = components['schemas']['WaitingEdit'];
-export type Whereabouts = components['schemas']['Whereabouts'];
 export type Wishes = components['schemas']['Wishes'];
-export type WorkaroundGoes = components['schemas']['WorkaroundGoes'];
 export type WorkaroundInputBody = components['schemas']['WorkaroundInputBody'];
+export type WorkaroundSent = components['schemas']['WorkaroundSent'];
 export type WorkaroundView = components['schemas']['WorkaroundView'];
+export type WriteBundleRequest = components['schemas']['WriteBundleRequest'];
 export type $defs = Record<string, never>;
 export interface operations {
     "access-review": {
@@ -9659,7 +9659,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["AskedOfYou"];
+                    "application/json": components["schemas"]["PendingApprovals"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9752,7 +9752,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["FittingArticles"];
+                    "application/json": components["schemas"]["SuggestedArticles"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9781,7 +9781,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["WaitingArticles"];
+                    "application/json": components["schemas"]["ArticlesToReview"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9920,7 +9920,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["UntidyList"];
+                    "application/json": components["schemas"]["DataQualityIssues"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9956,7 +9956,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ValueList"];
+                    "application/json": components["schemas"]["BookValueReport"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -9973,6 +9973,12 @@ export interface operations {
     "export-values": {
         parameters: {
             query?: {
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description the calendar year in which the fiscal year begins; left out: the present one */
+                year?: number;
+                /** @description only assets of this class */
+                class?: string;
                 format?: "csv" | "xlsx";
                 /** @description the column headings, in order; defaults to the built-in ones */
                 headings?: string[];
@@ -10063,7 +10069,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ValueView"];
+                    "application/json": components["schemas"]["DepreciationSchedule"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10276,7 +10282,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["BundleWish"];
+                "application/json": components["schemas"]["WriteBundleRequest"];
             };
         };
         responses: {
@@ -10472,7 +10478,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["BundleReading"];
+                "application/json": components["schemas"]["ReadBundleRequest"];
             };
         };
         responses: {
@@ -10511,7 +10517,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BundlesWaiting"];
+                    "application/json": components["schemas"]["IncompleteBundles"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10542,7 +10548,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["BundlesWaiting"];
+                    "application/json": components["schemas"]["IncompleteBundles"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10649,7 +10655,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClashingChanges"];
+                    "application/json": components["schemas"]["ConflictingChanges"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10775,7 +10781,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Aftermath"];
+                    "application/json": components["schemas"]["ChangeOutcome"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -10811,7 +10817,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClashList"];
+                    "application/json": components["schemas"]["ScheduleConflicts"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11008,7 +11014,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ClockNotices"];
+                    "application/json": components["schemas"]["SLANotices"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11131,7 +11137,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["LevelEffects"];
+                    "application/json": components["schemas"]["SLAImpact"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11198,7 +11204,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ConfigEdited"];
+                    "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11427,7 +11433,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Rehearsal"];
+                    "application/json": components["schemas"]["RuleDryRun"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11460,7 +11466,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ConfigEdited"];
+                    "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11491,7 +11497,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ConfigShape"];
+                    "application/json": components["schemas"]["ConfigFileSchema"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11520,7 +11526,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["StarterNews"];
+                    "application/json": components["schemas"]["StarterUpdates"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11549,7 +11555,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ConfigEdited"];
+                    "application/json": components["schemas"]["ConfigEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11580,7 +11586,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Review"];
+                    "application/json": components["schemas"]["ConflictReview"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11675,7 +11681,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Analysis"];
+                    "application/json": components["schemas"]["ImpactAnalysis"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11831,7 +11837,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewTick"];
+                "application/json": components["schemas"]["StepUpdateRequest"];
             };
         };
         responses: {
@@ -11899,7 +11905,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["NumberKeeper"];
+                    "application/json": components["schemas"]["PaperNumberIssuer"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11964,7 +11970,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["PackOrder"];
+                    "application/json": components["schemas"]["PackSettings"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -11987,7 +11993,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["PackOrder"];
+                "application/json": components["schemas"]["PackSettings"];
             };
         };
         responses: {
@@ -11997,7 +12003,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["PackOrder"];
+                    "application/json": components["schemas"]["PackSettings"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -12587,7 +12593,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Checkup"];
+                    "application/json": components["schemas"]["DoctorReport"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -12649,7 +12655,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Nothing"];
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -12712,7 +12718,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["EndingList"];
+                    "application/json": components["schemas"]["ExpiryList"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -12729,6 +12735,10 @@ export interface operations {
     "export-endings": {
         parameters: {
             query?: {
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description how many days to look ahead */
+                days?: number;
                 format?: "csv" | "xlsx";
                 /** @description the column headings, in order; defaults to the built-in ones */
                 headings?: string[];
@@ -13003,7 +13013,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Newest"];
+                    "application/json": components["schemas"]["RecentActivity"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -13026,7 +13036,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ImportWish"];
+                "application/json": components["schemas"]["ImportRequest"];
             };
         };
         responses: {
@@ -13522,7 +13532,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewUpdate"];
+                "application/json": components["schemas"]["MajorUpdateRequest"];
             };
         };
         responses: {
@@ -13662,7 +13672,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Rendered"];
+                    "application/json": components["schemas"]["RenderedMarkdown"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -13944,7 +13954,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Numbered"];
+                    "application/json": components["schemas"]["NumberLookup"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14073,7 +14083,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Opened"];
+                    "application/json": components["schemas"]["RecentRecords"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14096,7 +14106,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["OpenedInputBody"];
+                "application/json": components["schemas"]["RecentRecordInputBody"];
             };
         };
         responses: {
@@ -14106,7 +14116,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Nothing"];
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14306,7 +14316,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Places"];
+                    "application/json": components["schemas"]["MoveTargets"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14714,7 +14724,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["BehindInputBody"];
+                "application/json": components["schemas"]["CreateProblemInputBody"];
             };
         };
         responses: {
@@ -14753,7 +14763,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["CandidateList"];
+                    "application/json": components["schemas"]["ProblemCandidates"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14854,7 +14864,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Told"];
+                    "application/json": components["schemas"]["WorkaroundSent"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14930,7 +14940,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ChangeManyInputBody"];
+                "application/json": components["schemas"]["BulkEditInputBody"];
             };
         };
         responses: {
@@ -14940,7 +14950,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ManyChanged"];
+                    "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -14963,7 +14973,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["TakeBackInputBody"];
+                "application/json": components["schemas"]["BulkUndoInputBody"];
             };
         };
         responses: {
@@ -14973,7 +14983,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ManyChanged"];
+                    "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -15320,7 +15330,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["FileWish"];
+                "application/json": components["schemas"]["UploadRequest"];
             };
         };
         responses: {
@@ -15393,7 +15403,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ChangeInputBody"];
+                "application/json": components["schemas"]["EditInputBody"];
             };
         };
         responses: {
@@ -15788,7 +15798,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["RemovalWish"];
+                "application/json": components["schemas"]["EraseRequest"];
             };
         };
         responses: {
@@ -15829,7 +15839,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ReadyReplies"];
+                    "application/json": components["schemas"]["CannedResponses"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -15864,7 +15874,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Scanned"];
+                    "application/json": components["schemas"]["ScanResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16133,7 +16143,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["NotesDraft"];
+                    "application/json": components["schemas"]["ReleaseNotesDraft"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16156,7 +16166,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["RemovalsInputBody"];
+                "application/json": components["schemas"]["ErasureInputBody"];
             };
         };
         responses: {
@@ -16166,7 +16176,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Removals"];
+                    "application/json": components["schemas"]["ErasureResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16202,7 +16212,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["FigureList"];
+                    "application/json": components["schemas"]["MetricList"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16350,7 +16360,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["DryRun"];
+                    "application/json": components["schemas"]["RetentionDryRun"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16392,7 +16402,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Removals"];
+                    "application/json": components["schemas"]["ErasureResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -16817,7 +16827,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Nothing"];
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17069,7 +17079,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ScoreView"];
+                    "application/json": components["schemas"]["SupplierScorecard"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17224,7 +17234,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Care"];
+                    "application/json": components["schemas"]["ClusterHealth"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17309,7 +17319,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NameWish"];
+                "application/json": components["schemas"]["RenameDeviceRequest"];
             };
         };
         responses: {
@@ -17344,7 +17354,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["ShutOutWish"];
+                "application/json": components["schemas"]["RevokeDeviceRequest"];
             };
         };
         responses: {
@@ -17379,7 +17389,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SitesWish"];
+                "application/json": components["schemas"]["DeviceSitesRequest"];
             };
         };
         responses: {
@@ -17441,7 +17451,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["GiveUpInputBody"];
+                "application/json": components["schemas"]["DiscardEditsInputBody"];
             };
         };
         responses: {
@@ -17451,7 +17461,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Waiting"];
+                    "application/json": components["schemas"]["PendingEdits"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17503,7 +17513,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["InviteWish"];
+                "application/json": components["schemas"]["InviteRequest"];
             };
         };
         responses: {
@@ -17544,7 +17554,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Nothing"];
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17598,7 +17608,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["AddressWish"];
+                "application/json": components["schemas"]["NodeAddressRequest"];
             };
         };
         responses: {
@@ -17760,7 +17770,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Renumbered"];
+                    "application/json": components["schemas"]["RenumberedRecords"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17845,7 +17855,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SettleInputBody"];
+                "application/json": components["schemas"]["CommitWaitInputBody"];
             };
         };
         responses: {
@@ -17855,7 +17865,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Settled"];
+                    "application/json": components["schemas"]["CommitWaitResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -17886,7 +17896,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Waiting"];
+                    "application/json": components["schemas"]["PendingEdits"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -18324,7 +18334,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SayInputBody"];
+                "application/json": components["schemas"]["EntryInputBody"];
             };
         };
         responses: {
@@ -18365,7 +18375,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["PartList"];
+                    "application/json": components["schemas"]["ChildTickets"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -18390,7 +18400,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["AnswerPartsInputBody"];
+                "application/json": components["schemas"]["ReplyToChildrenInputBody"];
             };
         };
         responses: {
@@ -18400,7 +18410,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["ManyChanged"];
+                    "application/json": components["schemas"]["BulkEditResult"];
                 };
             };
             /** @description What went wrong, with a sentence for people */
@@ -18456,7 +18466,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SayInputBody"];
+                "application/json": components["schemas"]["EntryInputBody"];
             };
         };
         responses: {

@@ -1,5 +1,5 @@
 import type { Language } from '@/lib/i18n';
-import type { MadeOn } from './api.gen';
+import type { RecordEditRef } from './api.gen';
 import type { TicketKind } from './ticketKinds';
 import type { ImportCorrections, Kind } from './types';
 import { type BodyOf, get, post, postForText, put, type QueryOf, urlOf } from './http';
@@ -100,13 +100,11 @@ export const api = {
   supplierScore: (id: string, zone: string, signal?: Signal) =>
     get('/suppliers/{id}/score', { path: { id }, query: { zone }, signal }),
   expirations: (query: QueryOf<'/endings'>, signal?: Signal) => get('/endings', { query, signal }),
-  expirationsExportUrl: (query: QueryOf<'/endings/export'>) =>
-    urlOf('/endings/export', { query }),
+  expirationsExportUrl: (query: QueryOf<'/endings/export'>) => urlOf('/endings/export', { query }),
   assetValue: (id: string, zone: string, signal?: Signal) =>
     get('/assets/{id}/value', { path: { id }, query: { zone }, signal }),
   assetValues: (query: QueryOf<'/assets/values'>, signal?: Signal) => get('/assets/values', { query, signal }),
-  assetValuesExportUrl: (query: QueryOf<'/assets/values/export'>) =>
-    urlOf('/assets/values/export', { query }),
+  assetValuesExportUrl: (query: QueryOf<'/assets/values/export'>) => urlOf('/assets/values/export', { query }),
   articlesToReview: (signal?: Signal) => get('/articles/waiting', { signal }),
   cannedResponses: (id: string, signal?: Signal) => get('/records/{id}/replies', { path: { id }, signal }),
   slaNotifications: (signal?: Signal) => get('/clock-notices', { signal }),
@@ -134,7 +132,7 @@ export const api = {
   childTickets: (id: string, signal?: Signal) => get('/tickets/{id}/parts', { path: { id }, signal }),
   replyToChildTickets: (id: string, body: BodyOf<'/tickets/{id}/parts/answer'>) =>
     post('/tickets/{id}/parts/answer', { path: { id }, body }),
-  undoBulkEdit: (edits: readonly MadeOn[]) => post('/records/changes/undo', { body: { edits } }),
+  undoBulkEdit: (edits: readonly RecordEditRef[]) => post('/records/changes/undo', { body: { edits } }),
   releaseNotes: (id: string, language: Language, signal?: Signal) =>
     get('/releases/{id}/notes', { path: { id }, query: { language }, signal }),
   /** `planned` checks another time span instead of the change's own. */

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { Language } from '@/lib/i18n';
 import { liveQuery } from './liveQuery';
-import type { PackOrder } from './api.gen';
+import type { PackSettings } from './api.gen';
 import { type BodyOf, get, post, put, urlOf } from './http';
 import { keys } from './keys';
 import { siteZone } from '@/lib/zone';
@@ -53,9 +53,9 @@ export const continuityFiles = {
   statusPage: (language: Language, days: number) =>
     urlOf('/continuity/status/page', { query: { ...localeOf(language), days } }),
   statusPdf: (language: Language) => urlOf('/continuity/status/paper', { query: localeOf(language) }),
-  packPage: (language: Language, { site, role }: PackOrder) =>
+  packPage: (language: Language, { site, role }: PackSettings) =>
     urlOf('/continuity/pack/page', { query: { ...localeOf(language), site, role } }),
-  packPdf: (language: Language, { site, role }: PackOrder) =>
+  packPdf: (language: Language, { site, role }: PackSettings) =>
     urlOf('/continuity/pack/paper', { query: { ...localeOf(language), site, role } }),
   numbers: (language: Language) => urlOf('/continuity/numbers/labels', { query: localeOf(language) }),
 };

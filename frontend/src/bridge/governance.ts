@@ -1,6 +1,6 @@
 import type { Language } from '@/lib/i18n';
 import { liveQuery } from './liveQuery';
-import type { RemovedPlace } from './api.gen';
+import type { ErasureTarget } from './api.gen';
 import { type BodyOf, get, post, urlOf } from './http';
 
 const always = () => true;
@@ -28,7 +28,7 @@ export const governanceApi = {
   dryRunRetentionRule: (id: string) => get('/retention-rules/{id}/run', { path: { id } }),
   runRetentionRule: (id: string, records: string[], language: Language) =>
     post('/retention-rules/{id}/run', { path: { id }, body: { records }, query: { language } }),
-  erase: (places: RemovedPlace[], why: string) => post('/removals', { body: { places, why } }),
+  erase: (places: ErasureTarget[], why: string) => post('/removals', { body: { places, why } }),
 };
 
 export const governanceFiles = {

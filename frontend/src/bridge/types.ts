@@ -2,10 +2,10 @@
 import type {
   ApprovalView,
   Attachment,
-  BundleWish,
-  ChangeWish,
+  WriteBundleRequest,
+  MutationRequest,
   Choice,
-  Ending,
+  Expiry,
   FieldValue,
   FieldView,
   FilePolicy,
@@ -13,10 +13,10 @@ import type {
   ImpactView,
   Import,
   ImportQuestion,
-  ImportWish,
-  LinkMeaning,
+  ImportRequest,
+  LinkType,
   RecordList,
-  SayInputBody,
+  EntryInputBody,
   SyncStatus,
 } from './api.gen';
 import type { BodyOf, QueryOf } from './http';
@@ -32,17 +32,17 @@ export type Seen = FieldView['seen'];
 
 /** A mutation with one operation: the properties that it requires, and those that it allows. */
 type MutationOf<
-  Op extends ChangeWish['op'],
-  Needs extends keyof ChangeWish = never,
-  Allows extends keyof ChangeWish = never,
-> = { op: Op } & Required<Pick<ChangeWish, Needs>> & Pick<ChangeWish, Allows>;
+  Op extends MutationRequest['op'],
+  Needs extends keyof MutationRequest = never,
+  Allows extends keyof MutationRequest = never,
+> = { op: Op } & Required<Pick<MutationRequest, Needs>> & Pick<MutationRequest, Allows>;
 
 /** One step of an edit. The API describes a single flat object; this narrows it by operation. */
 export type Mutation =
   | (MutationOf<'set', 'field' | 'seen'> & { value: FieldValue })
   | (MutationOf<'text', 'field' | 'base' | 'seen'> & { value: string })
   | (MutationOf<'add' | 'remove', 'field', 'seen'> & { value: string })
-  | (MutationOf<'append', 'field', 'item'> & { value: Omit<SayInputBody, 'item'> })
+  | (MutationOf<'append', 'field', 'item'> & { value: Omit<EntryInputBody, 'item'> })
   | MutationOf<'count', 'field' | 'delta'>
   | (MutationOf<'transition', 'to' | 'from', 'sight'> & { with: Values })
   | (MutationOf<'claim', 'field' | 'expected'> & { value: string })
@@ -53,16 +53,16 @@ export type Mutation =
 export type FieldType = FieldView['type'];
 export type FieldRule = FieldView['rule'];
 export type Phase = NonNullable<Choice['phase']>;
-export type Meaning = Pick<LinkMeaning, 'as' | 'label'>;
+export type Meaning = Pick<LinkType, 'as' | 'label'>;
 export type SyncState = SyncStatus['state'];
 export type ApprovalOutcome = ApprovalView['outcome'];
 export type AnswerError = FormState['wrong'][string];
-export type EndingType = Ending['what'];
+export type EndingType = Expiry['what'];
 export type ImpactDirection = ImpactView['direction'];
 export type FileState = Attachment['state'];
 export type FileRetention = FilePolicy['keep'];
-export type BundleCommits = NonNullable<BundleWish['commits']>;
-export type ImportFormat = ImportWish['as'];
+export type BundleCommits = NonNullable<WriteBundleRequest['commits']>;
+export type ImportFormat = ImportRequest['as'];
 export type ImportState = Import['state'];
 export type ImportTopic = ImportQuestion['about'];
 

@@ -1,13 +1,13 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { ChangeView, FieldView } from '@/bridge/api.gen';
+import type { HistoryEntry, FieldView } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { ana, mockApi, renderWithProviders } from '@test/world';
 import { LongText } from './fields/LongText';
 import { EditLine } from './page/History';
 
-const row = (part: Partial<ChangeView>): ChangeView => ({
+const row = (part: Partial<HistoryEntry>): HistoryEntry => ({
   edit: 'e1',
   commit: '7',
   at: '2026-03-10T11:30:00Z',

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { FieldView, MadeOn, Ref } from '@/bridge/api.gen';
+import type { FieldView, RecordEditRef, Ref } from '@/bridge/api.gen';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { undoBulkEdit } from '@/state/bulk';
 import { sameValue } from '@/state/mutations';
@@ -74,7 +74,7 @@ export function useUndo(): () => void {
     toast({ tone: 'good', sentence, action: open(first.record), ...redo });
   };
 
-  const revertBulk = async (entry: Undoable, edits: readonly MadeOn[], isRedo: boolean) => {
+  const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
     const { changed, refused, edits: back } = await undoBulkEdit(client, edits);
     if (refused > 0) toast({ tone: 'idle', sentence: t.undo.manyKept(refused) });
     if (changed === 0) return;

@@ -1,11 +1,11 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { MadeOn, ManyChanged } from '@/bridge/api.gen';
+import type { RecordEditRef, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkEdit, BulkTarget } from '@/bridge/types';
 import { trackEdit, pushUndo } from './undo';
 
 /** Applies one edit to many records atomically, skipping those to which it does not apply. */
-export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<ManyChanged> {
+export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit): Promise<BulkEditResult> {
   return trackBulkEdit(client, edit.action, api.bulkEdit({ ...target, ...edit }));
 }
 
@@ -13,8 +13,8 @@ export function bulkEdit(client: QueryClient, target: BulkTarget, edit: BulkEdit
 export function trackBulkEdit(
   client: QueryClient,
   action: string,
-  request: Promise<ManyChanged>,
-): Promise<ManyChanged> {
+  request: Promise<BulkEditResult>,
+): Promise<BulkEditResult> {
   const tracked = request.then((result) => {
     if (result.edits.length > 0) pushUndo({ action, done: [], together: result.edits });
     return result;
@@ -26,7 +26,7 @@ export function trackBulkEdit(
 }
 
 /** Undoes a bulk edit, except where a record has been edited since. */
-export async function undoBulkEdit(client: QueryClient, edits: readonly MadeOn[]): Promise<ManyChanged> {
+export async function undoBulkEdit(client: QueryClient, edits: readonly RecordEditRef[]): Promise<BulkEditResult> {
   const result = await api.undoBulkEdit(edits);
   await client.invalidateQueries();
   return result;

@@ -1,14 +1,14 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Parked } from '@/bridge/api.gen';
+import type { ParkedEdit } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { newId } from '@/lib/ids';
 import { useText } from './language';
 import { toast, toastError } from './toasts';
 
-export const isTicket = (parked: Parked): boolean => isTicketKind(parked.record.kind);
+export const isTicket = (parked: ParkedEdit): boolean => isTicketKind(parked.record.kind);
 
 /** Reasons for which a retry always fails. */
 const permanentReasons: ReadonlySet<string> = new Set([
@@ -58,7 +58,7 @@ interface ParkedActions {
 }
 
 /** The actions for a parked edit. */
-export function useParkedActions(parked: Parked): ParkedActions {
+export function useParkedActions(parked: ParkedEdit): ParkedActions {
   const t = useText();
   const client = useQueryClient();
   const [busy, setBusy] = useState(false);

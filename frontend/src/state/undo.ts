@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { FieldView, MadeOn, RecordView, Ref } from '@/bridge/api.gen';
+import type { FieldView, RecordEditRef, RecordView, Ref } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { inverseOf, sameValue, rawText } from './mutations';
 import { createStore } from '@/lib/store';
@@ -22,7 +22,7 @@ export interface Undoable {
   action: string;
   done: readonly AppliedEdit[];
   /** The edits of a bulk edit, which the program undoes together. */
-  together?: readonly MadeOn[];
+  together?: readonly RecordEditRef[];
   /** The action cannot be undone, like a sent reply. Undo stops here and says so. */
   lasting?: boolean;
 }

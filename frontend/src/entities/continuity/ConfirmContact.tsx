@@ -2,13 +2,13 @@ import { Button, Group, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
-import type { Reach } from '@/bridge/api.gen';
+import type { EmergencyContact } from '@/bridge/api.gen';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
 /** A form in which users confirm or correct their emergency phone number. */
-export function ConfirmContact({ own }: { own: Reach }) {
+export function ConfirmContact({ own }: { own: EmergencyContact }) {
   const t = useText();
   const language = useLanguage();
   const [phone, setPhone] = useState(own.phone);

@@ -1,8 +1,8 @@
-import type { Reach } from '@/bridge/api.gen';
+import type { EmergencyContact } from '@/bridge/api.gen';
 import classes from '@/ui/area.module.css';
 
 /** Shows a person's name and phone number. */
-export function ContactLine({ reach }: { reach: Reach | undefined }) {
+export function ContactLine({ reach }: { reach: EmergencyContact | undefined }) {
   if (reach === undefined) return null;
   return (
     <>

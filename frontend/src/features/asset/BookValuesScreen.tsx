@@ -3,7 +3,7 @@ import { IconChevronLeft, IconChevronRight, IconReportMoney } from '@tabler/icon
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { ValueList, ValueSum } from '@/bridge/api.gen';
+import type { BookValueReport, BookValueTotal } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatAmount } from '@/lib/money';
 import { formatIsoDay } from '@/lib/time';
@@ -100,12 +100,12 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function FiscalYearTables({ list }: { list: ValueList }) {
+function FiscalYearTables({ list }: { list: BookValueReport }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
   const amount = (cents: number) => formatAmount(cents, language, list.currency);
-  const amounts = (sum: Pick<ValueSum, 'price' | 'before' | 'writtenOff' | 'after'>) =>
+  const amounts = (sum: Pick<BookValueTotal, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
   const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, figure: true as const }));
   const total = [c.total, list.total.count.toLocaleString(language), ...amounts(list.total)];

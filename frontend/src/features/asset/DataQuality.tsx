@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Untidy } from '@/bridge/api.gen';
+import type { DataQualityIssue } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { formatDate } from '@/lib/time';
@@ -69,7 +69,7 @@ export function DataQualityScreen() {
   );
 }
 
-function InconsistentDates({ one: { bought, warranty } }: { one: Untidy }) {
+function InconsistentDates({ one: { bought, warranty } }: { one: DataQualityIssue }) {
   const t = useText();
   const language = useLanguage();
   if (bought === undefined || warranty === undefined) return null;
@@ -82,7 +82,7 @@ const fixes: Record<'retired' | 'warranty', Mutation[]> = {
   warranty: [{ op: 'set', field: 'warranty_until', value: null, seen: [] }],
 };
 
-function FixButton({ one: { what, asset, other } }: { one: Untidy }) {
+function FixButton({ one: { what, asset, other } }: { one: DataQualityIssue }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();

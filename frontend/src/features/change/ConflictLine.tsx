@@ -1,9 +1,9 @@
-import type { ClashView } from '@/bridge/api.gen';
+import type { ScheduleConflict } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 
 /** Describes one schedule conflict, with a link to the other change if there is one. */
-export function ConflictLine({ clash }: { clash: ClashView }) {
+export function ConflictLine({ clash }: { clash: ScheduleConflict }) {
   const t = useText();
   const reason = t.changes.reason(clash.kind, {
     minutes: clash.minutes,

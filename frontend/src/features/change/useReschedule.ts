@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { type DOMAttributes, type SyntheticEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ClashView, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
+import type { ScheduleConflict, ScheduleRow, ScheduledChange } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { mutationsFor } from '@/state/mutations';
 import { saveEdit } from '@/state/edits';
@@ -19,7 +19,7 @@ export interface Dragged {
 /** The start time that a change is being moved to, or was last moved to, and its conflicts there. */
 interface DropTarget {
   start: string;
-  clashes: readonly ClashView[];
+  clashes: readonly ScheduleConflict[];
 }
 
 export const isMovable = (candidate: ScheduledChange): boolean =>

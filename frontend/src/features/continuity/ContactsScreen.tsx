@@ -3,7 +3,7 @@ import { IconAlertTriangle, IconPhoneCall } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
-import type { Reach } from '@/bridge/api.gen';
+import type { EmergencyContact } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ConfirmContact } from '@/entities/continuity/ConfirmContact';
 import { ContactLine } from '@/entities/continuity/ContactLine';
@@ -21,7 +21,7 @@ export function ContactsScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.contacts());
   const { role, holder, deputy, calledBy, ways } = t.continuity;
-  const contactCell = (reach: Reach | undefined, hotline = '') => (
+  const contactCell = (reach: EmergencyContact | undefined, hotline = '') => (
     <>
       <ContactLine reach={reach} />
       <span className="num">{hotline}</span>{' '}

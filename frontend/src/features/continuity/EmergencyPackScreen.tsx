@@ -1,7 +1,7 @@
 import { Button, Checkbox, Group, Select, Stack, TextInput } from '@mantine/core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PackOrder } from '@/bridge/api.gen';
+import type { PackSettings } from '@/bridge/api.gen';
 import { continuityApi, continuityFiles, continuityQueries } from '@/bridge/continuity';
 import { keys } from '@/bridge/keys';
 import { formatDateTime } from '@/lib/time';
@@ -24,16 +24,16 @@ export function EmergencyPackScreen() {
   );
 }
 
-function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: PackOrder }) {
+function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: PackSettings }) {
   const t = useText();
   const messages = t.emergencyPack;
   const language = useLanguage();
   const client = useQueryClient();
   const sites = useMeta()?.sites ?? [];
   const contacts = useQuery(continuityQueries.contacts()).data?.contacts ?? [];
-  const [changed, setChanged] = useState<PackOrder>({});
+  const [changed, setChanged] = useState<PackSettings>({});
   const settings = { ...saved, ...changed };
-  const change = (more: PackOrder) => {
+  const change = (more: PackSettings) => {
     setChanged({ ...changed, ...more });
   };
   const save = useMutation({

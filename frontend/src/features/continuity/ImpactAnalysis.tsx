@@ -1,7 +1,7 @@
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { continuityQueries } from '@/bridge/continuity';
-import type { Contradiction } from '@/bridge/api.gen';
+import type { ObjectiveConflict } from '@/bridge/api.gen';
 import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
@@ -44,7 +44,7 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
   );
 }
 
-export function Contradictions({ found }: { found: readonly Contradiction[] }) {
+export function Contradictions({ found }: { found: readonly ObjectiveConflict[] }) {
   const t = useText();
   const part = useShowMore(found, 10);
   if (found.length === 0) return null;

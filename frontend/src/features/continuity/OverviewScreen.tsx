@@ -3,7 +3,7 @@ import { IconUrgent } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { continuityQueries } from '@/bridge/continuity';
-import type { Unproven as UnprovenData } from '@/bridge/api.gen';
+import type { UntestedService as UnprovenData } from '@/bridge/api.gen';
 import { formatClockTime, formatDurationMinutes } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';

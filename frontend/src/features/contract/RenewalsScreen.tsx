@@ -2,7 +2,7 @@ import { Select } from '@mantine/core';
 import { IconCalendarOff } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { Ending, EndingList } from '@/bridge/api.gen';
+import type { Expiry, ExpiryList } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { formatAmount } from '@/lib/money';
 import { formatIsoDay } from '@/lib/time';
@@ -77,11 +77,11 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function RenewalsTable({ list }: { list: EndingList }) {
+function RenewalsTable({ list }: { list: ExpiryList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
-  const row = (expiry: Ending): MetricTableRow => ({
+  const row = (expiry: Expiry): MetricTableRow => ({
     key: `${expiry.what} ${expiry.record.id}`,
     cells: [
       expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.common.word(expiry.class),

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ScoreView } from '@/bridge/api.gen';
+import type { SupplierScorecard as SupplierScorecardData } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { formatAmount } from '@/lib/money';
@@ -81,7 +81,7 @@ export function SupplierScorecard({ record }: SectionProps) {
   );
 }
 
-function scorecardMetrics(t: Catalogue, language: Language, score: ScoreView): MetricSummaryItem[] {
+function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScorecardData): MetricSummaryItem[] {
   const formatCount = (n: number) => n.toLocaleString(language);
   const metrics: MetricSummaryItem[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];
   const measuredTargets = score.kept + score.broken;

@@ -2,7 +2,7 @@ import { Group, NativeSelect, TextInput } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { CoveredEntry } from '@/bridge/api.gen';
+import type { RequirementCoverage } from '@/bridge/api.gen';
 import { governanceQueries } from '@/bridge/governance';
 import { firstParam } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
@@ -27,7 +27,7 @@ function KindLink({ of }: { of: string }) {
   );
 }
 
-function CoverageRow({ entry, tier }: { entry: CoveredEntry; tier: string }) {
+function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string }) {
   const t = useText();
   const { number, title, indicator, proof, controls, kinds, light } = entry;
   return (

@@ -1,7 +1,7 @@
 import { Anchor, Button, Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { PersonalData, PersonalPlace } from '@/bridge/api.gen';
+import type { PersonalData, PersonalDataMatch } from '@/bridge/api.gen';
 import { governanceApi, governanceFiles } from '@/bridge/governance';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -21,7 +21,7 @@ import { NumberedRecordLink } from './RecordLines';
 import { ErasureReceipt, ErasureStatus } from './ErasureStatus';
 import { GovernanceNav } from './GovernanceNav';
 
-type Occurrence = PersonalPlace;
+type Occurrence = PersonalDataMatch;
 
 /** Shows the text of an occurrence. An attachment can be saved, so that it can be checked before it is erased. */
 function OccurrenceText({ place: { record, field, item, text } }: { place: Occurrence }) {

@@ -1,10 +1,10 @@
-import type { LinkedView } from '@/bridge/api.gen';
+import type { RecordSummary } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import shared from '@/ui/area.module.css';
 import { RecordLink } from '@/records/links';
 import { ShowMore, useShowMore } from '@/ui/ShowMore';
 
-type Linked = LinkedView;
+type Linked = RecordSummary;
 
 export function NumberedRecordLink({ record }: { record: Linked }) {
   return (

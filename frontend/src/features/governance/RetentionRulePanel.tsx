@@ -1,7 +1,7 @@
 import { Button, Group } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import type { DryRun } from '@/bridge/api.gen';
+import type { RetentionDryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -21,16 +21,16 @@ export function RetentionRulePanel({ record }: SectionProps) {
 function RetentionRun({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();
-  const [run, setRun] = useState<DryRun>();
+  const [run, setRun] = useState<RetentionDryRun>();
   const [removed, setRemoved] = useState(0);
   const abortRef = useRef<AbortController>(null);
   const stop = () => abortRef.current?.abort();
   useEffect(() => () => abortRef.current?.abort(), []);
   const dryRun = useMutation({ mutationFn: governanceApi.dryRunRetentionRule, onSuccess: setRun, onError: toastError });
   const erasure = useMutation({
-    mutationFn: (first: DryRun) => {
+    mutationFn: (first: RetentionDryRun) => {
       abortRef.current = new AbortController();
-      const onRound = (erasedCount: number, remaining: DryRun) => {
+      const onRound = (erasedCount: number, remaining: RetentionDryRun) => {
         setRemoved((before) => before + erasedCount);
         setRun(remaining);
       };

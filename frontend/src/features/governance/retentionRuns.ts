@@ -1,5 +1,5 @@
 import { api } from '@/bridge/api';
-import type { DryRun } from '@/bridge/api.gen';
+import type { RetentionDryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import type { Language } from '@/lib/i18n';
 
@@ -7,9 +7,9 @@ interface RetentionRunOptions {
   rule: string;
   language: Language;
   /** The dry run that the user saw and confirmed. */
-  first: DryRun;
+  first: RetentionDryRun;
   signal: AbortSignal;
-  onRound: (removed: number, left: DryRun) => void;
+  onRound: (removed: number, left: RetentionDryRun) => void;
 }
 
 const pollMs = 500;

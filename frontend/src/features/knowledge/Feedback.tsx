@@ -1,7 +1,7 @@
 import { Button, Textarea, TextInput } from '@mantine/core';
 import { IconThumbDown, IconThumbUp } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { ArticleView, RemarkView } from '@/bridge/api.gen';
+import type { ArticleView, ArticleFeedback } from '@/bridge/api.gen';
 import { type RecordEdits, useRecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
@@ -111,7 +111,7 @@ function CommentForm({
   );
 }
 
-function FeedbackComments({ remarks, edits }: { remarks: readonly RemarkView[]; edits: RecordEdits }) {
+function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedback[]; edits: RecordEdits }) {
   const t = useText();
   const canEdit = useMay('article.edit');
   if (remarks.length === 0) return null;
@@ -147,7 +147,7 @@ function FeedbackComments({ remarks, edits }: { remarks: readonly RemarkView[]; 
   );
 }
 
-function ReplyToComment({ remark, edits }: { remark: RemarkView; edits: RecordEdits }) {
+function ReplyToComment({ remark, edits }: { remark: ArticleFeedback; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');
   return (

@@ -2,7 +2,7 @@ import { Button, Group } from '@mantine/core';
 import { IconAlertTriangle, IconCheck, IconCircleX, IconClock } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { SiteLook } from '@/bridge/api.gen';
+import type { SiteCheckResult } from '@/bridge/api.gen';
 import { monitoringQueries } from '@/bridge/monitoring';
 import { formatDate } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
@@ -80,7 +80,7 @@ const outcomeBadges = {
   stale: { tone: 'idle', icon: IconClock },
 } as const;
 
-function SiteResults({ sites }: { sites: readonly SiteLook[] }) {
+function SiteResults({ sites }: { sites: readonly SiteCheckResult[] }) {
   const t = useText();
   const language = useLanguage();
   if (sites.length === 0) return <span className="muted">{t.monitoring.notYet}</span>;

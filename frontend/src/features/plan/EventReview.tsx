@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { CourseStep, EventView } from '@/bridge/api.gen';
+import type { RecoveryStep, EventView } from '@/bridge/api.gen';
 import { continuityFiles } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
 import { newId } from '@/lib/ids';
@@ -41,7 +41,7 @@ export function EventReview({ id, event }: { id: string; event: EventView }) {
   );
 }
 
-function LateStep({ id, event, step }: { id: string; event: EventView; step: CourseStep }) {
+function LateStep({ id, event, step }: { id: string; event: EventView; step: RecoveryStep }) {
   const t = useText();
   const title = t.plans.improvement(step.title);
   const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import type { CourseStep } from '@/bridge/api.gen';
+import type { RecoveryStep } from '@/bridge/api.gen';
 import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './plan.module.css';
 
 interface GanttChartProps {
-  course: { steps: readonly CourseStep[]; rto: number };
+  course: { steps: readonly RecoveryStep[]; rto: number };
   /** Minutes since the start, while the event is running. */
   now?: number | undefined;
-  marks?: (step: CourseStep) => ReactNode;
-  below: (step: CourseStep) => ReactNode;
-  onChoose: (step: CourseStep) => void;
+  marks?: (step: RecoveryStep) => ReactNode;
+  below: (step: RecoveryStep) => ReactNode;
+  onChoose: (step: RecoveryStep) => void;
 }
 
 /** The axis extends to the RTO only if that is within this multiple of the plan's duration. Otherwise the bars would be squeezed. */
@@ -22,7 +22,7 @@ export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose
   const end = Math.max(1, ...steps.map((step) => step.end));
   const span = rto <= end * maxRtoRatio ? Math.max(end, rto) : end;
   const toPercent = (minutes: number) => `${String((100 * Math.min(Math.max(minutes, 0), span)) / span)}%`;
-  const facts = (step: CourseStep) => [
+  const facts = (step: RecoveryStep) => [
     step.people.map((person) => person.title).join(', ') || step.role?.role.title,
     formatDurationMinutes(step.standing === 'done' ? step.end - step.begin : step.minutes),
     step.after.length > 0 && t.plans.after(step.after.join(', ')),
@@ -81,4 +81,4 @@ export function GanttChart({ course: { steps, rto }, now, marks, below, onChoose
   );
 }
 
-export const isOpen = ({ standing }: CourseStep): boolean => standing !== 'done' && standing !== 'left_out';
+export const isOpen = ({ standing }: RecoveryStep): boolean => standing !== 'done' && standing !== 'left_out';

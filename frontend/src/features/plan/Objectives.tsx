@@ -1,5 +1,5 @@
 import { IconAlertTriangle, IconCheck } from '@tabler/icons-react';
-import type { ServiceBack } from '@/bridge/api.gen';
+import type { ServiceRecovery } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { formatDurationMinutes } from '@/lib/time';
 import { useText } from '@/state/language';
@@ -30,7 +30,7 @@ export function ServiceRecoveryTable({
   services,
   dataLost,
 }: {
-  services: readonly ServiceBack[];
+  services: readonly ServiceRecovery[];
   dataLost?: number | undefined;
 }) {
   const t = useText();

@@ -11,7 +11,7 @@ import {
 } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { CourseStep, NewTick } from '@/bridge/api.gen';
+import type { RecoveryStep, StepUpdateRequest } from '@/bridge/api.gen';
 import { continuityApi, continuityQueries } from '@/bridge/continuity';
 import { newId } from '@/lib/ids';
 import { fromLocalInput, formatDurationMinutes, toLocalInput } from '@/lib/time';
@@ -29,7 +29,7 @@ import classes from './plan.module.css';
 
 interface StepCardProps {
   event: string;
-  step: CourseStep;
+  step: RecoveryStep;
   /** Enables the shortcuts b (begin) and d (done) for this step. */
   keyboard?: boolean;
 }
@@ -42,7 +42,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const [backdatedTo, setBackdatedTo] = useState<string | null>(null);
   const [who, setWho] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const recordProgress = useMutation({
-    mutationFn: (tick: NewTick) => continuityApi.recordStep(event, tick),
+    mutationFn: (tick: StepUpdateRequest) => continuityApi.recordStep(event, tick),
     onSuccess: (view) => {
       note.set('');
       setBackdatedTo(null);
@@ -50,13 +50,13 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
     },
     onError: toastError,
   });
-  const submitProgress = (what: NewTick['what'], answer = '') => {
+  const submitProgress = (what: StepUpdateRequest['what'], answer = '') => {
     const backdated = fromLocalInput(backdatedTo ?? '');
     const at = backdated === null ? {} : { at: backdated.toISOString(), ...(who && { by: who.id }) };
     if (!recordProgress.isPending)
       recordProgress.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
-  const action = (what: NewTick['what'], key = '', answer = '') => ({
+  const action = (what: StepUpdateRequest['what'], key = '', answer = '') => ({
     what,
     keys: keyboard ? key : '',
     label: answer || t.plans.actions[what],
@@ -155,7 +155,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   );
 }
 
-function Instructions({ step }: { step: CourseStep }) {
+function Instructions({ step }: { step: RecoveryStep }) {
   const t = useText();
   const runbooks = useQuery({ ...continuityQueries.runbooks(), enabled: step.runbook !== '' }).data?.runbooks;
   const runbook = runbooks?.find(({ path }) => path === step.runbook);
@@ -192,7 +192,7 @@ const statusBadges = {
 } as const;
 
 /** Shows a step's status and any warnings: late, passed to the deputy, or decided differently by several people. */
-export function StepBadges({ step }: { step: CourseStep }) {
+export function StepBadges({ step }: { step: RecoveryStep }) {
   const t = useText();
   return (
     <>

@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Candidate } from '@/bridge/api.gen';
+import type { ProblemCandidate } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -61,7 +61,7 @@ export function CandidatesScreen() {
   );
 }
 
-function CandidateGroup({ group }: { group: Candidate }) {
+function CandidateGroup({ group }: { group: ProblemCandidate }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();

@@ -1,5 +1,5 @@
 import { IconArrowsShuffle, IconCircleCheck, IconHelpCircle, IconRecycle } from '@tabler/icons-react';
-import type { Scanned } from '@/bridge/api.gen';
+import type { ScanResult } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import classes from './stock.module.css';
@@ -12,7 +12,7 @@ const outcomeBadges = {
 } as const;
 
 /** Shows the result of the last scan, large enough to read at arm's length. */
-export function LastScan({ scanned }: { scanned: Scanned | null }) {
+export function LastScan({ scanned }: { scanned: ScanResult | null }) {
   const t = useText();
   return (
     <div role="status" className={classes.last}>

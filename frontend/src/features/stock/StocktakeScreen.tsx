@@ -3,7 +3,7 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { Scanned, Stocktake } from '@/bridge/api.gen';
+import type { ScanResult, Stocktake } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
@@ -44,7 +44,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
   const undo = useUndo();
   const scanInput = useRef<HTMLInputElement>(null);
   const [code, setCode] = useState('');
-  const [last, setLast] = useState<Scanned | null>(null);
+  const [last, setLast] = useState<ScanResult | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
   const discrepancies = listDiscrepancies(take);

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
-import type { Care as CareFacts, Members } from '@/bridge/api.gen';
+import type { ClusterHealth as CareFacts, Members } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';

@@ -3,7 +3,7 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ConflictView, Held, Parked, Ref } from '@/bridge/api.gen';
+import type { ConflictView, ConcurrentValue, ParkedEdit, Ref } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
@@ -26,7 +26,7 @@ export function Conflicts() {
   const t = useText();
   const [mine, setMine] = useState(false);
   const query = useQuery(queries.conflicts(mine));
-  const part = useShowMore<ConflictView | Parked>(
+  const part = useShowMore<ConflictView | ParkedEdit>(
     [...(query.data?.conflicts ?? []), ...(query.data?.parked ?? [])],
     cardsPerPage,
   );
@@ -76,7 +76,8 @@ function RecordHeading({ record }: { record: Ref }) {
 function Conflict({ item }: { item: ConflictView }) {
   const t = useText();
   const edits = useRecordEdits(item.record.id);
-  const toSide = (version: Held) => toConflictSide(version, t.common.unknownPerson, valueTranslator(t, item.type));
+  const toSide = (version: ConcurrentValue) =>
+    toConflictSide(version, t.common.unknownPerson, valueTranslator(t, item.type));
   const field = { name: item.field, rule: item.rule ?? 'register', value: item.shown.value };
   return (
     <article aria-label={item.record.title} className={item.rule === 'text' ? classes.wide : undefined}>
@@ -94,7 +95,7 @@ function Conflict({ item }: { item: ConflictView }) {
   );
 }
 
-function ParkedItem({ item }: { item: Parked }) {
+function ParkedItem({ item }: { item: ParkedEdit }) {
   const client = useQueryClient();
   // A record that does not exist cannot be edited to dismiss the parked edit, so the edit is discarded instead.
   const discard = (edit: string) => {

@@ -3,7 +3,7 @@ import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { BundleJob, BundleWish, BundleWritten } from '@/bridge/api.gen';
+import type { BundleJob, WriteBundleRequest, BundleWriteResult } from '@/bridge/api.gen';
 import type { BundleCommits } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { saveDownloads } from '@/bridge/window';
@@ -41,7 +41,7 @@ function ExportSteps({ own, close }: { own: string; close: () => void }) {
       controller.abort();
     };
   }, []);
-  const start = (request: BundleWish) => {
+  const start = (request: WriteBundleRequest) => {
     const { signal } = abortRef.current;
     api
       .writeBundle(request)
@@ -76,7 +76,15 @@ function ExportSteps({ own, close }: { own: string; close: () => void }) {
   );
 }
 
-function ExportForm({ own, start, close }: { own: string; start: (request: BundleWish) => void; close: () => void }) {
+function ExportForm({
+  own,
+  start,
+  close,
+}: {
+  own: string;
+  start: (request: WriteBundleRequest) => void;
+  close: () => void;
+}) {
   const t = useText();
   const devices = useQuery(queries.devices());
   const [recipient, setRecipient] = useState('');
@@ -156,7 +164,7 @@ function ExportForm({ own, start, close }: { own: string; start: (request: Bundl
   );
 }
 
-function SaveBundle({ id, written, close }: { id: string; written: BundleWritten; close: () => void }) {
+function SaveBundle({ id, written, close }: { id: string; written: BundleWriteResult; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [busy, setBusy] = useState(false);

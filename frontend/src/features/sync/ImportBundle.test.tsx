@@ -1,7 +1,7 @@
 import { MantineProvider } from '@mantine/core';
 import { render, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import type { BundleInfo, BundleTaken } from '@/bridge/api.gen';
+import type { BundleInfo, BundleSpaceResult } from '@/bridge/api.gen';
 import { textsIn } from '@/lib/i18n';
 import { describeBundleContents, bundleAuthor, summariseImport } from './bundleText';
 import { BundleImportResult } from './ImportBundle';
@@ -23,7 +23,7 @@ const info = (part: Partial<BundleInfo> = {}): BundleInfo => ({
   changed: true,
   ...part,
 });
-const taken = (part: Partial<BundleTaken> = {}): BundleTaken => ({
+const taken = (part: Partial<BundleSpaceResult> = {}): BundleSpaceResult => ({
   space: 'org',
   new: 0,
   known: 0,

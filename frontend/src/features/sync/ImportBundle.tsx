@@ -3,7 +3,7 @@ import { IconAlertTriangle, IconCircleCheck, IconFile } from '@tabler/icons-reac
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { BundleInfo, BundleRead } from '@/bridge/api.gen';
+import type { BundleInfo, BundleReadResult } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { waitForBundle, uploadBundleFiles } from '@/state/bundles';
 import { useText } from '@/state/language';
@@ -33,7 +33,7 @@ function ImportSteps({ close }: { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [busy, setBusy] = useState<UploadProgress | null>(null);
-  const [read, setRead] = useState<BundleRead | null>(null);
+  const [read, setRead] = useState<BundleReadResult | null>(null);
   const abortRef = useRef(new AbortController());
   useEffect(() => {
     const controller = abortRef.current;
@@ -111,7 +111,7 @@ function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => vo
 }
 
 /** Shows the result of an import: the refused files with their reasons, then each bundle. */
-export function BundleImportResult({ read }: { read: BundleRead }) {
+export function BundleImportResult({ read }: { read: BundleReadResult }) {
   const t = useText();
   return (
     <div role="status">

@@ -1,5 +1,5 @@
 import { Progress } from '@mantine/core';
-import type { Arriving as Arrival } from '@/bridge/api.gen';
+import type { InitialSyncProgress as Arrival } from '@/bridge/api.gen';
 import { formatDuration } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './sync.module.css';

@@ -2,7 +2,7 @@ import { Button, CopyButton, Group } from '@mantine/core';
 import { IconFileOff } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { WaitingEdit } from '@/bridge/api.gen';
+import type { PendingEdit } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
@@ -12,8 +12,8 @@ import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from '@/records/fields/property.module.css';
 
 /** Groups the edits that wait for a missing record by that record. */
-export function groupByMissingRecord(edits: readonly WaitingEdit[]): WaitingEdit[][] {
-  const groups = new Map<string, WaitingEdit[]>();
+export function groupByMissingRecord(edits: readonly PendingEdit[]): PendingEdit[][] {
+  const groups = new Map<string, PendingEdit[]>();
   for (const edit of edits) {
     const [missingRecord] = edit.lacks;
     if (missingRecord !== undefined) groups.set(missingRecord, [...(groups.get(missingRecord) ?? []), edit]);
@@ -22,7 +22,7 @@ export function groupByMissingRecord(edits: readonly WaitingEdit[]): WaitingEdit
 }
 
 /** Explains that edits wait for a record that will never arrive, shows their text, and offers to discard them. */
-export function OrphanedEdits({ edits, behind }: { edits: WaitingEdit[]; behind: number }) {
+export function OrphanedEdits({ edits, behind }: { edits: PendingEdit[]; behind: number }) {
   const t = useText();
   const client = useQueryClient();
   const title = t.waiting.goneTitle(edits.length);

@@ -1,7 +1,7 @@
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { SyncStatus, WaitingEdit } from '@/bridge/api.gen';
+import type { SyncStatus, PendingEdit } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { actionLabel, type Catalogue, fieldLabel } from '@/lib/i18n';
 import { useText } from '@/state/language';
@@ -97,7 +97,7 @@ export function PendingEdits({ status }: { status: SyncStatus }) {
 }
 
 /** Names the fields that an edit set, to distinguish edits of the same record. */
-function describeFields(t: Catalogue, edit: WaitingEdit): string {
+function describeFields(t: Catalogue, edit: PendingEdit): string {
   const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.field, entry.label)))];
   return names.length === 0
     ? ''

@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { errorResponse, mockApi, renderWithProviders } from '@test/world';
-import type { Care as Facts } from '@/bridge/api.gen';
+import type { ClusterHealth as Facts } from '@/bridge/api.gen';
 import { ClusterHealth } from './ClusterHealth';
 
 const facts = (overrides: Partial<Facts> = {}): Facts => ({

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ana, mockApi, renderWithProviders } from '@test/world';
-import type { ConflictView, Device, Peer, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
+import type { ConflictView, Device, Peer, SyncStatus, PendingEdit } from '@/bridge/api.gen';
 import { Conflicts } from './Conflicts';
 import { Devices } from './Devices';
 import { SyncOverview } from './SyncOverview';
@@ -45,7 +45,7 @@ describe('long lists on the sync screen', () => {
   });
 
   it('loads more pending edits only on request', async () => {
-    const edit = (i: number): WaitingEdit => ({
+    const edit = (i: number): PendingEdit => ({
       edit: `e${String(i)}`,
       record: { id: 'r', kind: 'incident', title: 'VPN drops' },
       action: 'edit',

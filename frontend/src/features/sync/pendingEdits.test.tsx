@@ -2,11 +2,11 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ana, mockApi, renderWithProviders } from '@test/world';
-import type { Parked, SyncStatus, WaitingEdit } from '@/bridge/api.gen';
+import type { ParkedEdit, SyncStatus, PendingEdit } from '@/bridge/api.gen';
 import { Conflicts } from './Conflicts';
 import { PendingEdits } from './PendingEdits';
 
-const edit = (name: string, part: Partial<WaitingEdit> = {}): WaitingEdit => ({
+const edit = (name: string, part: Partial<PendingEdit> = {}): PendingEdit => ({
   edit: name,
   record: { id: 'r', kind: 'incident', title: 'VPN drops', number: 'INC-LYO-00001' },
   action: 'edit',
@@ -26,7 +26,7 @@ afterEach(() => {
 
 describe('pending edits', () => {
   it('explains orphaned edits, shows their text and discards them', async () => {
-    const orphaned = { record: { id: 'g', kind: '', title: '' } as unknown as WaitingEdit['record'], lacks: ['g'] };
+    const orphaned = { record: { id: 'g', kind: '', title: '' } as unknown as PendingEdit['record'], lacks: ['g'] };
     const requests = mockApi({
       'GET /sync/waiting': {
         edits: [
@@ -58,7 +58,7 @@ describe('pending edits', () => {
 });
 
 describe('a parked edit', () => {
-  const parked: Parked = {
+  const parked: ParkedEdit = {
     edit: 'p1',
     record: { id: 'r', kind: 'incident', title: 'VPN drops', number: 'INC-LYO-00001' },
     action: 'resolve',

@@ -2,7 +2,7 @@ import { Button, Kbd } from '@mantine/core';
 import { IconSitemap } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { LinkedView, TicketView } from '@/bridge/api.gen';
+import type { RecordSummary, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -44,7 +44,7 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
     : [];
   const canAdd = may && suggestions.length > 0;
   const add = async () => {
-    const added: LinkedView[] = [];
+    const added: RecordSummary[] = [];
     for (const suggestion of suggestions) {
       if (!(await link({ as: affects, to: suggestion.id }))) break;
       added.push(suggestion);

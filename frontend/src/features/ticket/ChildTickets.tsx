@@ -3,7 +3,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { PartView, TicketView } from '@/bridge/api.gen';
+import type { ChildTicket, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { trackBulkEdit } from '@/state/bulk';
 import { useDraft } from '@/state/drafts';
@@ -19,7 +19,7 @@ import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { isMovedOrMerged } from './redirect';
 import classes from './ticket.module.css';
 
-const isOpen = ({ statusPhase }: PartView): boolean => statusPhase === 'open' || statusPhase === 'paused';
+const isOpen = ({ statusPhase }: ChildTicket): boolean => statusPhase === 'open' || statusPhase === 'paused';
 
 /** Lists a ticket's child tickets and offers to reply to or resolve all open ones at once. */
 export function ChildTickets({ ticket }: { ticket: TicketView }) {

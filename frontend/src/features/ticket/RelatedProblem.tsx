@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
-import type { Candidate, KnownError, LinkList, TicketView } from '@/bridge/api.gen';
+import type { ProblemCandidate, KnownError, LinkList, TicketView } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { updateCachedRecord } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -108,7 +108,7 @@ function useCreateProblem(incidents: string[]) {
 const maxShown = 5;
 
 /** Lists the other similar incidents reported within a day. */
-function SimilarIncidents({ group, id }: { group: Candidate; id: string }) {
+function SimilarIncidents({ group, id }: { group: ProblemCandidate; id: string }) {
   const t = useText();
   const others = group.incidents.filter((incident) => incident.id !== id);
   return (

@@ -7,7 +7,7 @@ import {
   type Icon,
 } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { Clock as SlaClock } from '@/bridge/api.gen';
+import type { SLAClock as SlaClock } from '@/bridge/api.gen';
 import { parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useText } from '@/state/language';

@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
-import type { FittingArticle, TicketView } from '@/bridge/api.gen';
+import type { SuggestedArticle, TicketView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
@@ -33,7 +33,7 @@ export function SuggestedArticles({ ticket, about, written, answer }: SuggestedA
   });
   const articles = (data?.articles ?? []).filter((suggestion) => written?.includes(suggestion.text.trim()) !== true);
   if (!isOpen || articles.length === 0) return null;
-  const insertArticle = async ({ article, text }: FittingArticle) => {
+  const insertArticle = async ({ article, text }: SuggestedArticle) => {
     answer(text);
     try {
       await api.link(ticket.id, { as: 'explained_in', to: article.id });

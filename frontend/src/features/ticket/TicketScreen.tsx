@@ -5,7 +5,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import { setWindowTitle } from '@/bridge/window';
-import type { ChangeWish, TicketView } from '@/bridge/api.gen';
+import type { MutationRequest, TicketView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { useRecordEdits } from '@/state/edits';
@@ -129,7 +129,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const useParkedText = prefillComposer('note');
   const prefillReply = prefillComposer('reply');
 
-  const sendEntry = (entryKind: ComposerKind, entry: NewEntry, extraMutations: readonly ChangeWish[]) => {
+  const sendEntry = (entryKind: ComposerKind, entry: NewEntry, extraMutations: readonly MutationRequest[]) => {
     if (extraMutations.length === 0)
       return entryKind === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { ChangeView, ConversationEntry, FieldView, KindDetail, TicketView } from '@/bridge/api.gen';
+import type { HistoryEntry, ConversationEntry, FieldView, KindDetail, TicketView } from '@/bridge/api.gen';
 import { handleKey } from '@/state/shortcuts';
 import { ana, makeField, meta, mia, errorResponse, mockApi, renderWithProviders, makeTicket } from '@test/world';
 import { elapsedFraction } from './SlaTimers';
@@ -18,7 +18,7 @@ const entry = (part: Partial<ConversationEntry>): ConversationEntry => ({
   pending: false,
   ...part,
 });
-const row = (part: Partial<ChangeView>): ChangeView => ({
+const row = (part: Partial<HistoryEntry>): HistoryEntry => ({
   from: null,
   to: null,
   edit: 'e1',

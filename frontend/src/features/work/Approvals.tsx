@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { AskedOf } from '@/bridge/api.gen';
+import type { PendingApproval } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useLanguage, useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
@@ -16,7 +16,7 @@ export function Approvals() {
   return approvals.length === 0 ? null : <ApprovalList asked={approvals} />;
 }
 
-function ApprovalList({ asked }: { asked: readonly AskedOf[] }) {
+function ApprovalList({ asked }: { asked: readonly PendingApproval[] }) {
   const t = useText();
   const language = useLanguage();
   // The focus does not advance by itself, so that a second y cannot approve something unread.

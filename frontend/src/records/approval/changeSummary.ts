@@ -1,4 +1,4 @@
-import type { ChangeBrief } from '@/bridge/api.gen';
+import type { ChangeSummary } from '@/bridge/api.gen';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { formatDateOrTime } from '@/lib/time';
 
@@ -6,7 +6,7 @@ import { formatDateOrTime } from '@/lib/time';
 export const formatChangeSummary = (
   t: Catalogue,
   language: Language,
-  { emergency, start, risk, clashes }: ChangeBrief,
+  { emergency, start, risk, clashes }: ChangeSummary,
 ): string =>
   [
     emergency && t.common.word('Emergency'),

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReadyReply } from '@/bridge/api.gen';
+import type { CannedResponse } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { type SuggestionList, useSuggestions } from './useSuggestions';
@@ -14,7 +14,7 @@ export function useCannedResponses(
   id: string,
   note: boolean,
   text: string,
-  onSelect: (text: string, reply: ReadyReply) => void,
+  onSelect: (text: string, reply: CannedResponse) => void,
 ): SuggestionList {
   const t = useText();
   const match = triggerPattern.exec(text);

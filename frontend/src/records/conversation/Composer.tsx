@@ -1,7 +1,7 @@
 import { Button, Kbd, SegmentedControl, Textarea } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
-import type { ChangeWish, RecordView } from '@/bridge/api.gen';
+import type { MutationRequest, RecordView } from '@/bridge/api.gen';
 import { newId } from '@/lib/ids';
 import { useDraft } from '@/state/drafts';
 import { updateCachedRecord } from '@/state/edits';
@@ -23,7 +23,7 @@ interface Draft {
   item: string;
   text: string;
   /** the field edits that came with a canned response, and their descriptions */
-  along?: { changes: ChangeWish[]; says: string[] };
+  along?: { changes: MutationRequest[]; says: string[] };
   mentions?: Mention[];
   files?: DraftFile[];
 }
@@ -49,7 +49,7 @@ interface ComposerProps {
   /** omit this to hide the switch between reply and note */
   onKind?: (kind: ComposerKind) => void;
   /** saves the entry; its item ID makes a retry idempotent */
-  say: (kind: ComposerKind, entry: NewEntry, along: readonly ChangeWish[]) => Promise<RecordView>;
+  say: (kind: ComposerKind, entry: NewEntry, along: readonly MutationRequest[]) => Promise<RecordView>;
   /** the record can have attachments */
   takesFiles: boolean;
   /** incremented to move the focus to the text field */

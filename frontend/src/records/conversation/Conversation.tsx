@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { IconChevronDown, IconChevronRight } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { ChangeView, ConversationEntry } from '@/bridge/api.gen';
+import type { HistoryEntry, ConversationEntry } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { isErased } from '@/lib/erased';
 import { useText } from '@/state/language';
@@ -19,10 +19,10 @@ import classes from './conversation.module.css';
 
 const hiddenFields = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
-export type TimelineItem = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: ChangeView[] };
+export type TimelineItem = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: HistoryEntry[] };
 
 /** Merges replies, notes and history in chronological order, grouping consecutive history rows. */
-export function buildTimeline(entries: readonly ConversationEntry[], history: readonly ChangeView[]): TimelineItem[] {
+export function buildTimeline(entries: readonly ConversationEntry[], history: readonly HistoryEntry[]): TimelineItem[] {
   const messages: TimelineItem[] = entries.map((entry) => ({ kind: 'said', entry }));
   const events: TimelineItem[] = history
     .filter((row) => !hiddenFields.has(row.field ?? ''))
@@ -121,7 +121,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
   );
 }
 
-function EventGroup({ rows }: { rows: ChangeView[] }) {
+function EventGroup({ rows }: { rows: HistoryEntry[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const edits = groupByEdit(rows);

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { IconGitMerge } from '@tabler/icons-react';
-import type { FieldValue, FieldView, Held } from '@/bridge/api.gen';
+import type { FieldValue, FieldView, ConcurrentValue } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { distinguishingLabels } from '@/lib/diff';
 import { useText } from '@/state/language';
@@ -108,7 +108,7 @@ export function valueTranslator(t: Catalogue, type: string): ((display: string) 
 
 /** Converts a concurrent value into one side of a conflict. */
 export function toConflictSide(
-  concurrent: Held,
+  concurrent: ConcurrentValue,
   unknown: string,
   translate: (display: string) => string = (display) => display,
 ): ConflictSide {

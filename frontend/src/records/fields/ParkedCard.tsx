@@ -1,6 +1,6 @@
 import { Button, CopyButton, Group } from '@mantine/core';
 import { IconHandStop } from '@tabler/icons-react';
-import type { Parked } from '@/bridge/api.gen';
+import type { ParkedEdit } from '@/bridge/api.gen';
 import { actionLabel, fieldLabel } from '@/lib/i18n';
 import { isTicket, useParkedActions, optionsForReason } from '@/state/parked';
 import { useText } from '@/state/language';
@@ -19,7 +19,7 @@ export function ParkedCard({
   useText: takeText,
   here = false,
 }: {
-  parked: Parked;
+  parked: ParkedEdit;
   dismiss: () => void;
   /** copies the typed text into an editor, from where it can be sent */
   useText?: ((text: string) => void) | undefined;

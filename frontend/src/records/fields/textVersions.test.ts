@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { ChangeView } from '@/bridge/api.gen';
+import type { HistoryEntry } from '@/bridge/api.gen';
 import { versionsOf } from './textVersions';
 
-const row = (part: Partial<ChangeView>): ChangeView => ({
+const row = (part: Partial<HistoryEntry>): HistoryEntry => ({
   from: null,
   to: null,
   edit: '1',

@@ -1,4 +1,4 @@
-import type { ChangeView } from '@/bridge/api.gen';
+import type { HistoryEntry } from '@/bridge/api.gen';
 
 /** The content of a text after one edit. */
 export interface Version {
@@ -9,7 +9,7 @@ export interface Version {
 }
 
 /** Returns all versions of a text, newest first, except those that were erased or never applied. */
-export function versionsOf(rows: readonly ChangeView[], field: string): Version[] {
+export function versionsOf(rows: readonly HistoryEntry[], field: string): Version[] {
   return rows
     .filter((row) => row.field === field && typeof row.to === 'string' && row.result !== 'parked')
     .map((row) => ({ edit: row.edit, at: row.at, by: row.by?.title ?? '', text: String(row.to) }))

@@ -3,7 +3,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldEffect, FieldMeta, FieldValue, KindDetail, ManyChanged } from '@/bridge/api.gen';
+import type { FieldEffect, FieldMeta, FieldValue, KindDetail, BulkEditResult } from '@/bridge/api.gen';
 import type { BulkTarget, Mutation, Values } from '@/bridge/types';
 import { fieldLabel } from '@/lib/i18n';
 import { asList } from '@/state/mutations';
@@ -177,7 +177,7 @@ function Effect({ effect }: { effect: FieldEffect }) {
   );
 }
 
-export function BulkPreview({ plan, words }: { plan: ManyChanged; words: ListLabels }) {
+export function BulkPreview({ plan, words }: { plan: BulkEditResult; words: ListLabels }) {
   const t = useText();
   return (
     <div role="status">

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { FieldValue, KindDetail, RecordDetail, Step } from '@/bridge/api.gen';
+import type { FieldValue, KindDetail, RecordDetail, Transition } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { mutationsFor } from '@/state/mutations';
 import { saveEdit, useRecordEdits } from '@/state/edits';
@@ -10,7 +10,7 @@ import { toast, toastError } from '@/state/toasts';
 import { needsTransitionForm, TransitionForm } from '@/records/workflow/TransitionForm';
 
 /** Whether a record may move to a column, and if not, why. */
-export type MoveCheck = { allowed: true; step?: Step } | { allowed: false; why: string };
+export type MoveCheck = { allowed: true; step?: Transition } | { allowed: false; why: string };
 
 const emptyColumnKey = '-';
 
@@ -29,7 +29,7 @@ export function checkMove(t: Catalogue, record: RecordDetail, field: string, key
 interface PendingTransition {
   record: RecordDetail;
   from: string;
-  step: Step;
+  step: Transition;
 }
 
 export interface BoardMoves {

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { LinkedView } from '@/bridge/api.gen';
+import type { RecordSummary } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '../links';
 import { useLinking } from './Links';
@@ -9,7 +9,7 @@ interface CausesProps {
   id: string;
   /** the type of link from this record to the suggested ones */
   as: 'causes' | 'caused_by';
-  proposed: readonly LinkedView[];
+  proposed: readonly RecordSummary[];
 }
 
 /** Suggests records as possible causes or effects of a record, each with a button that links it. */

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ChangeView, NewestChange, Ref } from '@/bridge/api.gen';
+import type { HistoryEntry, ActivityEntry, Ref } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
 import { pastActionLabel, fieldLabel } from '@/lib/i18n';
@@ -44,7 +44,7 @@ function formatShort(text: string, language: string): string {
 }
 
 /** Reports whether a row is worth showing. Internal data, such as log positions or data encrypted for the recovery key, is not. */
-function isDisplayable(row: ChangeView): boolean {
+function isDisplayable(row: HistoryEntry): boolean {
   return (
     row.action !== 'keep_authority' &&
     row.action !== 'back_up' &&
@@ -59,19 +59,19 @@ function isDisplayable(row: ChangeView): boolean {
 }
 
 /** Groups history rows by edit. An import is one edit with many authors and times, so it is split by those as well. */
-export function groupByEdit(rows: readonly ChangeView[]): ChangeView[][] {
+export function groupByEdit(rows: readonly HistoryEntry[]): HistoryEntry[][] {
   return groupRuns(rows, (row) => [row.edit, row.at, row.by?.id ?? ''].join(' '));
 }
 
 /** Groups the history rows of many records by edit, collapsing consecutive imports by one person into a single entry. */
-export function groupActivity(rows: readonly ChangeView[]): ChangeView[][] {
+export function groupActivity(rows: readonly HistoryEntry[]): HistoryEntry[][] {
   return groupRuns(rows, (row) =>
     row.action === 'import' ? `import ${row.by?.id ?? ''}` : [row.edit, row.at, row.by?.id ?? ''].join(' '),
   );
 }
 
 /** Joins several values of one field, such as tags, into one row. */
-function joinFieldValues(rows: readonly ChangeView[]): ChangeView[] {
+function joinFieldValues(rows: readonly HistoryEntry[]): HistoryEntry[] {
   return groupRuns(rows, (row) =>
     row.fromDisplay === undefined && row.from === undefined
       ? (row.field ?? '')
@@ -86,7 +86,7 @@ function joinFieldValues(rows: readonly ChangeView[]): ChangeView[] {
 }
 
 /** Shows one edit: its author, its action, and the old and new value of each field. */
-export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeView[]; withRecord?: boolean }) {
+export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryEntry[]; withRecord?: boolean }) {
   const t = useText();
   const [first] = rows;
   if (first === undefined) return null;
@@ -95,7 +95,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeVi
   const listed = withRecord && isCreation ? [] : parts.slice(0, withRecord ? partsMax : parts.length);
   const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
   const removal = first.action === 'redact'; // the value of an erasure is its reason
-  const nameOf = (row: ChangeView) =>
+  const nameOf = (row: HistoryEntry) =>
     removal ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
   const lines = listed.map((row) => (
     <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
@@ -142,7 +142,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeVi
   );
 }
 
-function recordsOf(rows: readonly (ChangeView & Partial<Pick<NewestChange, 'record'>>)[]): Ref[] {
+function recordsOf(rows: readonly (HistoryEntry & Partial<Pick<ActivityEntry, 'record'>>)[]): Ref[] {
   return [
     ...new Map(
       rows.flatMap((row) => (row.record === undefined ? [] : [[row.record.id, row.record] as const])),
@@ -155,7 +155,7 @@ const freeTextFields = new Set(['title', 'description', 'body', 'location', 'tag
 /** Markdown fields, which are shown as plain text. */
 const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
-function FieldChange({ row, name }: { row: ChangeView; name: string }) {
+function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   const t = useText();
   const language = useLanguage();
   const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.common.word(words));
@@ -184,7 +184,7 @@ function FieldChange({ row, name }: { row: ChangeView; name: string }) {
   );
 }
 
-function ResultNote({ row }: { row: ChangeView }) {
+function ResultNote({ row }: { row: HistoryEntry }) {
   const t = useText();
   if (row.commit === null) return <PendingDot />;
   if (row.result === null || row.result === 'applied') return null;

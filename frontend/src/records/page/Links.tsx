@@ -3,7 +3,7 @@ import { IconPlus, IconX } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { type SubmitEvent, useState } from 'react';
 import { api } from '@/bridge/api';
-import type { LinkList, LinkedView, RecordView } from '@/bridge/api.gen';
+import type { LinkList, RecordSummary, RecordView } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { groupRuns } from '@/lib/groups';
@@ -70,7 +70,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
   );
   const all = data?.links ?? [];
   if (data === undefined || (all.length === 0 && !changeable)) return null;
-  const remove = async (as: string, other: LinkedView) => {
+  const remove = async (as: string, other: RecordSummary) => {
     if (!(await act({ as, to: other.id }, true))) return;
     toast({
       tone: 'idle',
@@ -142,7 +142,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
   );
 }
 
-function LinkedRecord({ other }: { other: LinkedView }) {
+function LinkedRecord({ other }: { other: RecordSummary }) {
   const t = useText();
   if (other.title === '' && other.kind === '') return <span className="faint">{t.links.unknown}</span>;
   return (

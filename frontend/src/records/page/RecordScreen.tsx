@@ -2,7 +2,7 @@ import { Button, Tabs } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
-import type { ChangeWish, KindDetail, RecordDetail } from '@/bridge/api.gen';
+import type { MutationRequest, KindDetail, RecordDetail } from '@/bridge/api.gen';
 import { queries } from '@/bridge/queries';
 import { fieldLabel } from '@/lib/i18n';
 import { newId } from '@/lib/ids';
@@ -90,7 +90,7 @@ function LoadedRecordScreen({
     setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
   };
   useMarkMentionRead(record);
-  const saveEntry = (entryKind: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
+  const saveEntry = (entryKind: ComposerKind, { item, ...value }: NewEntry, along: readonly MutationRequest[]) =>
     api.edit(record.id, {
       action: entryKind,
       changes: [{ op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value }, ...along],

@@ -1,4 +1,4 @@
-import type { Freed } from '@/bridge/api.gen';
+import type { ProblemFixEffect } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
 import { isFieldApplicable } from '../fields/fieldConditions';
@@ -9,7 +9,7 @@ import { numberOf } from '../links';
  * Previews what resolving a problem does to its open incidents: which are resolved with it, whose requesters will read the resolution, and
  * which stay open.
  */
-export function LinkedIncidentsNotice({ freed, values }: { freed: Freed; values: Values }) {
+export function LinkedIncidentsNotice({ freed, values }: { freed: ProblemFixEffect; values: Values }) {
   const t = useText();
   if (!isFieldApplicable(freed.when, values)) return null;
   return (

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Step } from '@/bridge/api.gen';
+import type { Transition } from '@/bridge/api.gen';
 import { useRecordEdits } from '@/state/edits';
 import { makeField, mockApi, makeRecord, renderWithProviders } from '@test/world';
 import { StateButtons } from './StateButtons';
@@ -11,9 +11,9 @@ afterEach(() => {
 });
 
 const stage = makeField('stage', { rule: 'state', value: 'live', display: 'Live' });
-const step = (to: string, label: string): Step => ({ to, label, allowed: true, required: [] });
+const step = (to: string, label: string): Transition => ({ to, label, allowed: true, required: [] });
 
-function Service({ next }: { next: Step[] }) {
+function Service({ next }: { next: Transition[] }) {
   return (
     <StateButtons
       record={makeRecord([stage])}
@@ -25,7 +25,7 @@ function Service({ next }: { next: Step[] }) {
   );
 }
 
-async function open(next: Step[]) {
+async function open(next: Transition[]) {
   const requests = mockApi({ 'POST /records/r1/changes': makeRecord([stage]) });
   await renderWithProviders(<Service next={next} />);
   return () => requests.filter((one) => one.method === 'POST').length;
@@ -64,7 +64,7 @@ it('confirms retiring and never makes it the primary button', async () => {
 
 it('makes one transition for a double click in the transition form', async () => {
   const asking = step('live', 'Put live');
-  asking.required = [{ name: 'provider', label: 'Provider', type: 'text' }] as unknown as Step['required'];
+  asking.required = [{ name: 'provider', label: 'Provider', type: 'text' }] as unknown as Transition['required'];
   const transitionCount = await open([asking]);
   await userEvent.dblClick(screen.getByRole('button', { name: 'Put live' }));
   const dialog = await screen.findByRole('dialog');

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useState } from 'react';
-import type { FieldView, RecordView, Step } from '@/bridge/api.gen';
+import type { FieldView, RecordView, Transition } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
@@ -19,7 +19,7 @@ interface StateButtonsProps {
   record: RecordView;
   field: FieldView;
   /** the transitions from the current state */
-  next: readonly Step[];
+  next: readonly Transition[];
   edits: RecordEdits;
   /** returns the label of the button for a target state */
   label: (to: string, name: string) => string;
@@ -28,11 +28,11 @@ interface StateButtonsProps {
 /** Shows the state of a service or article, with a button for each transition. */
 export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
   const t = useText();
-  const [chosen, setChosen] = useState<Step | null>(null);
+  const [chosen, setChosen] = useState<Transition | null>(null);
   const transitions = useTransitions(record.id);
   const currentState = typeof field.value === 'string' ? field.value : '';
   const shown = field.display !== undefined && field.display !== '' ? field.display : currentState;
-  const move = (step: Step) => {
+  const move = (step: Transition) => {
     if (needsTransitionForm(step)) setChosen(step);
     else
       transitions.take(() =>

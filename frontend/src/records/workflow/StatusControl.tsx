@@ -1,7 +1,7 @@
 import { Button, Menu } from '@mantine/core';
 import { IconChevronDown } from '@tabler/icons-react';
 import { useState } from 'react';
-import type { RecordView, Step } from '@/bridge/api.gen';
+import type { RecordView, Transition } from '@/bridge/api.gen';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
@@ -14,7 +14,7 @@ interface StatusControlProps {
   record: RecordView;
   status: { key: string; label: string; phase: string };
   /** the transitions from the current status */
-  next: readonly Step[];
+  next: readonly Transition[];
   edits: RecordEdits;
   open: boolean;
   setOpen: (open: boolean) => void;
@@ -23,9 +23,9 @@ interface StatusControlProps {
 /** A status button with a menu of the workflow's transitions. A transition that needs input opens a form. */
 export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
-  const [chosen, setChosen] = useState<Step | null>(null);
+  const [chosen, setChosen] = useState<Transition | null>(null);
   const transitions = useTransitions(record.id);
-  const move = (next: Step) => {
+  const move = (next: Transition) => {
     if (needsTransitionForm(next)) setChosen(next);
     else
       transitions.take(() =>

@@ -1,6 +1,6 @@
 import { Alert, Button, Group } from '@mantine/core';
 import { type SubmitEvent, useRef, useState } from 'react';
-import type { FormField, RecordView, Step } from '@/bridge/api.gen';
+import type { FormField, RecordView, Transition } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { isTicketKind } from '@/bridge/ticketKinds';
 import { useDraft } from '@/state/drafts';
@@ -29,13 +29,14 @@ function initialValues(record: RecordView, asked: readonly FormField[]): Values 
 }
 
 /** Reports whether a transition needs a dialog, because it requires fields or would leave tasks open. */
-export const needsTransitionForm = (next: Step): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
+export const needsTransitionForm = (next: Transition): boolean =>
+  (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
 
 interface TransitionFormProps {
   record: RecordView;
   /** the state that the user currently sees */
   from: string;
-  next: Step;
+  next: Transition;
   edits: RecordEdits;
   close: () => void;
 }
