@@ -1,4 +1,5 @@
-// PouchDB on LevelDB, and a second one that it replicates from over HTTP on loopback. Arguments: the folder of npm's modules, a folder to work in, the file of tickets,
+// PouchDB on LevelDB, and a second one that it replicates from over HTTP on loopback. Arguments: the folder of npm's modules, a folder to
+// work in, the file of tickets,
 // and how many of them both replicas edit offline.
 // @ts-check
 import { createReadStream, mkdirSync } from 'node:fs';

@@ -19,6 +19,9 @@ const (
 func checkWidth(file string, source []byte, tree *ast.File, fset *token.FileSet) (found []finding) {
 	exempt := map[int]bool{}
 	ast.Inspect(tree, func(n ast.Node) bool {
+		if pair, ok := n.(*ast.KeyValueExpr); ok && endsInString(pair.Key) && endsInString(pair.Value) {
+			exempt[fset.Position(pair.Value.Pos()).Line] = true // gofmt keeps a key and its value on one line
+		}
 		literal, ok := n.(*ast.BasicLit)
 		if ok && literal.Kind == token.STRING && (len(literal.Value) >= minExemptLiteral || literal.Value[0] == '`') {
 			for line := fset.Position(literal.Pos()).Line; line <= fset.Position(literal.End()).Line; line++ {

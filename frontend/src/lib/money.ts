@@ -11,6 +11,9 @@ export function formatAmount(cents: number, language: string, currency = ''): st
   return amount.toLocaleString(language, { ...options, style: 'currency', currency });
 }
 
-/** Reads an amount as hundredths, also with the German ",-" for no cents. Null for anything else, a currency included: it may be the wrong one. */
+/**
+ * Reads an amount as hundredths, also with the German ",-" for no cents. Null for anything else, a currency included: it may be the wrong
+ * one.
+ */
 export const parseAmount = (typed: string, language: string): number | null =>
   parseNumber(typed.replace(/,[-–]\s*$/, ',00'), language, 2);

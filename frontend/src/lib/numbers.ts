@@ -13,8 +13,10 @@ function splitDecimal(text: string, decimalSeparator: string): { whole: string; 
 }
 
 /**
- * Reads a number as the language writes it (1,249.5 or 1.249,5) and returns it as a whole count of its last decimal place: with two decimals,
- * 12.5 is 1250. The other language's form is accepted where it can mean nothing else. Returns null for anything that would have to be guessed
+ * Reads a number as the language writes it (1,249.5 or 1.249,5) and returns it as a whole count of its last decimal place: with two
+ * decimals,
+ * 12.5 is 1250. The other language's form is accepted where it can mean nothing else. Returns null for anything that would have to be
+ * guessed
  * or rounded, such as an English amount of "1.800".
  */
 export function parseNumber(typed: string, language: string, decimals: number): number | null {
