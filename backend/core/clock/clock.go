@@ -71,7 +71,7 @@ func (h *Hybrid) IsFarAhead() bool {
 	return h.last > At(h.wall()).Add(2*limit.ClockStepMax)
 }
 
-// TimeOrZero returns an instant as rules reckon with it; the zero time where there is none.
+// TimeOrZero converts a stamp to a time. An unset (zero) stamp becomes the zero time, not 1970.
 func TimeOrZero(at Stamp) time.Time {
 	if at == 0 {
 		return time.Time{}

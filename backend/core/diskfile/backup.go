@@ -16,7 +16,7 @@ const (
 	DamagedSuffix = ".damaged"
 )
 
-// ReplaceWithBackup is Replace for a file that has a backup copy.
+// ReplaceWithBackup replaces a file atomically and then updates its backup copy. Failing to write the backup is not an error.
 func ReplaceWithBackup(path string, data []byte, mode fs.FileMode) error {
 	if err := Replace(path, data, mode); err != nil {
 		return err
@@ -25,8 +25,9 @@ func ReplaceWithBackup(path string, data []byte, mode fs.FileMode) error {
 	return nil
 }
 
-// Load reads a file that has a backup copy. read parses a file; it must return fault.Corrupt for a damaged one and an error that
-// matches fs.ErrNotExist for a missing one. In those cases an intact backup replaces the file.
+// Load reads a file that has a backup copy, and refreshes the backup if the file is intact. read parses a file; it must return
+// fault.Corrupt for a damaged one and an error that matches fs.ErrNotExist for a missing one. In those cases an intact backup replaces
+// the file.
 func Load[T any](path string, mode fs.FileMode, read func(path string) (T, error)) (T, error) {
 	value, err := read(path)
 	if err == nil {
@@ -66,6 +67,7 @@ func UpdateBackup(path string, mode fs.FileMode) {
 	}
 }
 
+// restoreFromBackup moves the damaged file at path aside and replaces it with the content of its backup copy.
 func restoreFromBackup(path string, mode fs.FileMode) error {
 	backup, err := os.ReadFile(path + BackupSuffix)
 	if err != nil {

@@ -115,8 +115,8 @@ func writeTemporary(path string, content func(io.Writer) error, mode fs.FileMode
 	return f.Name(), nil
 }
 
-// linkNew returns temporary its final name without replacing an existing file. On file systems without hard links (FAT), the check and
-// the rename are not atomic.
+// linkNew gives the temporary file its final name, or returns fs.ErrExist if that name is taken. On file systems without hard links
+// (FAT), the check and the rename are not atomic.
 func linkNew(temporary, path string) error {
 	err := os.Link(temporary, path)
 	if err == nil || errors.Is(err, fs.ErrExist) {

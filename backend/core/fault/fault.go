@@ -56,7 +56,7 @@ func Newf(code Code, op, format string, args ...any) *Fault {
 	return New(code, op, fmt.Sprintf(format, args...))
 }
 
-// Wrap returns err a code, an operation and a sentence. It returns nil for a nil err.
+// Wrap returns a fault with err as its cause. It returns nil for a nil err.
 func Wrap(err error, code Code, op, sentence string) error {
 	if err == nil {
 		return nil

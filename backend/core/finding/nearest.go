@@ -4,10 +4,10 @@ import "strings"
 
 // Nearest returns the word that typed is most likely a misspelling of, or "" if none is close.
 func Nearest(typed string, words []string) string {
-	best, least := "", len(typed)/3+1
+	best, bestDistance := "", len(typed)/3+1
 	for _, word := range words {
-		if distance := editDistance(strings.ToLower(typed), strings.ToLower(word)); distance <= least && (best == "" || distance < least) {
-			best, least = word, distance
+		if distance := editDistance(strings.ToLower(typed), strings.ToLower(word)); distance <= bestDistance && (best == "" || distance < bestDistance) {
+			best, bestDistance = word, distance
 		}
 	}
 	return best
@@ -24,12 +24,12 @@ func editDistance(a, b string) int {
 		diagonal := row[0]
 		row[0] = i + 1
 		for j, other := range to {
-			exchanged := diagonal
+			substitution := diagonal
 			if letter != other {
-				exchanged++
+				substitution++
 			}
 			diagonal = row[j+1]
-			row[j+1] = min(exchanged, row[j]+1, diagonal+1)
+			row[j+1] = min(substitution, row[j]+1, diagonal+1)
 		}
 	}
 	return row[len(to)]

@@ -37,6 +37,8 @@ type blockSealer struct {
 	aead           cipher.AEAD
 }
 
+// newBlockSealer returns the sealer of the file with this salt. It encrypts with a key derived for that file, or only adds checksums if
+// key is nil.
 func newBlockSealer(key, salt []byte) (*blockSealer, error) {
 	c := &blockSealer{associatedData: append(bytes.Clone(salt), make([]byte, 8)...)}
 	if key == nil {
@@ -76,20 +78,20 @@ func (c *blockSealer) seal(content []byte) []byte {
 }
 
 // open verifies the next stored block and returns its content, reusing the memory of sealed.
-func (c *blockSealer) open(covered []byte) ([]byte, error) {
+func (c *blockSealer) open(sealed []byte) ([]byte, error) {
 	defer c.advance()
 	if c.aead != nil {
-		content, err := c.aead.Open(covered[:0], nil, covered, c.associatedData)
+		content, err := c.aead.Open(sealed[:0], nil, sealed, c.associatedData)
 		if err != nil {
 			return nil, errDamaged
 		}
 		return content, nil
 	}
-	end := len(covered) - 4
-	if end < 0 || binary.BigEndian.Uint32(covered[end:]) != c.checksum(covered[:end]) {
+	end := len(sealed) - 4
+	if end < 0 || binary.BigEndian.Uint32(sealed[end:]) != c.checksum(sealed[:end]) {
 		return nil, errDamaged
 	}
-	return covered[:end], nil
+	return sealed[:end], nil
 }
 
 // blockWriter writes strings into blocks. It remembers the first error, which finish returns.
@@ -100,17 +102,19 @@ type blockWriter struct {
 	err    error
 }
 
+// newBlockWriter writes the file header with a new random salt and returns a writer for the blocks. A nil key means no encryption.
 func newBlockWriter(to io.Writer, key []byte) (*blockWriter, error) {
 	salt := make([]byte, saltBytes)
 	rand.Read(salt) // never fails
-	cover, err := newBlockSealer(key, salt)
+	sealer, err := newBlockSealer(key, salt)
 	if err != nil {
 		return nil, err
 	}
 	_, err = to.Write(append([]byte(blocksMagic), salt...))
-	return &blockWriter{to: to, sealer: cover}, err
+	return &blockWriter{to: to, sealer: sealer}, err
 }
 
+// writeString appends a length-prefixed string to the current block, and writes the block out once it is full.
 func (w *blockWriter) writeString(text string) {
 	w.block = append(binary.AppendUvarint(w.block, uint64(len(text))), text...)
 	if len(w.block) >= blockBytes {
@@ -127,17 +131,19 @@ func (w *blockWriter) writeStrings(all []string) {
 	}
 }
 
+// flush seals the current block and writes it with its length. It does nothing if the block is empty or a write has failed.
 func (w *blockWriter) flush() {
 	if len(w.block) == 0 || w.err != nil {
 		return
 	}
-	covered := w.sealer.seal(w.block)
-	if _, w.err = w.to.Write(binary.BigEndian.AppendUint32(nil, uint32(len(covered)))); w.err == nil {
-		_, w.err = w.to.Write(covered)
+	sealed := w.sealer.seal(w.block)
+	if _, w.err = w.to.Write(binary.BigEndian.AppendUint32(nil, uint32(len(sealed)))); w.err == nil {
+		_, w.err = w.to.Write(sealed)
 	}
 	w.block = w.block[:0]
 }
 
+// finish writes the last block and returns the first write error.
 func (w *blockWriter) finish() error {
 	w.flush()
 	return w.err
@@ -152,15 +158,17 @@ type blockReader struct {
 	err    error
 }
 
+// newBlockReader reads the file header and returns a reader for the blocks, or errDamaged if the header is invalid.
 func newBlockReader(from io.Reader, key []byte) (*blockReader, error) {
 	head := make([]byte, len(blocksMagic)+saltBytes)
 	if _, err := io.ReadFull(from, head); err != nil || string(head[:len(blocksMagic)]) != blocksMagic {
 		return nil, errDamaged
 	}
-	cover, err := newBlockSealer(key, head[len(blocksMagic):])
-	return &blockReader{from: bufio.NewReader(from), sealer: cover}, err
+	sealer, err := newBlockSealer(key, head[len(blocksMagic):])
+	return &blockReader{from: bufio.NewReader(from), sealer: sealer}, err
 }
 
+// readString returns the next string, loading the next block if the current one is used up.
 func (r *blockReader) readString() string {
 	if r.err == nil && len(r.block.rest) == 0 {
 		r.err = r.loadBlock()
@@ -175,6 +183,7 @@ func (r *blockReader) readString() string {
 	return text
 }
 
+// loadBlock reads, verifies and decrypts the next block and makes it the current one.
 func (r *blockReader) loadBlock() error {
 	var length [4]byte
 	if _, err := io.ReadFull(r.from, length[:]); err != nil {
@@ -184,11 +193,11 @@ func (r *blockReader) loadBlock() error {
 	if size > maxBlockBytes {
 		return errDamaged
 	}
-	covered, err := r.readSealedBlock(size)
+	sealed, err := r.readSealedBlock(size)
 	if err != nil {
 		return err
 	}
-	content, err := r.sealer.open(covered)
+	content, err := r.sealer.open(sealed)
 	r.block.rest = string(content)
 	return err
 }
@@ -212,6 +221,7 @@ func (r *blockReader) readSealedBlock(size int64) ([]byte, error) {
 	return r.buffer[:size], nil
 }
 
+// readInt reads a non-negative number that writeInt wrote.
 func (r *blockReader) readInt() int {
 	u := decoder{rest: r.readString()}
 	n := u.readUint32()
@@ -221,6 +231,7 @@ func (r *blockReader) readInt() int {
 	return int(n)
 }
 
+// readStrings reads a list that writeStrings wrote.
 func (r *blockReader) readStrings() []string {
 	var all []string
 	for n := r.readInt(); n > 0 && r.err == nil; n-- {

@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Duplicates returns, for each key of a facet that several records share, those records.
+// Duplicates returns one group of records for each key of a facet that several records share. Records without a value do not count.
 func (t *Table) Duplicates(facet string) [][]record.ID {
 	i := t.facetIndex(facet)
 	if i < 0 {
@@ -32,7 +32,7 @@ func (t *Table) Duplicates(facet string) [][]record.ID {
 	return shared
 }
 
-// DatesOutOfOrder returns the records in which date is set and is earlier than the date that it should follow.
+// DatesOutOfOrder returns the records in which the date field named date is set and is earlier than the one named follows.
 func (t *Table) DatesOutOfOrder(date, follows string) []record.ID {
 	columnOf := func(name string) int {
 		return slices.IndexFunc(t.spec.StampColumns, func(m StampColumn) bool { return m.Name == name })

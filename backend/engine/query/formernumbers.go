@@ -22,6 +22,7 @@ type formerNumbers struct {
 	revision uint64
 }
 
+// put updates the index from the former numbers of changed records.
 func (f *formerNumbers) put(sources []Source) {
 	for i := range sources {
 		state := sources[i].State
@@ -41,6 +42,7 @@ func (f *formerNumbers) put(sources []Source) {
 	}
 }
 
+// set replaces a record's former numbers, or removes its entry if there are none. It advances the revision if they differ.
 func (f *formerNumbers) set(id record.ID, numbers []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -69,7 +71,7 @@ func (t *Tables) Renumbered() []Renumbered {
 	t.former.mu.RLock()
 	all := make([]Renumbered, 0, len(t.former.byRecord))
 	for id, numbers := range t.former.byRecord {
-		if row, there := t.Row(id); there {
+		if row, found := t.Row(id); found {
 			all = append(all, Renumbered{row, numbers})
 		}
 	}

@@ -46,7 +46,8 @@ type Page struct {
 	Revision uint64
 }
 
-// List returns the requested page, or an Invalid fault if the request names a filter or order that the table does not have.
+// List returns one filtered and sorted page with the total and the facet counts. It returns an Invalid fault if the page size is out of
+// range, or the request names a filter or order that the table does not have.
 func (t *Table) List(q Request) (*Page, error) {
 	by, err := t.validateRequest("query.List", &q)
 	if err != nil {
@@ -249,7 +250,7 @@ func (t *Table) sparsePageRows(o *sortIndex, matching *roaring.Bitmap, q Request
 // all counted over the same rows, so those with many keys share a single scan.
 func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string) map[string][]Count {
 	tallies := make([][]int, len(t.facets))
-	walked := make([]bool, len(t.facets))
+	needsScan := make([]bool, len(t.facets))
 	for i := range t.facets {
 		if t.spec.Facets[i].FilterOnly {
 			continue
@@ -263,7 +264,7 @@ func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.B
 		case within.GetCardinality() >= uint64(len(t.facets[i].keys))*rowsPerBitmap || within == t.live:
 			t.countByBitmaps(i, within, tallies[i])
 		case within == matching:
-			walked[i] = true
+			needsScan[i] = true
 		default:
 			t.scanFacetCodes(within, func(facet int, code uint32) {
 				if facet == i {
@@ -272,9 +273,9 @@ func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.B
 			})
 		}
 	}
-	if slices.Contains(walked, true) {
+	if slices.Contains(needsScan, true) {
 		t.scanFacetCodes(matching, func(facet int, code uint32) {
-			if walked[facet] {
+			if needsScan[facet] {
 				tallies[facet][code]++
 			}
 		})

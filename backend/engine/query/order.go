@@ -117,7 +117,7 @@ func (o *sortIndex) deferMove(at uint32) {
 	}
 }
 
-// remove takes a row out of the index. The row must still have its old content.
+// remove takes a row out of the index, or, during a bulk update, leaves that to the next use. The row must still have its old content.
 func (o *sortIndex) remove(at uint32, bulk bool) {
 	switch {
 	case o.invalid:
@@ -131,7 +131,7 @@ func (o *sortIndex) remove(at uint32, bulk bool) {
 	}
 }
 
-// insert adds a row to the index. The row must already have its new content.
+// insert adds a row to the index, or, during a bulk update, leaves that to the next use. The row must already have its new content.
 func (o *sortIndex) insert(at uint32, bulk bool) {
 	switch {
 	case o.invalid:
@@ -155,36 +155,36 @@ func (o *sortIndex) positionOf(at uint32) int {
 
 func (o *sortIndex) isStale() bool { return o.invalid || len(o.moved) > 0 }
 
-// refresh brings sorted up to date with the live rows.
+// refresh brings sorted up to date with the live rows. It places only the moved rows, unless the index was invalidated.
 func (o *sortIndex) refresh(live *roaring.Bitmap) {
 	moved := o.moved
 	if o.invalid {
 		moved = live.ToArray()
 	}
 	gone := roaring.BitmapOf(moved...)
-	stay := make([]uint32, 0, int(live.GetCardinality()))
+	unmoved := make([]uint32, 0, int(live.GetCardinality()))
 	marks := newRowSet(gone)
 	for _, at := range o.sorted {
 		if !marks.has(at) {
-			stay = append(stay, at)
+			unmoved = append(unmoved, at)
 		}
 	}
 	gone.And(live)
-	o.sorted, o.moved, o.invalid = o.merge(stay, o.sortRows(gone.ToArray())), nil, false
+	o.sorted, o.moved, o.invalid = o.merge(unmoved, o.sortRows(gone.ToArray())), nil, false
 }
 
 // merge merges two sorted sequences of rows.
-func (o *sortIndex) merge(stay []uint32, arriving []keyedRow) []uint32 {
-	all := make([]uint32, 0, len(stay)+len(arriving)+spareRows)
-	for i := range arriving {
+func (o *sortIndex) merge(unmoved []uint32, inserted []keyedRow) []uint32 {
+	all := make([]uint32, 0, len(unmoved)+len(inserted)+spareRows)
+	for i := range inserted {
 		n := 0
-		if len(stay) > 0 {
-			n = o.countBefore(stay, &arriving[i])
+		if len(unmoved) > 0 {
+			n = o.countBefore(unmoved, &inserted[i])
 		}
-		all = append(append(all, stay[:n]...), arriving[i].at)
-		stay = stay[n:]
+		all = append(append(all, unmoved[:n]...), inserted[i].at)
+		unmoved = unmoved[n:]
 	}
-	return append(all, stay...)
+	return append(all, unmoved...)
 }
 
 // spareRows is extra capacity, so that the next insertion does not copy the whole index.
@@ -193,6 +193,7 @@ const spareRows = 1024
 // rowSet is a dense bit set of row numbers, for fast membership tests.
 type rowSet []uint64
 
+// newRowSet converts a compressed bitmap to a dense one.
 func newRowSet(rows *roaring.Bitmap) rowSet {
 	if rows.IsEmpty() {
 		return nil

@@ -31,6 +31,7 @@ const (
 
 func (p packedRow) id() record.ID { return record.ID([]byte(p[:idBytes])) }
 
+// stamp reads the big-endian stamp at a byte offset in the header.
 func (p packedRow) stamp(at int) clock.Stamp {
 	var n uint64
 	for i := range 8 {
@@ -40,7 +41,7 @@ func (p packedRow) stamp(at int) clock.Stamp {
 }
 
 // pack appends the packed form of a row to into. facets holds the row's key codes for each facet.
-func pack(into []byte, row *Row, kind, space uint32, moments []clock.Stamp, facets [][]uint32) []byte {
+func pack(into []byte, row *Row, kind, space uint32, stampColumns []clock.Stamp, facets [][]uint32) []byte {
 	into = append(into, row.ID[:]...)
 	for _, stamp := range []clock.Stamp{row.Created, row.Changed, row.Edited, row.Due} {
 		into = binary.BigEndian.AppendUint64(into, uint64(stamp))
@@ -57,8 +58,8 @@ func pack(into []byte, row *Row, kind, space uint32, moments []clock.Stamp, face
 		into = binary.AppendUvarint(into, uint64(len(text)))
 		into = append(into, text...)
 	}
-	for _, moment := range moments {
-		into = binary.AppendUvarint(into, uint64(moment))
+	for _, columnValue := range stampColumns {
+		into = binary.AppendUvarint(into, uint64(columnValue))
 	}
 	for _, codes := range facets {
 		into = binary.AppendUvarint(into, uint64(len(codes)))
@@ -75,6 +76,7 @@ type decoder struct {
 	malformed bool
 }
 
+// readUint64 reads an unsigned varint.
 func (u *decoder) readUint64() uint64 {
 	var n uint64
 	for i := 0; i < len(u.rest) && i < binary.MaxVarintLen64; i++ {
@@ -99,6 +101,7 @@ func (u *decoder) readUint32() uint32 {
 	return uint32(n)
 }
 
+// readString reads a length-prefixed string, which shares memory with the input.
 func (u *decoder) readString() string {
 	length := u.readUint64()
 	if length > uint64(len(u.rest)) {
@@ -129,9 +132,9 @@ func (t *Table) unpack(p packedRow) Row {
 }
 
 // stampColumn returns the row's value in the StampColumn with the given index.
-func (r *Row) stampColumn(place int) clock.Stamp {
+func (r *Row) stampColumn(column int) clock.Stamp {
 	u := decoder{rest: r.stamps}
-	for range place {
+	for range column {
 		u.readUint64()
 	}
 	return clock.Stamp(u.readUint64())

@@ -42,8 +42,8 @@ func relationsOf(kind *record.Kind, state *record.State) []impact.Relation {
 			relations = append(relations, relation)
 		}
 	}
-	for _, held := range record.LinksOf(state) {
-		add(held.As, held.To)
+	for _, stored := range record.LinksOf(state) {
+		add(stored.As, stored.To)
 	}
 	for _, field := range kind.Fields {
 		switch {
@@ -59,7 +59,7 @@ func relationsOf(kind *record.Kind, state *record.State) []impact.Relation {
 	return relations
 }
 
-// set replaces the outgoing relations of a record.
+// set replaces the outgoing relations of a record and updates their inverses at the targets.
 func (r *relationGraph) set(id record.ID, relations []impact.Relation) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -97,6 +97,7 @@ func (r *relationGraph) removeIncoming(id record.ID, relations []impact.Relation
 	}
 }
 
+// remove deletes a record's outgoing relations and their inverses. Relations that other records store to it remain.
 func (r *relationGraph) remove(id record.ID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -110,16 +111,16 @@ func (t *Tables) Relations(of record.ID, linkTypes []string) []impact.Relation {
 	r := &t.relations
 	r.mu.RLock()
 	defer r.mu.RUnlock()
-	said := r.outgoing[of]
+	outgoing := r.outgoing[of]
 	var found []impact.Relation
-	for _, relation := range said {
-		if _, here := r.outgoing[relation.To]; here && slices.Contains(linkTypes, relation.As) {
+	for _, relation := range outgoing {
+		if _, known := r.outgoing[relation.To]; known && slices.Contains(linkTypes, relation.As) {
 			found = append(found, relation)
 		}
 	}
-	once := len(found) // a relation that both sides store is returned once
+	outgoingCount := len(found) // a relation that both sides store is returned once
 	for _, relation := range r.incoming[of] {
-		if slices.Contains(linkTypes, relation.As) && !slices.Contains(found[:once], relation) {
+		if slices.Contains(linkTypes, relation.As) && !slices.Contains(found[:outgoingCount], relation) {
 			found = append(found, relation)
 		}
 	}
@@ -129,6 +130,7 @@ func (t *Tables) Relations(of record.ID, linkTypes []string) []impact.Relation {
 	return found
 }
 
+// save writes the outgoing relations to a snapshot. The incoming ones are derived again by restore.
 func (r *relationGraph) save(w *blockWriter) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
@@ -143,6 +145,7 @@ func (r *relationGraph) save(w *blockWriter) {
 	}
 }
 
+// restore adds the relations that save wrote to a snapshot. An error is left in the reader.
 func (r *relationGraph) restore(from *blockReader) {
 	id := func() record.ID {
 		text := from.readString()

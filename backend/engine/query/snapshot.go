@@ -27,8 +27,8 @@ func (t *Tables) layoutFingerprint() string {
 	shape.WriteString(snapshotFormat)
 	for _, table := range t.tables() {
 		fmt.Fprint(&shape, ";", table.spec.Kinds)
-		for _, moment := range table.spec.StampColumns {
-			fmt.Fprint(&shape, "/", moment.Name)
+		for _, column := range table.spec.StampColumns {
+			fmt.Fprint(&shape, "/", column.Name)
 		}
 		for _, facet := range table.spec.Facets {
 			fmt.Fprint(&shape, ",", facet.Name)
@@ -121,6 +121,8 @@ func (t *Table) snapshotKeys(facet int) []string {
 	return keys
 }
 
+// restore fills an empty table from a snapshot, validating each row, and rebuilds the id index and the bitmaps. An error is left in the
+// reader.
 func (t *Table) restore(r *blockReader) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -189,6 +191,7 @@ func (t *Table) isValidRow(row packedRow) bool {
 	return !u.malformed && u.rest == ""
 }
 
+// restore replaces the dictionary with the keys in a snapshot. A duplicate key marks the snapshot as damaged.
 func (d *dictionary) restore(r *blockReader) {
 	d.keys = r.readStrings()
 	d.codes = make(map[string]uint32, len(d.keys))
@@ -200,6 +203,7 @@ func (d *dictionary) restore(r *blockReader) {
 	}
 }
 
+// save writes every record's former numbers to a snapshot.
 func (f *formerNumbers) save(w *blockWriter) {
 	f.mu.RLock()
 	of := maps.Clone(f.byRecord)
@@ -211,6 +215,7 @@ func (f *formerNumbers) save(w *blockWriter) {
 	}
 }
 
+// restore adds the former numbers that save wrote to a snapshot. An error is left in the reader.
 func (f *formerNumbers) restore(r *blockReader) {
 	for n := r.readInt(); n > 0 && r.err == nil; n-- {
 		id := r.readString()

@@ -112,8 +112,8 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 // isCountedFacet reports whether lists filter by a field and count its values. Choices and flags always qualify, whatever their
 // definition says.
 func isCountedFacet(field record.Definition) bool {
-	chosen := field.Rule == record.RuleRegister && (field.Type == record.TypeChoice || field.Type == record.TypeFlag)
-	return field.Name != FacetSite && (field.Facet || chosen)
+	isChoiceOrFlag := field.Rule == record.RuleRegister && (field.Type == record.TypeChoice || field.Type == record.TypeFlag)
+	return field.Name != FacetSite && (field.Facet || isChoiceOrFlag)
 }
 
 // isNumeric reports whether a field holds a single integer or amount by which lists can sort.
@@ -140,8 +140,8 @@ var NoNumber = Range{To: MinNumericStamp}
 
 // NumericStamp encodes a number as a stamp that sorts in the same order. Numbers beyond half the int64 range are clamped.
 func NumericStamp(number int64) clock.Stamp {
-	const most = math.MaxInt64 / 2
-	return clock.Stamp(max(-most+1, min(number, most-1)) + most)
+	const bound = math.MaxInt64 / 2
+	return clock.Stamp(max(-bound+1, min(number, bound-1)) + bound)
 }
 
 // fieldsOf returns the fields of the kinds that share a table, without duplicates.
@@ -246,6 +246,7 @@ const (
 	No  = "no"
 )
 
+// flagKey returns the facet key of a flag: Yes, No, or "" if it was never set.
 func flagKey(value record.Value) string {
 	switch {
 	case len(value) == 0:

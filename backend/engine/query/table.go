@@ -129,6 +129,7 @@ type column struct {
 	bitmaps []*roaring.Bitmap
 }
 
+// code returns the code of a key. A new key gets a code and an empty bitmap.
 func (c *column) code(key string) uint32 {
 	code := c.dictionary.code(key)
 	if int(code) == len(c.bitmaps) {
@@ -253,6 +254,7 @@ type preparedRow struct {
 	values   [][]string
 }
 
+// prepare computes a record's row, stamp columns and facet keys. It needs no lock.
 func (t *Table) prepare(source *Source) preparedRow {
 	state := source.State
 	p := preparedRow{
@@ -265,8 +267,8 @@ func (t *Table) prepare(source *Source) preparedRow {
 		},
 		values: make([][]string, len(t.spec.Facets)),
 	}
-	for _, moment := range t.spec.StampColumns {
-		p.stamps = append(p.stamps, moment.Value(source))
+	for _, column := range t.spec.StampColumns {
+		p.stamps = append(p.stamps, column.Value(source))
 	}
 	for i, facet := range t.spec.Facets {
 		p.values[i] = facet.Values(source)
@@ -296,6 +298,7 @@ func (t *Table) replace(p *preparedRow, bulk bool) {
 	t.insert(at, row, bulk)
 }
 
+// pack encodes a prepared row, assigning codes to new kinds, spaces and facet keys. The caller holds the write lock.
 func (t *Table) pack(p *preparedRow) packedRow {
 	facets := make([][]uint32, len(t.facets))
 	for i, values := range p.values {
@@ -353,6 +356,7 @@ func (t *Table) unindexRow(at uint32, bulk bool) {
 	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Remove(at) })
 }
 
+// insert stores a packed row under a row number and indexes it.
 func (t *Table) insert(at uint32, row packedRow, bulk bool) {
 	*t.rows.at(at) = row
 	t.indexRow(at, bulk)

@@ -72,6 +72,7 @@ func (t *Tables) Redefine(ctx context.Context, kinds record.Catalogue) (bool, er
 	return true, nil
 }
 
+// newTableSet creates one empty table for each configured group of kinds, and one for every other kind.
 func newTableSet(c TablesConfig, kinds record.Catalogue) *tableSet {
 	t := &tableSet{kinds: kinds}
 	grouped := map[string]bool{}
@@ -195,6 +196,7 @@ func (t *Tables) Refresh(states ...*record.State) {
 	t.put(sources)
 }
 
+// put applies changed records to the tables, the index of former numbers and the relation graph.
 func (t *Tables) put(sources []Source) {
 	for _, table := range t.tables() {
 		table.Put(sources...)
@@ -203,6 +205,8 @@ func (t *Tables) put(sources []Source) {
 	t.relations.put(t.current.Load().kinds, sources)
 }
 
+// buildSource adds what a list shows besides a record's fields: its provisional number, its numbers of conflicting values and parked
+// edits, and its next SLA deadline.
 func (t *Tables) buildSource(state *record.State) Source {
 	conflicts := 0
 	if kind, known := t.current.Load().kinds.Kind(state.Kind); known {

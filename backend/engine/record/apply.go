@@ -25,6 +25,8 @@ func (s *State) WithAll(id ID, writes []Write) *State {
 	return next
 }
 
+// applyWrite applies one write of an outcome to s in place. A list gains the write's items; any other field is replaced. Changed only
+// moves forward in time.
 func (s *State) applyWrite(w *Write) {
 	if w.Kind != "" {
 		s.Kind, s.Space = w.Kind, w.Space
@@ -63,8 +65,8 @@ func (o *Outcome) Records() []ID {
 	return ids
 }
 
-// Apply returns the new committed states of the records that the outcome writes. before returns a record's current committed state, or
-// nil if it has none.
+// Apply returns the new committed states of the records that the outcome writes or redacts. before returns a record's current committed
+// state, or nil if it has none.
 func (o *Outcome) Apply(before func(ID) (*State, error)) (map[ID]*State, error) {
 	states := make(map[ID]*State, 2)
 	for i := range o.Writes {

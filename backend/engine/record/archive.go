@@ -45,7 +45,8 @@ func (s *State) SeenIn(field string) []EditID {
 	return seen
 }
 
-// applyArchive applies an OpArchive or OpRestore mutation.
+// applyArchive applies an OpArchive or OpRestore mutation to s. An archived record stays active, with a conflict, if it holds edits
+// that nobody who archived it had seen.
 func (a *editMerger) applyArchive(s *State, m *Mutation) {
 	f := s.Fields[FieldArchived]
 	f.Rule = RuleRegister
@@ -85,7 +86,8 @@ func (a *editMerger) reactivateIfUnaware(s *State, seen []EditID) {
 	}
 }
 
-// keepActive records edit id as concurrent with an archiving, unless whoever archived the record had seen it.
+// keepActive adds a "not archived" value for edit id, which was concurrent with an archiving. It does nothing if whoever archived the
+// record had seen that edit, or if a value already covers it.
 func (a *editMerger) keepActive(s *State, id EditID) {
 	f := s.Fields[FieldArchived]
 	if anyCovers(f.Awaited, id) {

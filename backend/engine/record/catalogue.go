@@ -52,6 +52,8 @@ func errInvalidCatalogue(format string, args ...any) error {
 	return fault.Newf(fault.Invalid, "record.Check", "The kinds are defined wrongly: "+format+".", args...)
 }
 
+// check validates one kind: field names are unique and not reserved, each merge rule suits its type, and the number and title fields
+// exist.
 func (k *Kind) check() error {
 	names := map[string]bool{}
 	for _, f := range k.Fields {

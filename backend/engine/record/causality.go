@@ -109,6 +109,7 @@ type seenSet struct {
 // linearSearchMax is the number of edits up to which a linear search is used.
 const linearSearchMax = 16
 
+// newSeenSet returns a set of the given edits. It builds a map only if there are too many for a linear search.
 func newSeenSet(ids []EditID) seenSet {
 	s := seenSet{ids: ids}
 	if len(ids) > linearSearchMax {

@@ -25,6 +25,7 @@ const simpleNull = 0xf6
 // arrayMax bounds the elements of one array or the pairs of one map.
 const arrayMax = 1 << 17
 
+// appendHead appends the header of a CBOR item in its shortest form. n is the item's value, length or element count.
 func appendHead(out []byte, major byte, n uint64) []byte {
 	m := major << 5
 	switch {
@@ -40,6 +41,8 @@ func appendHead(out []byte, major byte, n uint64) []byte {
 	return binary.BigEndian.AppendUint64(append(out, m|27), n)
 }
 
+// appendText appends a map entry with a text value. Here and in the functions below, key must be less than 24, so that it is its own
+// encoding.
 func appendText(out []byte, key byte, text string) []byte {
 	return append(appendHead(append(out, key), majorText, uint64(len(text))), text...)
 }
@@ -54,6 +57,7 @@ func appendUint(out []byte, key byte, n uint64) []byte {
 
 func appendValue(out []byte, key byte, v Value) []byte { return append(append(out, key), v...) }
 
+// appendInt appends a map entry with a signed integer value.
 func appendInt(out []byte, key byte, n int64) []byte {
 	if n < 0 {
 		return appendHead(append(out, key), majorNegative, uint64(-(n + 1)))
@@ -61,6 +65,7 @@ func appendInt(out []byte, key byte, n int64) []byte {
 	return appendUint(out, key, uint64(n))
 }
 
+// appendEditID appends an edit id as a CBOR map of device, incarnation number and sequence.
 func appendEditID(out []byte, id EditID) []byte {
 	out = append(out, majorMap<<5|3)
 	out = appendBytes(out, 1, id.Device[:])
@@ -126,6 +131,7 @@ func (w *cborReader) span(major byte) []byte {
 	return out
 }
 
+// text reads a text string, which must be valid UTF-8.
 func (w *cborReader) text() string {
 	raw := w.span(majorText)
 	if !utf8.Valid(raw) {
@@ -137,6 +143,7 @@ func (w *cborReader) text() string {
 
 func (w *cborReader) uint() uint64 { return w.expect(majorUint) }
 
+// int reads a signed integer that fits into 64 bits.
 func (w *cborReader) int() int64 {
 	major, n := w.head()
 	if n > 1<<63-1 || major > majorNegative {
@@ -149,6 +156,7 @@ func (w *cborReader) int() int64 {
 	return int64(n)
 }
 
+// flag reads a boolean.
 func (w *cborReader) flag() bool {
 	if major, n := w.head(); major != majorSimple || n != 20 && n != 21 {
 		w.failed = true

@@ -109,6 +109,7 @@ func insertItem(items []Item, item Item) []Item {
 	return slices.Insert(slices.Clip(items), at, item)
 }
 
+// compareItems orders list items by the time at which they happened, then by edit, item id and value.
 func compareItems(a, b *Item) int {
 	if c := cmp.Compare(a.When(), b.When()); c != 0 {
 		return c

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 )
 
-// buildOutcome converts the evaluation into the outcome that every replica applies.
+// buildOutcome converts the evaluation into the outcome that every replica applies. A Parked or Poison outcome gets no effects here.
 func (v *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
 	o := &Outcome{
 		Edit: v.edit.ID, Hash: v.edit.Sealed.Hash(), Result: result, Reason: reason, Effective: v.at,
@@ -31,6 +31,7 @@ func (v *evaluation) addEffects(o *Outcome) {
 	}
 }
 
+// poisonOutcome returns the outcome for an edit that cannot be decoded or whose evaluation panicked. It writes nothing.
 func (v *evaluation) poisonOutcome() *Outcome {
 	return v.buildOutcome(Poison, &Reason{
 		Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it.",
@@ -198,7 +199,7 @@ func (v *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 	return reason
 }
 
-// displayName returns a record's title for use in a message.
+// displayName returns a record's title for use in a message, or "somebody else" if it is unknown or has none.
 func (v *evaluation) displayName(id ID) string {
 	if s, err := v.reader.Committed(id); err == nil && s != nil {
 		if kind, ok := v.kinds.Kind(s.Kind); ok && s.Shown(kind.Title).AsText() != "" {

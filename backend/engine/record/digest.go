@@ -16,6 +16,7 @@ func (h Hash) Plus(other Hash) Hash { return h.combine(other, bits.Add64) }
 // Minus subtracts modulo 2^256.
 func (h Hash) Minus(other Hash) Hash { return h.combine(other, bits.Sub64) }
 
+// combine adds or subtracts two hashes as 256-bit big-endian numbers, applying step to each 64-bit word with carry.
 func (h Hash) combine(other Hash, step func(x, y, carry uint64) (uint64, uint64)) Hash {
 	var out Hash
 	var carry uint64

@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/core/limit"
 )
 
+// appendHeader appends the deterministic CBOR encoding of an edit's header.
 func appendHeader(out []byte, h *Header) []byte {
 	keys := uint64(8)
 	if h.MaySkip {
@@ -25,6 +26,7 @@ func appendHeader(out []byte, h *Header) []byte {
 	return appendBytes(out, 9, h.Payload[:])
 }
 
+// appendPayload appends the deterministic CBOR encoding of an edit's salt, mutations and blob hashes.
 func appendPayload(out []byte, p *Payload) []byte {
 	keys := uint64(2)
 	if len(p.Blobs) > 0 {
@@ -45,6 +47,7 @@ func appendPayload(out []byte, p *Payload) []byte {
 	return out
 }
 
+// appendMutation appends a mutation as a CBOR map, omitting its empty parts.
 func appendMutation(out []byte, m *Mutation) []byte {
 	start := len(out)
 	keys := byte(2)
@@ -99,6 +102,7 @@ func appendMutation(out []byte, m *Mutation) []byte {
 	return out
 }
 
+// appendPairs appends field-value pairs as a CBOR array, omitting empty values.
 func appendPairs(out []byte, pairs []Pair) []byte {
 	out = appendHead(out, majorArray, uint64(len(pairs)))
 	for _, pair := range pairs {
@@ -138,6 +142,7 @@ func hasWellFormedValues(p *Payload) bool {
 // valueDepth is a value's nesting depth in a payload: below payload, mutations, mutation, pairs and pair.
 const valueDepth = 6
 
+// decodeHeader decodes an edit's header from CBOR into h. It skips unknown keys and fails with fault.Invalid on malformed input.
 func decodeHeader(raw []byte, h *Header) error {
 	w := cborReader{rest: raw}
 	w.readIntKeyMap(1, func(key uint64) bool {
@@ -208,6 +213,7 @@ func decodePayload(raw []byte, p *Payload) error {
 	return w.finish()
 }
 
+// mutation reads one mutation into m, skipping unknown keys. Its values alias the input.
 func (w *cborReader) mutation(m *Mutation) {
 	w.readIntKeyMap(3, func(key uint64) bool {
 		switch key {
@@ -255,6 +261,7 @@ func (w *cborReader) op() Op {
 	return Op(raw) // checkPayload validates the encoding later
 }
 
+// editID reads an edit id. depth is its nesting level, which counts towards limit.NestingMax.
 func (w *cborReader) editID(depth int) EditID {
 	var id EditID
 	w.readIntKeyMap(depth, func(key uint64) bool {
@@ -273,6 +280,7 @@ func (w *cborReader) editID(depth int) EditID {
 	return id
 }
 
+// editIDs reads the array of edit ids in a mutation's Seen.
 func (w *cborReader) editIDs() []EditID {
 	ids := make([]EditID, w.count(majorArray))
 	for i := range ids {
@@ -281,6 +289,7 @@ func (w *cborReader) editIDs() []EditID {
 	return ids
 }
 
+// pairs reads the array of field-value pairs in a mutation's With.
 func (w *cborReader) pairs() []Pair {
 	pairs := make([]Pair, w.count(majorArray))
 	for i := range pairs {

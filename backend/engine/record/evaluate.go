@@ -94,6 +94,8 @@ type evaluation struct {
 	redaction *Redaction
 }
 
+// newEvaluation prepares the evaluation of an edit. Its effective time is the author's stamp, capped at limit.ClockTolerance after
+// received.
 func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clock.Stamp) *evaluation {
 	at := min(e.Time, received.Add(limit.ClockTolerance))
 	return &evaluation{
@@ -140,6 +142,7 @@ func (v *evaluation) workingCopy(id ID) (*State, error) {
 	return v.addWorkingCopy(committed, committed.copy(id)), nil
 }
 
+// addWorkingCopy registers s as a record's working copy and returns it. before is the committed state, or nil for a new record.
 func (v *evaluation) addWorkingCopy(before, s *State) *State {
 	v.before[s.ID] = before
 	v.states[s.ID] = s

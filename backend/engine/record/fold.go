@@ -33,25 +33,26 @@ func (s *State) copy(id ID) *State {
 	return &c
 }
 
-// fold applies the tentative edit to the record and reports whether the edit refers to it.
+// fold applies the tentative edit to the record in place and reports whether the edit refers to it. If a transition or claim no longer
+// matches, only the edit's comments are applied.
 func (a *editMerger) fold(s *State) bool {
-	mine := 0
+	mutationCount := 0
 	guarded := false
 	for i := range a.edit.Mutations {
 		m := &a.edit.Mutations[i]
 		if m.Record == s.ID && !resolvesParkedEdit(m) {
-			mine++
+			mutationCount++
 			guarded = guarded || m.Op == OpTransition || m.Op == OpClaim
 		}
 	}
-	if mine == 0 || (s.Kind != "" && s.Space != a.edit.Space) {
+	if mutationCount == 0 || (s.Kind != "" && s.Space != a.edit.Space) {
 		return false
 	}
 	before := *s
 	if guarded {
 		before.Fields = maps.Clone(s.Fields)
 	}
-	if !a.foldMutations(s, mine) {
+	if !a.foldMutations(s, mutationCount) {
 		*s = before
 		a.foldComments(s)
 	}
@@ -84,6 +85,8 @@ func (a *editMerger) foldMutations(s *State, count int) bool {
 	return true
 }
 
+// foldMutation applies one tentative mutation to s. It returns false only for a transition or claim whose precondition fails. A
+// redaction merely marks its field as pending.
 func (a *editMerger) foldMutation(s *State, m *Mutation) bool {
 	switch m.Op {
 	case OpCreate:
@@ -170,6 +173,7 @@ func (a *editMerger) updateChanged(s *State) {
 	}
 }
 
+// markPending marks an existing field as touched by a tentative edit.
 func (s *State) markPending(field string) {
 	if field == "" {
 		return

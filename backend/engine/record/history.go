@@ -34,6 +34,8 @@ type historyBuilder struct {
 	values  map[fieldKey]Value // the current value of each field modified so far
 }
 
+// newRow returns a mutation's history row without its values. It uses the original author and time of an imported mutation, and marks
+// the row as applied if the edit has an outcome.
 func (h *historyBuilder) newRow(m *Mutation) Change {
 	c := Change{Edit: h.edit.ID, Author: h.edit.By(m), At: h.edit.Time, Action: h.edit.Action, Field: m.Field}
 	if m.On != 0 {
@@ -45,6 +47,7 @@ func (h *historyBuilder) newRow(m *Mutation) Change {
 	return c
 }
 
+// add appends a row to a record's history rows.
 func (h *historyBuilder) add(id ID, c Change) {
 	rows, ok := h.rows[id]
 	if !ok {
@@ -53,7 +56,8 @@ func (h *historyBuilder) add(id ID, c Change) {
 	h.rows[id] = append(rows, c)
 }
 
-// addRejectedRows adds a row to every record of a rejected edit, saying that the edit was not applied.
+// addRejectedRows adds one row to every record of a rejected edit, saying that the edit was not applied, and rows for the comments that
+// were kept.
 func (h *historyBuilder) addRejectedRows() {
 	for i := range h.edit.Mutations {
 		m := &h.edit.Mutations[i]
@@ -203,6 +207,8 @@ func (h *historyBuilder) isAppendedByEdit(id ID, item ID) bool {
 	})
 }
 
+// addRowsForWrite adds the history rows for a field that the leader changed as a consequence: one for each new list item or changed set
+// element, and otherwise one with the old and new value if they differ.
 func (h *historyBuilder) addRowsForWrite(w *Write) {
 	c := Change{
 		Edit: h.edit.ID, Author: h.edit.Author, At: h.effectiveTime(), Action: h.edit.Action, Field: w.Field,

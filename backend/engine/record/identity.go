@@ -39,7 +39,7 @@ func (d DeviceID) String() string { return hex.EncodeToString(d[:]) }
 // IsZero reports whether no device is named.
 func (d DeviceID) IsZero() bool { return d == DeviceID{} }
 
-// ParseDevice reads what String wrote.
+// ParseDevice parses a device id from its 32 hexadecimal digits, or fails with fault.Invalid.
 func ParseDevice(text string) (DeviceID, error) {
 	raw, err := hex.DecodeString(text)
 	if err != nil || len(raw) != len(DeviceID{}) {
@@ -103,7 +103,7 @@ func (e EditID) String() string {
 	return fmt.Sprintf("%s.%016x.%d", e.Device, e.Number, e.Sequence)
 }
 
-// ParseEditID reads what String wrote.
+// ParseEditID parses the form "device.incarnation.sequence" that EditID.String returns, or fails with fault.Invalid.
 func ParseEditID(text string) (EditID, error) {
 	refuse := func() (EditID, error) {
 		return EditID{}, fault.Newf(fault.Invalid, "record.ParseEditID", "%q is not the id of an edit.", text)

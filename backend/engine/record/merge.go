@@ -30,6 +30,7 @@ type fieldKey struct {
 	element string
 }
 
+// origin returns the origin of the values that m writes: this edit, its author and its effective time.
 func (a *editMerger) origin(m *Mutation) Origin {
 	o := Origin{Edit: a.edit.ID, Author: a.edit.By(m), At: a.at, On: m.On}
 	return o
@@ -73,7 +74,8 @@ func (a *editMerger) mergeMutation(s *State, rule Rule, m *Mutation) bool {
 	return true
 }
 
-// storeField writes a modified field back to the state.
+// storeField writes a modified field back to the state, after pruning its obsolete causality data. A tentative edit marks it as
+// pending.
 func (a *editMerger) storeField(s *State, name string, f *Field) {
 	f.pruneCausality(a.edit.ID)
 	f.Pending = f.Pending || a.tentative
@@ -136,7 +138,8 @@ func defaultRule(op Op) Rule {
 	return RuleRegister
 }
 
-// assign sets a register, or a text that was edited starting from base.
+// assign sets a register: held replaces the values that the author saw, and concurrent values remain beside it. A text is instead
+// merged with a concurrent one where possible, using base as their common ancestor.
 func (a *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
 	if f.Rule == RuleText {
 		held.Value = normaliseText(held.Value)
@@ -145,7 +148,7 @@ func (a *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen [
 	}
 	before := f.Values
 	a.dropSeenValues(f, seen)
-	if !a.isSuperseded(f, at) {
+	if !a.checkSuperseded(f, at) {
 		a.insertValue(f, held)
 	}
 	a.noteResolvedConflicts(before, f.Values)
@@ -183,8 +186,9 @@ func (f *Field) dropValues(gone func(*Held) bool) {
 	}
 }
 
-// isSuperseded reports whether another edit saw and replaced this one's value before it arrived. If so, it also records the arrival.
-func (a *editMerger) isSuperseded(f *Field, at fieldKey) bool {
+// checkSuperseded reports whether another edit saw and replaced this one's value before it arrived. If so, it also records the arrival
+// in f.
+func (a *editMerger) checkSuperseded(f *Field, at fieldKey) bool {
 	id := a.edit.ID
 	if slices.Contains(a.superseded, at) {
 		return true

@@ -33,6 +33,7 @@ var internalNamespace = uuid.UUID{0x0b, 0x6c, 0x1d, 0x0e, 0x5a, 0x55, 0x4b, 0x8e
 // Internal reports whether records of the kind are hidden from people.
 func Internal(kind string) bool { return kind == kindSequence || kind == kindHolder }
 
+// internalID derives an internal record's id from its key, so that every leader computes the same one.
 func internalID(parts ...string) ID {
 	return uuid.NewSHA1(internalNamespace, []byte(strings.Join(parts, "\x00")))
 }
@@ -50,6 +51,7 @@ func formatNumber(kind *Kind, space Space, n int64) string {
 	return fmt.Sprintf("%s%05d", numberPrefix(kind, space), n)
 }
 
+// numberPrefix returns the start of a kind's record numbers: "INC-LYO-" in a site's space, or "INC-" in the organisation's.
 func numberPrefix(kind *Kind, space Space) string {
 	if site := space.Site(); site != "" {
 		return kind.Prefix + "-" + site + "-"
@@ -57,7 +59,8 @@ func numberPrefix(kind *Kind, space Space) string {
 	return kind.Prefix + "-"
 }
 
-// assignNumbers assigns the next number to each record that the edit created.
+// assignNumbers assigns the next number to each record that the edit created, if its kind has numbers, and advances the counter of that
+// kind and space.
 func (v *evaluation) assignNumbers() error {
 	for _, id := range v.order {
 		s := v.states[id]

@@ -61,6 +61,7 @@ func (o *Outcome) UnmarshalCBOR(raw []byte) error {
 	return o.unpack(bytes.Clone(packed)) // the decoder owns raw
 }
 
+// packedOutcome returns the packed bytes inside the CBOR byte string of an encoded outcome. They alias raw.
 func packedOutcome(raw []byte) ([]byte, error) {
 	w := cborReader{rest: raw}
 	packed := w.span(majorBytes)
@@ -75,6 +76,7 @@ var (
 	_ cbor.Unmarshaler = (*Outcome)(nil)
 )
 
+// pack returns the outcome's deterministic packed form, without the CBOR wrapper.
 func (o *Outcome) pack() []byte {
 	p := packer{body: make([]byte, 0, 768)}
 	p.edit(o.Edit)
@@ -107,6 +109,7 @@ func (o *Outcome) pack() []byte {
 	return p.bytes(outcomeVersion)
 }
 
+// result writes a result as a one-byte code, or as 0 and its name if it has no code.
 func (p *packer) result(result Result) {
 	n := slices.Index(resultCodes[1:], result) + 1
 	p.byte(byte(n))
@@ -115,6 +118,7 @@ func (p *packer) result(result Result) {
 	}
 }
 
+// reason writes a reason's code, message and arguments, the latter sorted by name.
 func (p *packer) reason(r *Reason) {
 	p.text(r.Code)
 	p.text(r.Sentence)
@@ -130,6 +134,7 @@ func (p *packer) reason(r *Reason) {
 	}
 }
 
+// write packs one Write of an outcome: a byte of flags, followed by the parts that are present.
 func (p *packer) write(w *Write) {
 	var flags byte
 	mark := func(present bool, flag byte) {
@@ -161,6 +166,7 @@ func (p *packer) write(w *Write) {
 	}
 }
 
+// unpack replaces o with the outcome that pack encoded, or fails with fault.Corrupt. Its values alias raw.
 func (o *Outcome) unpack(raw []byte) error {
 	u := newUnpacker(raw, outcomeVersion)
 	at := u.outcomeHeader()
@@ -202,21 +208,23 @@ func DecodeOutcomeHeader(raw []byte) (OutcomeHeader, error) {
 		return OutcomeHeader{}, errUnreadable(err)
 	}
 	u := newUnpacker(packed, outcomeVersion)
-	place := u.outcomeHeader()
+	header := u.outcomeHeader()
 	if u.broken {
 		return OutcomeHeader{}, errUnreadable(errDamaged("record.DecodeOutcomePlace"))
 	}
-	return place, nil
+	return header, nil
 }
 
+// outcomeHeader reads the edit id, edit hash and commit number with which an outcome starts.
 func (u *unpacker) outcomeHeader() OutcomeHeader {
-	place := OutcomeHeader{Edit: u.edit()}
-	copy(place.Hash[:16], u.take(16))
-	copy(place.Hash[16:], u.take(16))
-	place.Commit = u.uint()
-	return place
+	header := OutcomeHeader{Edit: u.edit()}
+	copy(header.Hash[:16], u.take(16))
+	copy(header.Hash[16:], u.take(16))
+	header.Commit = u.uint()
+	return header
 }
 
+// result reads a result's code, or its name after code 0. An unknown code is an error.
 func (u *unpacker) result() Result {
 	n := u.byte()
 	switch {
@@ -229,6 +237,7 @@ func (u *unpacker) result() Result {
 	return ""
 }
 
+// reason reads a reason's code, message and arguments.
 func (u *unpacker) reason() *Reason {
 	r := &Reason{Code: u.text(), Sentence: u.text()}
 	if n := u.count(2); n > 0 {
@@ -241,6 +250,7 @@ func (u *unpacker) reason() *Reason {
 	return r
 }
 
+// write reads one Write of an outcome.
 func (u *unpacker) write() Write {
 	flags := u.byte()
 	w := Write{Record: u.internedID(), Field: u.text()}

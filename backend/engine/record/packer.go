@@ -67,11 +67,13 @@ func (p *packer) value(v Value) {
 	p.body = append(p.body, v...)
 }
 
+// edit writes an edit id as the index of its incarnation and its sequence number.
 func (p *packer) edit(id EditID) {
 	p.uint(p.incarnations.intern(id.Incarnation))
 	p.uint(id.Sequence)
 }
 
+// edits writes a count followed by the edit ids.
 func (p *packer) edits(ids []EditID) {
 	p.uint(uint64(len(ids)))
 	for _, id := range ids {
@@ -158,6 +160,7 @@ func (u *unpacker) take(n int) []byte {
 func (u *unpacker) byte() byte { return u.take(1)[0] }
 func (u *unpacker) id() ID     { return ID(u.take(16)) }
 
+// uint reads an unsigned varint.
 func (u *unpacker) uint() uint64 {
 	n, size := binary.Uvarint(u.rest)
 	if u.broken || size <= 0 {
@@ -168,6 +171,7 @@ func (u *unpacker) uint() uint64 {
 	return n
 }
 
+// int reads a signed varint.
 func (u *unpacker) int() int64 {
 	n, size := binary.Varint(u.rest)
 	if u.broken || size <= 0 {
@@ -178,16 +182,17 @@ func (u *unpacker) int() int64 {
 	return n
 }
 
-// count reads an element count and checks that the input can hold that many elements of at least least bytes.
-func (u *unpacker) count(least int) int {
+// count reads an element count and checks that the input can hold that many elements of at least minBytes each.
+func (u *unpacker) count(minBytes int) int {
 	n := u.uint()
-	if n > uint64(len(u.rest)/least) {
+	if n > uint64(len(u.rest)/minBytes) {
 		u.broken = true
 		return 0
 	}
 	return int(n)
 }
 
+// span reads a length-prefixed byte string, which aliases the input.
 func (u *unpacker) span() []byte {
 	n := u.count(1)
 	out := u.rest[:n]
@@ -228,6 +233,7 @@ func (u *unpacker) edit() EditID {
 	return EditID{Incarnation: readTableEntry(u, u.incarnations), Sequence: u.uint()}
 }
 
+// edits reads a counted list of edit ids, or nil if it is empty.
 func (u *unpacker) edits() []EditID {
 	n := u.count(2)
 	if n == 0 {

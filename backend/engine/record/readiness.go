@@ -12,8 +12,8 @@ func Ready(r Reader, e *Edit) bool {
 	return err == nil && len(missing) == 0
 }
 
-// NeedsNewerRelease reports whether an edit has a format or an op that this release does not know. Catalogue.Understands checks its
-// kinds.
+// NeedsNewerRelease reports whether an edit has a format or an op that this release does not know, and is not marked MaySkip.
+// Catalogue.Understands checks its kinds.
 func NeedsNewerRelease(e *Edit) bool {
 	if e.MaySkip {
 		return false
@@ -30,7 +30,9 @@ func MissingRecords(r Reader, e *Edit) ([]ID, error) {
 	return findMissingRecords(r, e, len(e.Mutations))
 }
 
-func findMissingRecords(r Reader, e *Edit, most int) ([]ID, error) {
+// findMissingRecords returns up to maxMissing distinct records that an edit modifies but that are neither committed nor created earlier
+// in the edit.
+func findMissingRecords(r Reader, e *Edit, maxMissing int) ([]ID, error) {
 	var present, missing []ID // records that exist or are being created; records that do not
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
@@ -47,7 +49,7 @@ func findMissingRecords(r Reader, e *Edit, most int) ([]ID, error) {
 				present = append(present, m.Record)
 				continue
 			}
-			if missing = append(missing, m.Record); len(missing) == most {
+			if missing = append(missing, m.Record); len(missing) == maxMissing {
 				return missing, nil
 			}
 		}
@@ -65,6 +67,7 @@ func (e *Edit) ResolvesParked(other EditID) bool {
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool { return resolvesParkedEdit(&m) && slices.Contains(m.Seen, other) })
 }
 
+// isKnownOp reports whether this release can apply the op.
 func isKnownOp(op Op) bool {
 	switch op {
 	case OpCreate, OpArchive, OpRestore, OpSettle, OpRedact, OpRedactSparing:

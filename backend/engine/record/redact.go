@@ -34,8 +34,9 @@ type RedactedCommit struct {
 	Before, After Hash
 }
 
-// redact erases a field's values or one list entry. It must be the edit's only mutation, because replicas look for a redaction in one
-// place.
+// redact erases a field's values or one list entry, and notes the redaction for the outcome. OpRedactSparing keeps a field's current
+// value and an entry's file. It returns a Reason if there is nothing to erase, or if m is not the edit's only mutation, because
+// replicas look for a redaction in one place.
 func (v *evaluation) redact(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	if len(v.edit.Mutations) != 1 || v.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
@@ -126,6 +127,7 @@ func erasedEntry(value Value) Value {
 	return Named(kept)
 }
 
+// blobsOf returns the hash of a list entry's file as a slice of one, or nil if the entry has no file.
 func blobsOf(value Value) []Hash {
 	raw := value.AsNamed()[EntryBlob].AsBytes()
 	if len(raw) != len(Hash{}) {
@@ -195,6 +197,7 @@ func (o *Outcome) Stub() *Outcome {
 	return &stub
 }
 
+// redaction writes a redaction's target, its blobs and its erased commits.
 func (p *packer) redaction(r *Redaction) {
 	p.raw(r.Record[:])
 	p.text(r.Field)
@@ -212,6 +215,7 @@ func (p *packer) redaction(r *Redaction) {
 	}
 }
 
+// redaction reads a redaction's target, its blobs and its erased commits.
 func (u *unpacker) redaction() *Redaction {
 	r := &Redaction{Record: u.id(), Field: u.text(), Item: u.id(), Edit: u.edit()}
 	for range u.count(len(Hash{})) {

@@ -104,6 +104,7 @@ func errTooLarge(op string) error {
 	return fault.Newf(fault.Invalid, op, "The change is larger than %d KiB. Add large content as an attachment.", limit.EditBytesMax>>10)
 }
 
+// checkHeader returns an Invalid fault if a header lacks its format, edit id or space, or if the space or action is not a valid name.
 func checkHeader(op string, h *Header) error {
 	switch {
 	case h.Format == 0:

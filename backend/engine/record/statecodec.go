@@ -85,6 +85,7 @@ func errDamaged(op string) error {
 	return fault.New(fault.Corrupt, op, "A stored record is damaged. Run the doctor command; another device can repair it.")
 }
 
+// field writes a field's merge rule, a byte of flags, and its non-empty parts.
 func (p *packer) field(f *Field) {
 	p.rule(f.Rule)
 	p.byte(f.partFlags())
@@ -115,6 +116,7 @@ func (p *packer) field(f *Field) {
 	p.elements(f.Withdrawn)
 }
 
+// partFlags returns the flags that say which parts of the field are non-empty, and whether it is pending.
 func (f *Field) partFlags() byte {
 	var parts byte
 	mark := func(present bool, part byte) {
@@ -133,6 +135,7 @@ func (f *Field) partFlags() byte {
 	return parts
 }
 
+// rule writes a merge rule as a one-byte code, or as 0 and its name if it has no code.
 func (p *packer) rule(rule Rule) {
 	n := slices.Index(ruleCodes[1:], rule) + 1
 	p.byte(byte(n))
@@ -141,6 +144,7 @@ func (p *packer) rule(rule Rule) {
 	}
 }
 
+// held writes one value of a field with its origin and, if present, its merged edits and duplicate mark.
 func (p *packer) held(h *Held) {
 	p.origin(h.Origin)
 	p.value(h.Value)
@@ -160,6 +164,7 @@ func (p *packer) held(h *Held) {
 	}
 }
 
+// elements writes a set's members with the edits that added them. It writes nothing, not even a count, for an empty set.
 func (p *packer) elements(elements []Element) {
 	if len(elements) == 0 {
 		return
@@ -171,6 +176,7 @@ func (p *packer) elements(elements []Element) {
 	}
 }
 
+// field reads a field's merge rule and the parts that its flags announce.
 func (u *unpacker) field() Field {
 	var f Field
 	f.Rule = u.rule()
@@ -206,6 +212,7 @@ func (u *unpacker) field() Field {
 	return f
 }
 
+// rule reads a merge rule's code, or its name after code 0. An unknown code is an error.
 func (u *unpacker) rule() Rule {
 	n := u.byte()
 	switch {
@@ -218,6 +225,7 @@ func (u *unpacker) rule() Rule {
 	return ""
 }
 
+// held reads one value of a field with its origin, merged edits and duplicate mark.
 func (u *unpacker) held() Held {
 	h := Held{Origin: u.origin(), Value: u.value()}
 	flags := u.byte()
@@ -230,6 +238,7 @@ func (u *unpacker) held() Held {
 	return h
 }
 
+// elements reads a set's members, which must be in strictly ascending order.
 func (u *unpacker) elements() []Element {
 	elements := make([]Element, u.count(2))
 	for i := range elements {

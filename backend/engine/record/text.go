@@ -38,7 +38,7 @@ func (a *editMerger) assignText(f *Field, at fieldKey, held Held, base Value, se
 	f.dropValues(func(h *Held) bool {
 		return saw(h.Edit) && !slices.ContainsFunc(h.Merged, func(id EditID) bool { return !saw(id) })
 	})
-	if a.isSuperseded(f, at) {
+	if a.checkSuperseded(f, at) {
 		return
 	}
 	target := -1

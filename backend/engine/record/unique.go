@@ -84,6 +84,7 @@ func (v *evaluation) acquireUniqueValue(s *State, field string, value Value) (ID
 	}
 }
 
+// setHolder makes record id the holder of a unique value. The zero id frees the value.
 func (v *evaluation) setHolder(holder *State, id ID) {
 	held := Held{Origin: Origin{Edit: v.edit.ID, At: v.at}, Value: Ref(id)}
 	holder.Fields[fieldRecord] = Field{Rule: RuleRegister, Values: []Held{held}}
@@ -115,6 +116,7 @@ func (v *evaluation) releaseUniqueValue(s *State, field string, value Value) err
 	return v.repointDuplicates(holder, field, value, newHolder)
 }
 
+// leaveQueue removes the i-th record from those that wait for a unique value.
 func (v *evaluation) leaveQueue(holder *State, i int) {
 	f := holder.Fields[fieldWaiting]
 	f.Elements = slices.Delete(slices.Clone(f.Elements), i, i+1)

@@ -84,7 +84,7 @@ func (v Value) stringContent(major byte) ([]byte, bool) {
 	return w.rest, !w.failed && got == major && size == uint64(len(w.rest))
 }
 
-// AsText returns the text, or "" when the value is none.
+// AsText returns the text, or "" if the value is empty or not a text.
 func (v Value) AsText() string {
 	if text, ok := v.stringContent(majorText); ok && utf8.Valid(text) {
 		return string(text)

@@ -29,6 +29,7 @@ type docInfo struct {
 // tombstoneKind is the kind number of a record that has left the index.
 const tombstoneKind = 0
 
+// newDocTable returns an empty table with room for capacity documents.
 func newDocTable(capacity int) docTable {
 	slots := 64
 	for slots < 2*capacity {
@@ -80,6 +81,7 @@ func (d *docTable) slot(id record.ID) int {
 	return int(at)
 }
 
+// markDeleted hides document n from searches and updates the live count. Repeating it has no effect.
 func (d *docTable) markDeleted(n uint32) {
 	if !d.deleted[n] {
 		d.deleted[n] = true
@@ -132,6 +134,7 @@ func (d *docTable) encode(to []byte) []byte {
 	return to
 }
 
+// decodeDocTable rebuilds a table from the output of encode, or returns errDamaged.
 func decodeDocTable(raw []byte) (docTable, error) {
 	kinds := []string{""}
 	count, size := readVarint(raw)

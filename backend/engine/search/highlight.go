@@ -20,13 +20,13 @@ func Highlights(text, request string) iter.Seq2[int, int] {
 		var s tokenizer
 		for at := 0; at < len(text); {
 			length := wordLength(text[at:])
-			meets := false
+			matched := false
 			if length > 0 && slices.ContainsFunc(wanted, func(a queryWord) bool { return a.mayMatch(text[at:]) }) {
 				s.tokenize(text[at:at+length], func(word []byte, _ tokenKind) {
-					meets = meets || slices.ContainsFunc(wanted, func(a queryWord) bool { return a.matches(word) })
+					matched = matched || slices.ContainsFunc(wanted, func(a queryWord) bool { return a.matches(word) })
 				})
 			}
-			if meets && !yield(at, at+length) {
+			if matched && !yield(at, at+length) {
 				return
 			}
 			if at += length; length == 0 {
@@ -48,6 +48,7 @@ func (a queryWord) mayMatch(text string) bool {
 	return text[0] >= utf8.RuneSelf || text[0] == '0' || asciiLetters[text[0]] == a.word[0][0]
 }
 
+// matches reports whether a token equals one of the query word's spellings or, with allowPrefix, starts with one.
 func (a queryWord) matches(word []byte) bool {
 	for _, spelling := range a.word {
 		if string(word) == spelling || a.allowPrefix && strings.HasPrefix(string(word), spelling) {

@@ -71,22 +71,22 @@ func Open(c Config) (*Index, error) {
 	if c.SaveDelay == 0 {
 		c.SaveDelay = 10 * time.Second
 	}
-	kept, err := openManifest(&c)
+	stored, err := openManifest(&c)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	x := &Index{
-		config: c, active: newMemtable(), checkpoint: string(kept.Checkpoint), stop: stop,
+		config: c, active: newMemtable(), checkpoint: string(stored.Checkpoint), stop: stop,
 		resets: make(chan struct{}, 1), flushWanted: make(chan struct{}, 1), flushNow: make(chan struct{}, 1),
 		mergeWanted: make(chan struct{}, 1),
 	}
 	x.flushed = sync.NewCond(&x.mu)
-	x.stored.Store(kept)
-	x.wasReset.Store(len(kept.Segments) == 0 && len(kept.Checkpoint) == 0)
+	x.stored.Store(stored)
+	x.wasReset.Store(len(stored.Segments) == 0 && len(stored.Checkpoint) == 0)
 	x.mu.Lock()
 	x.workers.Go(func() {
-		x.loadSegments(kept)
+		x.loadSegments(stored)
 		x.workers.Go(func() { x.runFlusher(ctx) })
 		x.workers.Go(func() { x.runMerger(ctx) })
 		x.checkAfterDelay(ctx)
@@ -106,11 +106,11 @@ func (x *Index) Checkpoint() string { return string(x.stored.Load().Checkpoint) 
 
 // SetCheckpoint records how far the caller has got with the documents added so far. It does not wait: Checkpoint returns the new value
 // once those documents are on disk.
-func (x *Index) SetCheckpoint(mark string) {
+func (x *Index) SetCheckpoint(checkpoint string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if len(x.resets) == 0 { // otherwise the caller has not yet learned that the index was reset
-		x.checkpoint = mark
+		x.checkpoint = checkpoint
 		signal(x.flushWanted)
 	}
 }
@@ -128,6 +128,8 @@ func (x *Index) Put(documents ...Document) {
 	signal(x.flushWanted)
 }
 
+// put adds documents to the active memtable and marks their earlier versions in other parts as deleted. It waits if flushing is far
+// behind.
 func (x *Index) put(documents []Document) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -159,10 +161,10 @@ func (x *Index) applyBackpressure() {
 // Rebuild empties the index and refills it. source must pass every record to put, as of one instant after the call. Put may be called
 // meanwhile, and its documents take precedence. The checkpoint, or one that is set meanwhile, becomes valid once source has returned
 // without an error.
-func (x *Index) Rebuild(mark string, source func(put func(documents ...Document)) error) error {
+func (x *Index) Rebuild(checkpoint string, source func(put func(documents ...Document)) error) error {
 	x.rebuildMu.Lock()
 	defer x.rebuildMu.Unlock()
-	if err := x.startRebuild(mark); err != nil {
+	if err := x.startRebuild(checkpoint); err != nil {
 		return err
 	}
 	err := source(func(documents ...Document) {
@@ -194,11 +196,11 @@ func (x *Index) putIfAbsent(documents []Document) {
 func (x *Index) Unflushed() int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	behind := len(x.active.ids)
+	count := len(x.active.ids)
 	if x.flushing != nil {
-		behind += len(x.flushing.ids)
+		count += len(x.flushing.ids)
 	}
-	return behind
+	return count
 }
 
 // fewHits is the number of exact hits below which typos are also considered.

@@ -55,6 +55,7 @@ type lexiconCursor struct {
 	postingsOffset int64 // offset of the next term's postings
 }
 
+// cursorAt returns a cursor positioned before the first term of block b.
 func (l *lexicon) cursorAt(b int) lexiconCursor {
 	return lexiconCursor{rest: l.packed[l.blocks[b].offset:], postingsOffset: l.blocks[b].postings}
 }
@@ -89,7 +90,8 @@ func (l *lexicon) findBlock(word string) int {
 	return max(after-1, 0)
 }
 
-// termsWithPrefix implements part.
+// termsWithPrefix yields, in sorted order, the terms that start with prefix and where their postings are. Each term is valid only until
+// the next one.
 func (l *lexicon) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] {
 	return func(yield func([]byte, postingsRef) bool) {
 		if len(l.blocks) == 0 {
@@ -107,7 +109,7 @@ func (l *lexicon) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] 
 	}
 }
 
-// lookup implements part.
+// lookup returns where the postings of an exact term are, or false if the segment lacks it.
 func (l *lexicon) lookup(word string) (postingsRef, bool) {
 	if len(l.blocks) == 0 {
 		return postingsRef{}, false
@@ -132,6 +134,7 @@ func encodeBlocks(blocks []block) []byte {
 
 const blockBytes = 12
 
+// decodeBlocks decodes the block index. It returns errDamaged if an offset lies beyond packed, the size of the packed terms.
 func decodeBlocks(raw []byte, packed int) ([]block, error) {
 	if len(raw)%blockBytes != 0 {
 		return nil, errDamaged

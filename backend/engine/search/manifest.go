@@ -27,6 +27,7 @@ const manifestFile = "contents"
 // leading zeros, 3 indexed INC0000896 only as a whole, and 5 lacked the Done flag.
 const formatVersion = 6
 
+// write stamps the manifest with the current format, seals it and atomically replaces the one in dir.
 func (c *manifest) write(dir string, key []byte) error {
 	c.Format = formatVersion
 	plain, err := record.Encode(c)
@@ -41,6 +42,7 @@ func (c *manifest) write(dir string, key []byte) error {
 	return diskfile.Replace(filepath.Join(dir, manifestFile), sealer.seal(salt, plain, 0, true), 0o600)
 }
 
+// readManifest reads and verifies the manifest in dir. It fails if the file is missing or damaged, or has another key or format.
 func readManifest(dir string, key []byte) (*manifest, error) {
 	raw, err := os.ReadFile(filepath.Join(dir, manifestFile))
 	if err != nil {

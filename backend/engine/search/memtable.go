@@ -37,7 +37,8 @@ func newMemtable() *memtable {
 	return &memtable{docTable: newDocTable(0), termNumbers: map[string]uint32{}}
 }
 
-// put indexes a document. Names are indexed first, then the title, because a term keeps the class of its first occurrence.
+// put indexes a document, or adds a tombstone if it is Gone. Names are indexed first, then the title, because a term keeps the class of
+// its first occurrence.
 func (t *memtable) put(d *Document) {
 	if d.Gone {
 		t.add(d.ID, docInfo{kind: tombstoneKind})
@@ -89,23 +90,23 @@ func (t *memtable) builderFor(word []byte) *postingsBuilder {
 }
 
 // add records one occurrence of the term. Occurrences must be added in order of document and position.
-func (g *postingsBuilder) add(doc, place uint32, class uint8) {
+func (g *postingsBuilder) add(doc, position uint32, class uint8) {
 	if len(g.docs) > 0 && doc == g.doc {
 		if g.class == inText {
 			g.class = inTextRepeatedly
 			g.docs[g.lastDocOffset] |= inTextRepeatedly // the class is in the lowest bits, which a varint stores first
 		}
-		g.positions = appendVarint(g.positions, (place-g.position)<<1)
-		g.position = place
+		g.positions = appendVarint(g.positions, (position-g.position)<<1)
+		g.position = position
 		return
 	}
 	g.lastDocOffset = len(g.docs)
 	g.docs = appendVarint(g.docs, (doc-g.doc)<<classBits|uint32(class))
-	g.positions = appendVarint(g.positions, place<<1|1)
-	g.doc, g.position, g.class = doc, place, class
+	g.positions = appendVarint(g.positions, position<<1|1)
+	g.doc, g.position, g.class = doc, position, class
 }
 
-// termsWithPrefix implements part.
+// termsWithPrefix scans all terms and yields those that start with prefix, unsorted. Each term is valid only until the next one.
 func (t *memtable) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] {
 	return func(yield func([]byte, postingsRef) bool) {
 		var term []byte
@@ -119,7 +120,7 @@ func (t *memtable) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef]
 	}
 }
 
-// lookup implements part.
+// lookup returns a reference to the postings of an exact term, or false if the memtable lacks it.
 func (t *memtable) lookup(word string) (postingsRef, bool) {
 	n, known := t.termNumbers[word]
 	if !known {
@@ -128,16 +129,17 @@ func (t *memtable) lookup(word string) (postingsRef, bool) {
 	return t.postingsRef(n), true
 }
 
+// postingsRef returns a reference to the postings of term number n. In a memtable, the offset is the term number.
 func (t *memtable) postingsRef(n uint32) postingsRef {
 	return postingsRef{offset: int64(n), docs: len(t.lists[n].docs), positions: len(t.lists[n].positions)}
 }
 
-// readDocs implements part.
+// readDocs copies a term's encoded document list, reusing into.
 func (t *memtable) readDocs(e postingsRef, into []byte) ([]byte, error) {
 	return append(into[:0], t.lists[e.offset].docs...), nil
 }
 
-// readPositions implements part.
+// readPositions copies a term's encoded position list, reusing into.
 func (t *memtable) readPositions(e postingsRef, into []byte) ([]byte, error) {
 	return append(into[:0], t.lists[e.offset].positions...), nil
 }

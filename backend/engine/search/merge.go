@@ -89,7 +89,7 @@ func (m *merger) mergeTerms(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// appendPostings appends the i-th segment's postings of the current term.
+// appendPostings appends the i-th segment's postings of the current term, renumbering its documents and skipping deleted ones.
 func (m *merger) appendPostings(i int, e postingsRef) (err error) {
 	s := m.sources[i]
 	if m.rawDocs, err = s.readDocs(e, m.rawDocs); err != nil {
@@ -116,13 +116,13 @@ func (m *merger) appendPostings(i int, e postingsRef) (err error) {
 
 // mergeSegments writes several segments as one, leaving out the documents flagged in deleted.
 func mergeSegments(
-	ctx context.Context, dir string, number uint64, key []byte, from []*segment, dead [][]bool, oldest bool,
+	ctx context.Context, dir string, number uint64, key []byte, from []*segment, deleted [][]bool, oldest bool,
 ) (*segment, error) {
 	out, err := createSegment(dir, number, key)
 	if err != nil {
 		return nil, err
 	}
-	m := &merger{sources: from, deleted: dead, out: out}
+	m := &merger{sources: from, deleted: deleted, out: out}
 	m.renumberDocs(oldest)
 	var s *segment
 	if err = m.mergeTerms(ctx); err == nil {
@@ -154,9 +154,9 @@ func pickMergeRange(sizes []int) (from, to int) {
 
 // copyDeletedFlags returns a copy of each segment's deleted flags.
 func copyDeletedFlags(segments []*segment) [][]bool {
-	dead := make([][]bool, len(segments))
+	deleted := make([][]bool, len(segments))
 	for i, s := range segments {
-		dead[i] = slices.Clone(s.docTable.deleted)
+		deleted[i] = slices.Clone(s.docTable.deleted)
 	}
-	return dead
+	return deleted
 }

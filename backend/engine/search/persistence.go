@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// loadSegments opens the segments and marks documents that newer segments supersede as deleted. It is called with mu held, so that all
-// other calls wait, and releases it.
+// loadSegments opens the segments and marks documents that newer segments supersede as deleted. If one cannot be opened, it resets the
+// index. It is called with mu held, so that all other calls wait, and releases it.
 func (x *Index) loadSegments(stored *manifest) {
 	defer x.mu.Unlock()
 	for _, number := range stored.Segments {

@@ -56,7 +56,7 @@ func (m *matcher) matchPhrase(d clause) error {
 // candidates returns the terms that may match a word: its spellings and, with allowPrefix, the terms that start with them.
 func (m *matcher) candidates(word spellings, allowPrefix bool) (all []candidate) {
 	for _, spelling := range word {
-		if e, there := m.lookup(spelling); there {
+		if e, found := m.lookup(spelling); found {
 			all = append(all, candidate{e, true})
 		}
 		// Leading zeros fix the length of a number: 00007 matches 7, but is not a prefix of 70.
@@ -146,16 +146,16 @@ func (m *matcher) collectPositions(c candidate, wordCount uint8) (err error) {
 	if m.rawPositions, err = m.readPositions(c.postingsRef, m.rawPositions); err != nil {
 		return err
 	}
-	places := m.rawPositions
+	remaining := m.rawPositions
 	for _, posting := range m.docs {
-		size := nextDocPositionsSize(places)
+		size := nextDocPositionsSize(remaining)
 		if doc := posting >> classBits; m.wordsFound[doc] == wordCount {
-			m.positions = decodePositions(m.positions[:0], places[:size])
+			m.positions = decodePositions(m.positions[:0], remaining[:size])
 			for _, at := range m.positions {
 				m.occurrences = append(m.occurrences, phraseMatch{doc, at, posting & classMask, c.whole})
 			}
 		}
-		places = places[size:]
+		remaining = remaining[size:]
 	}
 	return nil
 }

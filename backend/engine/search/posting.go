@@ -22,6 +22,7 @@ var errDamaged = errors.New("the search index is damaged")
 // document's first. All numbers are varints.
 type postings struct{ docs, positions []byte }
 
+// appendVarint appends n as an unsigned varint, lowest seven bits first.
 func appendVarint(to []byte, n uint32) []byte {
 	for n >= 0x80 {
 		to = append(to, byte(n)|0x80)

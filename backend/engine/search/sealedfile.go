@@ -21,6 +21,8 @@ type sealedWriter struct {
 
 const writeBufferBytes = 256 << 10
 
+// createSealed creates or truncates a file, writes a new salt and returns a writer for its content. A nil key means checksums instead
+// of encryption.
 func createSealed(path string, key []byte) (*sealedWriter, error) {
 	salt := newSalt()
 	sealer, err := newSealer(key, salt)
@@ -36,6 +38,7 @@ func createSealed(path string, key []byte) (*sealedWriter, error) {
 	return w, err
 }
 
+// Write buffers p and seals each full chunk once more data follows it. The last chunk is written by finish.
 func (w *sealedWriter) Write(p []byte) (int, error) {
 	written := len(p)
 	for len(p) > 0 {
@@ -88,6 +91,7 @@ type chunk struct {
 	content []byte
 }
 
+// openSealed opens a file of sealed chunks for reading. Chunks are verified only when they are read.
 func openSealed(path string, key []byte) (*sealedFile, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -108,13 +112,15 @@ func openSealed(path string, key []byte) (*sealedFile, error) {
 	return f, nil
 }
 
+// newSealedFile wraps an open file and derives its chunk count and content size from its length. It returns errDamaged if the file is
+// too short.
 func newSealedFile(file *os.File, sealer *sealer) (*sealedFile, error) {
 	info, err := file.Stat()
 	if err != nil {
 		return nil, err
 	}
-	sealed, each := info.Size()-saltBytes, int64(chunkBytes+sealer.overhead())
-	f := &sealedFile{file: file, sealer: sealer, chunkCount: (sealed + each - 1) / each}
+	sealed, sealedChunkBytes := info.Size()-saltBytes, int64(chunkBytes+sealer.overhead())
+	f := &sealedFile{file: file, sealer: sealer, chunkCount: (sealed + sealedChunkBytes - 1) / sealedChunkBytes}
 	f.size = sealed - f.chunkCount*int64(sealer.overhead())
 	if f.chunkCount < 1 || f.size < 0 {
 		return nil, errDamaged
@@ -147,15 +153,16 @@ func (f *sealedFile) read(into []byte, from int64, length int) ([]byte, error) {
 	return into, nil
 }
 
+// readChunk reads, verifies and decrypts one chunk, bypassing the cache.
 func (f *sealedFile) readChunk(number int64) (*chunk, error) {
-	each := int64(chunkBytes + f.sealer.overhead())
-	sealed := make([]byte, each)
-	n, err := f.file.ReadAt(sealed, saltBytes+number*each)
+	sealedChunkBytes := int64(chunkBytes + f.sealer.overhead())
+	sealed := make([]byte, sealedChunkBytes)
+	n, err := f.file.ReadAt(sealed, saltBytes+number*sealedChunkBytes)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, classifyReadError(err)
 	}
-	held, err := f.sealer.open(sealed[:n], number, number == f.chunkCount-1)
-	return &chunk{number, held}, err
+	content, err := f.sealer.open(sealed[:n], number, number == f.chunkCount-1)
+	return &chunk{number, content}, err
 }
 
 // classifyReadError marks a read error as damage, unless the file was closed because a merged segment replaced it.

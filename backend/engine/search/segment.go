@@ -52,6 +52,7 @@ func segmentPath(dir string, number uint64) string {
 	return filepath.Join(dir, strconv.FormatUint(number, 10)+".shelf")
 }
 
+// openSegment opens a segment file and loads its lexicon and document table into memory.
 func openSegment(dir string, number uint64, key []byte) (*segment, error) {
 	file, err := openSealed(segmentPath(dir, number), key)
 	if err != nil {
@@ -111,6 +112,7 @@ func createSegment(dir string, number uint64, key []byte) (*segmentWriter, error
 	return &segmentWriter{number: number, out: out}, err
 }
 
+// add writes a term's postings to the file and adds the term to the lexicon.
 func (w *segmentWriter) add(word string, p postings) error {
 	w.lexiconWriter.add(word, len(p.docs), len(p.positions))
 	if _, err := w.out.Write(p.docs); err != nil {

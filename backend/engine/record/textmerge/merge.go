@@ -77,6 +77,7 @@ type merger struct {
 	regions      []Region
 }
 
+// newMerger aligns both modified texts with base and returns a merger positioned at the first line.
 func newMerger(base, ours, theirs []string) *merger {
 	numbers := make(map[string]int, len(base))
 	baseNumbers := internLines(base, numbers)
