@@ -69,6 +69,8 @@ func (s routes) registerDataQuality(router huma.API) {
 // maxIssuesShown limits the issues in a response.
 const maxIssuesShown = 200
 
+// listDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
+// ends before their purchase. It counts all and lists up to maxIssuesShown.
 func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body[DataQualityIssues], error) {
 	v, err := s.Services("api.untidyAssets")
 	if err != nil {
@@ -170,6 +172,7 @@ func lastStocktakeTime(v *api.Services, state *record.State) (last clock.Stamp) 
 	return last
 }
 
+// retiredAt returns when an asset's status was last set, which for a retired asset is its retirement. It returns 0 without a status.
 func retiredAt(state *record.State) clock.Stamp {
 	values := state.Fields[asset.FieldStatus].Values
 	if len(values) == 0 {
@@ -217,6 +220,8 @@ func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, f
 	return free, fill
 }
 
+// mergeAsset merges a duplicate asset into another. The survivor gets the duplicate's links, the values that it lacks and a note; the
+// duplicate loses its unique values and is archived.
 func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[api.RecordView], error) {
 	const op = "api.mergeAsset"
 	v, duplicate, err := s.LoadRecord(ctx, op, in.ID)

@@ -122,6 +122,7 @@ func fiscalYearLabel(year depreciation.FiscalYear) string {
 	return name
 }
 
+// getDepreciationSchedule returns an asset's book value today, its depreciation by fiscal year and, if it was sold, the gain or loss.
 func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInput) (*api.Body[DepreciationSchedule], error) {
 	v, state, err := s.LoadRecord(ctx, "api.value", in.ID)
 	if err != nil {
@@ -151,6 +152,7 @@ func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInp
 // maxBookValueLines limits the assets in a response. The totals cover all assets.
 const maxBookValueLines = 500
 
+// listBookValues returns the book value report of a fiscal year, with its list cut to maxBookValueLines.
 func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.Body[BookValueReport], error) {
 	v, err := s.Services("api.values")
 	if err != nil {
@@ -164,6 +166,7 @@ func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.B
 	return api.Respond(list, nil)
 }
 
+// exportBookValues returns the book values of all assets in a fiscal year as a table download with a total row.
 func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.exportValues")
 	if err != nil {
@@ -173,19 +176,19 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	words := api.ParseOverrides(in.Words)
+	overrides := api.ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, 0, len(list.Assets)+1)
 	for _, line := range list.Assets {
 		class := v.Label(asset.Asset, asset.FieldClass, line.Class)
 		bought, _ := sla.ParseDate(line.Bought) // FormatDate produced it, so it parses
 		rows = append(rows, []tabular.Cell{
-			{Text: line.Asset.Number}, {Text: line.Asset.Title}, {Text: cmp.Or(words[class], class)}, api.DateCell(bought),
+			{Text: line.Asset.Number}, {Text: line.Asset.Title}, {Text: cmp.Or(overrides[class], class)}, api.DateCell(bought),
 			api.MoneyCell(line.Price), api.MoneyCell(line.Opening), api.MoneyCell(line.Depreciation), api.MoneyCell(line.Closing),
 		})
 	}
 	sum := list.Total
 	rows = append(rows, []tabular.Cell{
-		{}, {Text: cmp.Or(words["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening),
+		{}, {Text: cmp.Or(overrides["Total"], "Total")}, {}, {}, api.MoneyCell(sum.Price), api.MoneyCell(sum.Opening),
 		api.MoneyCell(sum.Depreciation), api.MoneyCell(sum.Closing),
 	})
 	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}

@@ -70,6 +70,8 @@ func (s routes) registerImpact(router huma.API) {
 	api.Handle(router, http.MethodGet, "/records/{id}/impact", "impact", "What breaks if something fails, or what it needs", s.getImpact)
 }
 
+// getImpact walks the dependency graph from a record, towards its dependants or its dependencies. It returns the records reached, with
+// the open work on them and the affected people.
 func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[ImpactView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.impact", in.ID)
 	if err != nil {
@@ -152,6 +154,7 @@ func impactRoots(v *api.Services, state *record.State) ([]record.ID, error) {
 // maxWorkShown limits the open records listed on a node.
 const maxWorkShown = 5
 
+// impactNode returns the view of a graph node, with its asset class and up to maxWorkShown of its open records.
 func impactNode(v *api.Services, node impact.Node, row *query.Row, work []query.Row) ImpactNode {
 	view := ImpactNode{Record: v.RecordSummary(node.ID), Steps: node.Steps, Loose: node.Degraded, Work: []api.RecordSummary{}}
 	if keys := v.Tables.For(row.Kind).Values(row, asset.FieldClass); len(keys) > 0 && keys[0] != query.None {

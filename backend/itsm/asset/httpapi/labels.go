@@ -34,6 +34,8 @@ func (s routes) registerLabels(router huma.API) {
 	)
 }
 
+// printAssetLabels returns a PDF of label sheets for the named assets, or for those that match the list parameters, sorted by code. It
+// accepts 1 to maxLabels assets.
 func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
 	const op = "api.assetLabels"
 	v, err := s.Services(op)

@@ -51,6 +51,8 @@ func (s routes) registerReceipts(router huma.API) {
 	)
 }
 
+// handOver marks assets as issued to a person or as returned, in one atomic edit, and then creates a receipt. If a receipt with the
+// given id exists, it returns that and changes nothing.
 func (s routes) handOver(ctx context.Context, in *handOverInput) (*api.Body[api.RecordView], error) {
 	const op = "api.handOver"
 	v, err := s.Services(op)
@@ -116,16 +118,17 @@ func handOverMutations(v *api.Services, in *handOverInput, person record.ID) []r
 			until, by = v.DateValueFrom(*in.Body.Until), record.Ref(v.Actor.Person)
 		}
 	}
-	changes := []record.Mutation{
+	mutations := []record.Mutation{
 		{Op: record.OpTransition, Field: asset.FieldStatus, Value: record.Text(status)},
 		set(asset.FieldUser, user), set(asset.FieldLentUntil, until), set(asset.FieldLentBy, by),
 	}
 	if in.Body.Location != "" {
-		changes = append(changes, set(asset.FieldLocation, record.Text(in.Body.Location)))
+		mutations = append(mutations, set(asset.FieldLocation, record.Text(in.Body.Location)))
 	}
-	return changes
+	return mutations
 }
 
+// receiptPDF returns a receipt as a PDF with its assets and signatures, or with a line to sign on if it has no signature.
 func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
 	if err != nil {

@@ -132,21 +132,21 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 		found: map[record.ID][]string{},
 	}
 	states := map[record.ID]*record.State{of.ID: of}
-	walks := []stocktake.RoundInfo{stocktake.RoundInfoOf(of)}
+	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(of)}
 	for _, id := range v.Tables.For(stocktake.Round).Matching(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
 		if state != nil && !state.Archived && id != of.ID {
-			states[id], walks = state, append(walks, stocktake.RoundInfoOf(state))
+			states[id], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
 		}
 	}
-	for _, walk := range stocktake.RelatedRounds(of.ID, walks) {
-		state := states[walk.ID]
+	for _, info := range stocktake.RelatedRounds(of.ID, roundInfos) {
+		state := states[info.ID]
 		c.rounds = append(c.rounds, state)
 		if who := v.Ref(state.Created.Author); who != nil {
-			c.counterByRound[walk.ID] = who.Title
+			c.counterByRound[info.ID] = who.Title
 		}
 		c.resolveUnknownCodes(state)
 	}
@@ -283,11 +283,13 @@ func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stock
 	return api.Respond(c.view(maxAssetsPerOutcome), nil)
 }
 
+// view classifies the seen and expected assets as found, elsewhere, retired, missing or on loan. It counts all of them and lists up to
+// maxAssets for each outcome.
 func (c *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round),
+			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isRoundOpen(c.Services, round),
 			Seen: len(c.assetsSeenIn(round.ID)),
 		})
 	}
@@ -331,10 +333,11 @@ func isLent(v *api.Services, device *CountedAsset, id record.ID) bool {
 	return listed && device.Status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
 }
 
-func isOpen(v *api.Services, round *record.State) bool {
+func isRoundOpen(v *api.Services, round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
 
+// scanAsset records a scanned code or a chosen asset in the user's own round of a stock-take, starting that round if necessary.
 func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanResult], error) {
 	const op = "api.scanAsset"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
@@ -367,11 +370,11 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 // ensureOwnRound returns the actor's open round at this location, and starts one if there is none.
 func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
 	for _, round := range append([]*record.State{opened}, c.rounds...) {
-		if round.Created.Author == c.Actor.Person && isOpen(c.Services, round) {
+		if round.Created.Author == c.Actor.Person && isRoundOpen(c.Services, round) {
 			return round.ID, nil
 		}
 	}
-	if !isOpen(c.Services, opened) {
+	if !isRoundOpen(c.Services, opened) {
 		return record.ID{}, fault.New(
 			fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.",
 		)

@@ -16,16 +16,17 @@ type stocktakeExportInput struct {
 	api.TableFile
 }
 
+// exportStocktake returns all assets and unknown codes of a stock-take as a table download, grouped by outcome.
 func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
 	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	c, err := loadTally(v, state)
+	tally, err := loadTally(v, state)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	take := c.view(math.MaxInt)
+	result := tally.view(math.MaxInt)
 	localizer := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
 	add := func(outcome string, devices ...CountedAsset) {
@@ -37,13 +38,13 @@ func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (
 			})
 		}
 	}
-	add("Missing", take.Missing.Assets...)
-	add("Elsewhere", take.Elsewhere.Assets...)
-	add("Retired", take.Retired.Assets...)
-	for _, unknown := range take.Unknown {
+	add("Missing", result.Missing.Assets...)
+	add("Elsewhere", result.Elsewhere.Assets...)
+	add("Retired", result.Retired.Assets...)
+	for _, unknown := range result.Unknown {
 		add("Unknown", CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
 	}
-	add("On loan", take.Lent.Assets...)
-	add("Found", take.Found.Assets...)
+	add("On loan", result.Lent.Assets...)
+	add("Found", result.Found.Assets...)
 	return in.Download("stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows), nil
 }

@@ -23,27 +23,28 @@ type StocktakeList struct {
 	Stocktakes []ListedStocktake `json:"stocktakes"`
 }
 
+// listStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
 func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[StocktakeList], error) {
 	v, err := s.Services("api.listStocktakes")
 	if err != nil {
 		return nil, err
 	}
-	var walks []stocktake.RoundInfo
+	var rounds []stocktake.RoundInfo
 	table := v.Tables.For(stocktake.Round)
 	for _, id := range table.Matching(nil) {
 		if row, there := table.Row(id); there {
-			walks = append(walks, stocktake.RoundInfo{ID: id, Place: row.Title, Begun: row.Created.Time()})
+			rounds = append(rounds, stocktake.RoundInfo{ID: id, Place: row.Title, Begun: row.Created.Time()})
 		}
 	}
-	slices.SortFunc(walks, func(a, b stocktake.RoundInfo) int { return a.Begun.Compare(b.Begun) })
+	slices.SortFunc(rounds, func(a, b stocktake.RoundInfo) int { return a.Begun.Compare(b.Begun) })
 	list := StocktakeList{Stocktakes: []ListedStocktake{}}
 	listed := map[record.ID]bool{}
-	for _, first := range walks {
+	for _, first := range rounds {
 		if listed[first.ID] {
 			continue
 		}
 		one := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
-		for _, round := range stocktake.RelatedRounds(first.ID, walks) {
+		for _, round := range stocktake.RelatedRounds(first.ID, rounds) {
 			listed[round.ID] = true
 			if v.RecordSummary(round.ID).Status != stocktake.Finished {
 				one.ID, one.Open = round.ID.String(), true

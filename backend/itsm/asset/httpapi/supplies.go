@@ -56,6 +56,7 @@ func (s routes) registerSupplies(router huma.API) {
 	)
 }
 
+// listSupplies returns the supplies that are not archived, those at their reorder level first, then by name.
 func (s routes) listSupplies(_ context.Context, _ *api.None) (*api.Body[SupplyList], error) {
 	v, err := s.Services("api.listSupplies")
 	if err != nil {
@@ -95,6 +96,8 @@ func supplyView(v *api.Services, state *record.State) SupplyView {
 	}
 }
 
+// bookSupply adds a positive or negative amount to a supply's stock. If the request names a record, the use is recorded there in the
+// same atomic edit.
 func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[SupplyView], error) {
 	const op = "api.bookSupply"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
@@ -146,19 +149,19 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 		}
 		return intent, nil
 	}
-	gone, now := visit.AdjustPart(visit.Read(usedFor).Parts, name, amount)
-	for _, part := range gone {
-		if part != now {
+	replaced, adjusted := visit.AdjustPart(visit.Read(usedFor).Parts, name, amount)
+	for _, part := range replaced {
+		if part != adjusted {
 			intent.Mutations = append(intent.Mutations, record.Mutation{
 				Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part),
 			})
 		}
 	}
-	if now != "" {
-		intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(now)})
+	if adjusted != "" {
+		intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(adjusted)})
 	}
 	source := record.Mutation{Op: record.OpAdd, Field: visit.FieldFromStock, Value: record.Ref(from.ID)}
-	if now == "" {
+	if adjusted == "" {
 		source.Op = record.OpRemove
 	}
 	intent.Mutations = append(intent.Mutations, source)

@@ -121,6 +121,7 @@ func offersForm(v *api.Services, service *record.State, f *form.Form) bool {
 	return f.ForAllServices() || v.Desk.Refers(service, f.File, f.Services...)
 }
 
+// formView converts a configured request form to its API view, with formatted prices.
 func formView(f *form.Form) RequestForm {
 	view := RequestForm{Key: f.Key, Label: f.Label, Description: f.Description, Questions: []FormQuestion{}}
 	for _, q := range f.Questions {
@@ -148,6 +149,7 @@ func approverLabels(policy *approval.Policy) []string {
 	return labels
 }
 
+// findForm returns the published request form with a key, or fails with fault.NotFound.
 func findForm(v *api.Services, op, key string) (*form.Form, error) {
 	forms := v.Config.Published().Forms()
 	for i := range forms {
@@ -185,6 +187,7 @@ func CheckForm(v *api.Services, key string, answers map[string]string) (FormStat
 // selfServiceChannel is the channel of requests submitted through a form.
 const selfServiceChannel = "self_service"
 
+// submitForm validates the answers to a form and creates a service request from them. The requester defaults to the user.
 func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[ticketapi.TicketView], error) {
 	const op = "api.requestForm"
 	v, service, err := s.LoadRecord(ctx, op, in.Body.Service)
@@ -215,7 +218,7 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 
 // BuildRequest returns the request record for a completed form, without saving it. It fails with fault.NotFound for an unknown form,
 // fault.Conflict if the service does not offer it, and workflow.FieldMissing for an invalid answer.
-func BuildRequest(v *api.Services, service *record.State, key string, requester record.ID, typed map[string]string) (desk.Creation, error) {
+func BuildRequest(v *api.Services, service *record.State, key string, requester record.ID, submitted map[string]string) (desk.Creation, error) {
 	const op = "api.Order"
 	f, err := findForm(v, op, key)
 	if err != nil {
@@ -224,11 +227,11 @@ func BuildRequest(v *api.Services, service *record.State, key string, requester 
 	if !catalog.IsOrderable(service) || !offersForm(v, service, f) {
 		return desk.Creation{}, fault.New(fault.Conflict, op, "The service does not offer this now. Ask whoever owns it.")
 	}
-	given := maps.Clone(typed)
-	if person := v.Ref(requester); person != nil && given != nil && given[form.RequesterKey] == "" {
-		given[form.RequesterKey] = person.Title
+	withRequester := maps.Clone(submitted)
+	if person := v.Ref(requester); person != nil && withRequester != nil && withRequester[form.RequesterKey] == "" {
+		withRequester[form.RequesterKey] = person.Title
 	}
-	filled := f.Fill(given)
+	filled := f.Fill(withRequester)
 	for _, q := range f.Questions {
 		if filled.Errors[q.Key] != "" {
 			return desk.Creation{}, fault.Newf(
@@ -242,8 +245,8 @@ func BuildRequest(v *api.Services, service *record.State, key string, requester 
 		ticket.FieldSubcategory: record.Text(f.Subcategory), trait.FieldTeam: service.Shown(catalog.FieldTeam),
 	}}
 	answers := map[string]record.Value{}
-	for question, given := range filled.Answers {
-		answers[question] = record.Text(given)
+	for question, withRequester := range filled.Answers {
+		answers[question] = record.Text(withRequester)
 	}
 	c.Fields[trait.FieldAnswers] = record.Named(answers)
 	channels := v.Choices(ticket.Request, ticket.FieldChannel)

@@ -50,6 +50,8 @@ func (s routes) registerPortfolio(router huma.API) {
 	)
 }
 
+// getPortfolio groups services by stage, with their value, risk and cost of the last 12 months. It also compares each team's capacity
+// with the effort for its live and pipeline services.
 func getPortfolio(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
 	spent, err := reportingapi.ComputeReport(
@@ -62,13 +64,13 @@ func getPortfolio(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, 
 	for _, stage := range r.Choices(catalog.Service, catalog.FieldStage) {
 		column := PortfolioStage{stage.Label, []PortfolioService{}}
 		for _, value := range append(r.Choices(catalog.Service, catalog.FieldValue), api.Choice{Key: query.None}) {
-			for _, one := range r.Cache.Find(catalog.Service, map[string][]string{
+			for _, service := range r.Cache.Find(catalog.Service, map[string][]string{
 				catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key},
 			}) {
-				risk, effort := r.Label(one.Kind, catalog.FieldRisk, one.Text(catalog.FieldRisk)), one.Integer(catalog.FieldEffort)
-				efforts[stage.Key+one.Ref(catalog.FieldTeam).String()] += effort
+				risk, effort := r.Label(service.Kind, catalog.FieldRisk, service.Text(catalog.FieldRisk)), service.Integer(catalog.FieldEffort)
+				efforts[stage.Key+service.Ref(catalog.FieldTeam).String()] += effort
 				column.Services = append(column.Services, PortfolioService{
-					*r.Ref(one.ID), value.Label, risk, costs[one.ID.String()], effort,
+					*r.Ref(service.ID), value.Label, risk, costs[service.ID.String()], effort,
 				})
 			}
 		}

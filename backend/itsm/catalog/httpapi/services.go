@@ -29,6 +29,7 @@ func (s routes) registerServices(router huma.API) {
 	api.Handle(router, http.MethodGet, "/services/{id}", "get-service", "One service with what it needs to go live", s.getService)
 }
 
+// getService returns a service with its rendered texts, the fields that it needs to go live, and the transitions open to the user.
 func (s routes) getService(ctx context.Context, in *api.ByID) (*api.Body[ServiceView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.getService", in.ID)
 	if err != nil {

@@ -63,6 +63,7 @@ func (s routes) registerChangeCalendar(router huma.API) {
 	)
 }
 
+// changeCalendar returns an iCalendar feed of the changes, maintenance windows and blackouts from feedDaysBack to feedDaysAhead.
 func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.changeCalendar")
 	if err != nil {
@@ -108,6 +109,8 @@ func calendarEvent(v *api.Services, row *query.Row, planned *change.Planned) ica
 	}
 }
 
+// readPeriodTimes parses an iCalendar file into merged intervals for a maintenance window or blackout, keeping the maxPeriodTimes
+// nearest to now. Nothing is saved.
 func (s routes) readPeriodTimes(_ context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
 	v, err := s.Services("api.periodTimes")
 	if err != nil {

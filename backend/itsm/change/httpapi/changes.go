@@ -112,6 +112,8 @@ func (s routes) loadChange(ctx context.Context, op, id string) (*api.Services, *
 	return v, state, err
 }
 
+// listConflicts returns a change's schedule conflicts at its planned times, or at those in the request, and the next free slot. A
+// change in review or finished has none.
 func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Body[ScheduleConflicts], error) {
 	v, state, err := s.loadChange(ctx, "api.clashes", in.ID)
 	if err != nil {
@@ -144,6 +146,7 @@ func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Bod
 	return api.Respond(list, nil)
 }
 
+// conflictView converts a schedule conflict to its view, with a one-sentence description in English.
 func conflictView(v *api.Services, c *change.Conflict) ScheduleConflict {
 	view := ScheduleConflict{
 		Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset),
@@ -202,9 +205,9 @@ func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Bod
 			mine[id] = true
 		}
 	}
-	for planned, clashes := range schedule.AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
+	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
 		one := ConflictingChange{Change: v.RecordSummary(planned.ID)}
-		for _, conflict := range clashes {
+		for _, conflict := range conflicts {
 			one.Clashes = append(one.Clashes, conflictView(v, &conflict))
 		}
 		all.Changes = append(all.Changes, one)
@@ -220,12 +223,14 @@ func (s routes) getRisk(ctx context.Context, in *api.ByID) (*api.Body[RiskView],
 	return api.Respond(assessRisk(v, state), nil)
 }
 
+// assessRisk returns a change's risk questions with their answers, its score and stored risk level, and the track record for the
+// history question.
 func assessRisk(v *api.Services, state *record.State) RiskView {
-	scale := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
+	model := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
 	answers := change.ParseAnswers(state.Shown(change.FieldRiskAnswers))
 	values := v.Desk.DerivationInputOf(state)
 	facts := change.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
-	found := scale.Assess(answers, facts)
+	found := model.Assess(answers, facts)
 	view := RiskView{
 		Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.MaxSum,
 		Condition: found.Condition,
@@ -233,10 +238,10 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	if found.Score >= 0 {
 		view.Score = &found.Score
 	}
-	for _, question := range scale.Questions {
+	for _, question := range model.Questions {
 		one := RiskQuestion{Key: question.Key, Label: question.Label, Weight: question.Weight, Answers: question.Answers}
-		if place, given := answers[question.Key]; given {
-			one.Answer = &place
+		if answerIndex, given := answers[question.Key]; given {
+			one.Answer = &answerIndex
 		}
 		if question.Key == change.QuestionHistory {
 			past, by := worstTrackRecord(v, state)
@@ -249,6 +254,8 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 	return view
 }
 
+// answerRisk merges answers into a change's risk assessment, saves it, and returns the new assessment. The history answer is raised to
+// at least what the track record suggests.
 func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskView], error) {
 	const op = "api.answerRisk"
 	v, state, err := s.loadChange(ctx, op, in.ID)
@@ -260,11 +267,11 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 	for key, value := range answers {
 		all[key] = value
 	}
-	for key, place := range in.Body.Answers {
-		if place < 0 || place >= change.AnswersPerQuestion {
+	for key, answerIndex := range in.Body.Answers {
+		if answerIndex < 0 || answerIndex >= change.AnswersPerQuestion {
 			return nil, fault.Newf(fault.Invalid, op, "An answer is a number from 0 to %d.", change.AnswersPerQuestion-1)
 		}
-		all[key] = record.Text(strconv.Itoa(place))
+		all[key] = record.Text(strconv.Itoa(answerIndex))
 	}
 	// The track record is stored as an answer. If it were looked up on every edit, another change's failure would invalidate this one's
 	// approval.

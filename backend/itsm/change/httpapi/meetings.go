@@ -64,6 +64,7 @@ func (s routes) registerMeetings(router huma.API) {
 	)
 }
 
+// loadMeeting loads a record and fails with fault.NotFound unless it is a CAB meeting.
 func (s routes) loadMeeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != meeting.Meeting {
@@ -72,6 +73,7 @@ func (s routes) loadMeeting(ctx context.Context, op, id string) (*api.Services, 
 	return v, state, err
 }
 
+// getAgenda returns a CAB meeting's agenda and attendees, and the user's role in it.
 func (s routes) getAgenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda], error) {
 	v, cab, err := s.loadMeeting(ctx, "api.agenda", in.ID)
 	if err != nil {
@@ -87,6 +89,8 @@ func (s routes) getAgenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda],
 	return api.Respond(agenda, err)
 }
 
+// agendaItems returns the changes on a CAB meeting's agenda, earliest start first: those that meeting.AgendaSection selects among the
+// linked ones and those awaiting approval, scheduled or in review.
 func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 	links, err := v.Desk.Links(cab)
 	if err != nil {
@@ -130,6 +134,7 @@ func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 	return items, nil
 }
 
+// addMinute links a change to a CAB meeting and appends a minute about it to the meeting's notes.
 func (s routes) addMinute(ctx context.Context, in *minuteInput) (*api.Body[api.RecordView], error) {
 	const op = "api.addMinute"
 	v, cab, err := s.loadMeeting(ctx, op, in.ID)
@@ -147,6 +152,7 @@ func (s routes) addMinute(ctx context.Context, in *minuteInput) (*api.Body[api.R
 	return v.Edit(ctx, cab.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
 }
 
+// attend records that the user joins a CAB meeting, which lets its current chair record their votes, or leaves it.
 func (s routes) attend(ctx context.Context, in *attendInput) (*api.Body[api.RecordView], error) {
 	v, cab, err := s.loadMeeting(ctx, "api.attend", in.ID)
 	if err != nil {

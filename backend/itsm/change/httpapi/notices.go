@@ -51,6 +51,7 @@ func (s routes) registerNotices(router huma.API) {
 	)
 }
 
+// draftNotice returns the suggested text and recipients of a notice for a change's current state. Nothing is saved or sent.
 func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[ChangeNotice], error) {
 	v, state, err := s.loadChange(ctx, "api.draftNotice", in.ID)
 	if err != nil {
@@ -75,6 +76,8 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 	return api.Respond(view, err)
 }
 
+// buildNotice collects the facts for a change notice. It names the impacted services that are live or listed in the change, or else the
+// change's assets.
 func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
@@ -88,8 +91,8 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 	}
 	named := state.Refs(change.FieldServices)
 	touched := v.Refs(slices.DeleteFunc(impactedRecords(v, state), func(id record.ID) bool {
-		hit := v.RecordSummary(id)
-		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
+		impacted := v.RecordSummary(id)
+		return impacted.Kind != catalog.Service || impacted.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
 	if len(touched) == 0 {
 		touched = v.Refs(state.Refs(change.FieldAssets))
@@ -105,13 +108,13 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, error) {
 	ids := state.Refs(trait.FieldWatchers)
 	for _, id := range impactedRecords(v, state) {
-		hit, err := v.Store.View(id)
+		impacted, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if hit != nil {
+		if impacted != nil {
 			ids = append(
-				ids, hit.Shown(asset.FieldUser).AsRef(), hit.Shown(trait.FieldOwner).AsRef(), hit.Shown(catalog.FieldDeputy).AsRef(),
+				ids, impacted.Shown(asset.FieldUser).AsRef(), impacted.Shown(trait.FieldOwner).AsRef(), impacted.Shown(catalog.FieldDeputy).AsRef(),
 			)
 		}
 	}
@@ -133,6 +136,8 @@ func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, er
 	return affected, nil
 }
 
+// sendNotice appends a notice to a change as a reply and mentions each affected person, which notifies them. It fails with
+// fault.Invalid if they do not fit in one edit.
 func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[api.RecordView], error) {
 	const op = "api.sendNotice"
 	v, state, err := s.loadChange(ctx, op, in.ID)

@@ -118,6 +118,8 @@ func affectedItems(v *api.Services, state *record.State) ([]record.ID, error) {
 // maxSuspects limits the incidents suggested as caused by a change.
 const maxSuspects = 20
 
+// getChangeOutcome returns the incidents on impacted records that were created during or soon after a change's implementation, the
+// number already linked as caused by it, and its review deadline.
 func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[ChangeOutcome], error) {
 	v, state, err := s.loadChange(ctx, "api.aftermath", in.ID)
 	if err != nil {
@@ -158,6 +160,8 @@ func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[C
 	return api.Respond(view, nil)
 }
 
+// listRecentChanges returns the changes that may have caused a ticket: those on its services, assets or their dependencies that were
+// being implemented when it was created, or shortly before.
 func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[RecentChanges], error) {
 	v, state, err := s.LoadRecord(ctx, "api.recentChanges", in.ID)
 	if err != nil {
@@ -216,6 +220,7 @@ func reviewDeadline(v *api.Services, state *record.State) *time.Time {
 	return new(changeconfig.Rules(v.Config.Published().Configuration()).ReviewDue(end.Time()))
 }
 
+// listDueReviews returns the emergency changes in review that the user owns or implements, earliest deadline first.
 func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
 	v, err := s.Services("api.dueReviews")
 	if err != nil {
@@ -276,6 +281,7 @@ func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRe
 	return past, by
 }
 
+// getSuccessRate counts the completed and the successful changes whose planned end is at most in.Days ago.
 func (s routes) getSuccessRate(_ context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
 	v, err := s.Services("api.changeSuccess")
 	if err != nil {

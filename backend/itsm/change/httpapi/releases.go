@@ -30,6 +30,7 @@ func (s routes) registerReleases(router huma.API) {
 	)
 }
 
+// draftNotes generates Markdown release notes from a release's changes and fixes. Nothing is saved.
 func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[ReleaseNotesDraft], error) {
 	v, state, err := s.LoadRecord(ctx, "api.draftNotes", in.ID)
 	if err != nil {
@@ -38,9 +39,9 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Relea
 	if state.Kind != release.Release {
 		return nil, fault.New(fault.NotFound, "api.draftNotes", "This is no release.")
 	}
-	words := release.Headings{New: "What is new", Solved: "What is solved", Outage: "What you may notice meanwhile"}
+	headings := release.Headings{New: "What is new", Solved: "What is solved", Outage: "What you may notice meanwhile"}
 	if in.Language == "de" {
-		words = release.Headings{New: "Was neu ist", Solved: "Was behoben ist", Outage: "Was Sie zwischendurch merken können"}
+		headings = release.Headings{New: "Was neu ist", Solved: "Was behoben ist", Outage: "Was Sie zwischendurch merken können"}
 	}
 	changes, err := referencedRecords(v, state, release.FieldChanges)
 	if err != nil {
@@ -62,7 +63,7 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Relea
 	for _, one := range fixes {
 		content.Fixes = append(content.Fixes, releaseItem(v, one))
 	}
-	return api.Respond(ReleaseNotesDraft{Notes: release.DraftNotes(content, words)}, nil)
+	return api.Respond(ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}, nil)
 }
 
 // referencedRecords returns the records in a set field, omitting those that are not on this device.

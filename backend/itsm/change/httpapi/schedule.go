@@ -64,6 +64,8 @@ type scheduleInput struct {
 
 const maxScheduleLength = 100 * 24 * time.Hour
 
+// getSchedule returns the changes of a period grouped into rows, with its maintenance windows, blackouts and holidays. The period is
+// limited to maxScheduleLength.
 func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
 	const op = "api.schedule"
 	v, err := s.Services(op)
@@ -115,10 +117,12 @@ func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *
 	}
 }
 
-func scheduleRows(v *api.Services, in *scheduleInput, around *change.Schedule) []ScheduleRow {
+// scheduleRows groups the period's changes, except cancelled ones, by the field in.By. Each row has its changes with their conflict
+// counts, and the windows and blackouts that apply to them.
+func scheduleRows(v *api.Services, in *scheduleInput, schedule *change.Schedule) []ScheduleRow {
 	conflictCounts := map[record.ID]int{}
-	for planned, clashes := range around.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
-		conflictCounts[planned.ID] = len(clashes)
+	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
+		conflictCounts[planned.ID] = len(conflicts)
 	}
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
@@ -142,10 +146,10 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Schedule) [
 			}
 			line := byKey[key]
 			line.Changes = append(line.Changes, scheduled)
-			for place, window := range around.Windows {
-				if !slices.Contains(line.Periods, place) &&
+			for index, window := range schedule.Windows {
+				if !slices.Contains(line.Periods, index) &&
 					(window.AssetFilter == nil || slices.ContainsFunc(planned.Assets, window.AssetFilter)) {
-					line.Periods = append(line.Periods, place)
+					line.Periods = append(line.Periods, index)
 				}
 			}
 		}

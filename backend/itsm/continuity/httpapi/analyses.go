@@ -41,6 +41,8 @@ func (s routes) registerAnalyses(router huma.API) {
 	)
 }
 
+// getImpactAnalysis returns the hard dependencies of a business impact analysis with their RTO and RPO, and the objectives that cannot
+// be met.
 func getImpactAnalysis(ctx context.Context, r *api.ReadContext, in *api.ByID) (ImpactAnalysis, error) {
 	state, err := r.Find(ctx, bia.Kind, in.ID)
 	if err != nil {
@@ -55,6 +57,7 @@ func getImpactAnalysis(ctx context.Context, r *api.ReadContext, in *api.ByID) (I
 	return view, nil
 }
 
+// rpoOf returns an objective's RPO in minutes, or nil if it has none.
 func rpoOf(objective bia.Objective) *int {
 	if !objective.HasRPO {
 		return nil
@@ -62,6 +65,7 @@ func rpoOf(objective bia.Objective) *int {
 	return &objective.RPO
 }
 
+// objectiveConflicts returns the recovery objectives of an analysis that its dependencies or its own tolerable downtime contradict.
 func objectiveConflicts(r *api.ReadContext, analysis *record.State, needs []record.ID) []ObjectiveConflict {
 	views := []ObjectiveConflict{}
 	for _, found := range bia.Contradictions(analysis, needs, continuityservice.RecoveryObjectives(r.Cache)) {

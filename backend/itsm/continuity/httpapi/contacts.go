@@ -64,6 +64,7 @@ func getCallTree(_ context.Context, r *api.ReadContext, _ *api.None) (CallTree, 
 	return CallTree{Contacts: callTreeContacts(r), Own: emergencyContact(r, r.Actor.Person)}, nil
 }
 
+// callTreeContacts returns the contact details of all emergency roles, in call tree order.
 func callTreeContacts(r *api.ReadContext) []RoleContact {
 	var roles []plan.Role
 	for _, state := range r.Cache.Find(plan.KindRole, nil) {
@@ -91,6 +92,8 @@ func roleContact(r *api.ReadContext, id record.ID) *RoleContact {
 	}
 }
 
+// emergencyContact returns a person's emergency number, or else their usual one, and when it was confirmed. It returns nil for an
+// unknown person.
 func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
 	person := r.Cache.Get(id)
 	if person == nil {
@@ -102,6 +105,7 @@ func emergencyContact(r *api.ReadContext, id record.ID) *EmergencyContact {
 	}
 }
 
+// confirmContact saves the user's emergency phone number and marks it as confirmed now. The number must contain a digit.
 func confirmContact(ctx context.Context, r *api.ReadContext, in *confirmInput) (api.RecordView, error) {
 	if !strings.ContainsFunc(in.Body.Phone, unicode.IsDigit) {
 		return api.RecordView{}, fault.New(

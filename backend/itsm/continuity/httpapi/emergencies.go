@@ -50,6 +50,8 @@ func (s routes) registerEmergencies(router huma.API) {
 	)
 }
 
+// listEmergencies returns the running events and open major incidents, with the user's due exercises, a phone number to confirm, and
+// any trouble with the emergency pack.
 func listEmergencies(_ context.Context, r *api.ReadContext, _ *api.None) (Emergencies, error) {
 	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: packStatus(r.Services).Trouble}
 	for _, state := range r.Cache.Find(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
@@ -63,12 +65,14 @@ func listEmergencies(_ context.Context, r *api.ReadContext, _ *api.None) (Emerge
 		}
 	}
 	roles := slices.Concat(r.Cache.Referring(plan.KindRole, plan.FieldHolder, me), r.Cache.Referring(plan.KindRole, plan.FieldDeputy, me))
-	if reach := emergencyContact(r, me); len(roles) > 0 && reach != nil && reach.Stale {
-		view.Confirm = reach
+	if contact := emergencyContact(r, me); len(roles) > 0 && contact != nil && contact.Stale {
+		view.Confirm = contact
 	}
 	return view, nil
 }
 
+// runningEvents returns each active continuity event once, with the steps that need action: the user's own that are ready or under way,
+// and decisions with conflicting answers.
 func runningEvents(r *api.ReadContext) []RunningEvent {
 	running, seen := []RunningEvent{}, map[record.ID]bool{}
 	for _, state := range r.Cache.Find(plan.KindEvent, map[string][]string{trait.FieldStatus: {plan.Active}}) {

@@ -28,6 +28,8 @@ func eventPDF(ctx context.Context, r *api.ReadContext, in *api.PDFInput, localiz
 	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, LocaleParams: in.LocaleParams}, localizer)
 }
 
+// eventReport returns a PDF report of an exercise or emergency: its outcome against the objectives, delays, lessons, tasks, steps and
+// timeline.
 func eventReport(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
 	event, err := findEvent(ctx, r, in.ID)
 	if err != nil {
@@ -79,20 +81,23 @@ func (step *RecoveryStep) numberedTitle() string {
 }
 
 // compareWithObjective describes whether a duration met its objective. Both are in minutes.
-func compareWithObjective(s api.Localizer, actual, objective int) string {
+func compareWithObjective(localizer api.Localizer, actual, objective int) string {
 	if actual > objective {
-		return fmt.Sprintf(s.Translate("%s, missed by %s"), s.Minutes(objective), s.Minutes(actual-objective))
+		return fmt.Sprintf(localizer.Translate("%s, missed by %s"), localizer.Minutes(objective), localizer.Minutes(actual-objective))
 	}
-	return fmt.Sprintf(s.Translate("%s, reached"), s.Minutes(objective))
+	return fmt.Sprintf(localizer.Translate("%s, reached"), localizer.Minutes(objective))
 }
 
-func compareWithRTO(s api.Localizer, actual, rto int) string {
+// compareWithRTO describes whether a recovery time met the RTO, both in minutes. It returns a dash if there is no RTO.
+func compareWithRTO(localizer api.Localizer, actual, rto int) string {
 	if rto == 0 {
 		return "–"
 	}
-	return compareWithObjective(s, actual, rto)
+	return compareWithObjective(localizer, actual, rto)
 }
 
+// printOutcome prints an event's times and data loss, and compares each service's recovery with its RTO and RPO. For a cancelled event,
+// it prints only the start and end.
 func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer api.Localizer) {
 	facts := []pdf.Field{
 		{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)},
@@ -130,6 +135,7 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 	}
 }
 
+// printDelays prints a table of the steps that were late, with their timeline notes. It prints nothing if none was late.
 func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 	late := localizer.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
 	for _, step := range view.Steps {
@@ -153,6 +159,7 @@ func printDelays(p *pdf.Document, view *EventView, localizer api.Localizer) {
 	}
 }
 
+// printSteps prints a table of an event's steps with their people, status, and planned and actual durations.
 func printSteps(p *pdf.Document, view *EventView, localizer api.Localizer) {
 	steps := localizer.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
 	for _, step := range view.Steps {

@@ -88,26 +88,29 @@ func (s routes) registerEvents(router huma.API) {
 	)
 }
 
+// startEvent starts a recovery plan as an exercise or a real event, or returns the event that is already running. With a major
+// incident, the event starts when that ticket was created and is linked as caused by it.
 func startEvent(ctx context.Context, r *api.ReadContext, in *startEventInput) (api.RecordView, error) {
-	of, err := r.Find(ctx, plan.KindPlan, in.ID)
+	recoveryPlan, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
 	}
 	if in.Body.Major == "" {
-		return r.RecordResponse(continuityservice.StartEvent(ctx, r.Desk, r.Actor, of, in.Body.Occasion, r.AsOf))
+		return r.RecordResponse(continuityservice.StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, in.Body.Occasion, r.AsOf))
 	}
 	cause, err := r.Find(ctx, major.Kind, in.Body.Major)
 	if err != nil {
 		return api.RecordView{}, err
 	}
 	reported := cmp.Or(r.Cache.Get(cause.Shown(major.FieldIncident).AsRef()), cause).Created.When().Time()
-	event, err := continuityservice.StartEvent(ctx, r.Desk, r.Actor, of, in.Body.Occasion, reported)
+	event, err := continuityservice.StartEvent(ctx, r.Desk, r.Actor, recoveryPlan, in.Body.Occasion, reported)
 	if err == nil {
 		_, err = r.Desk.Link(ctx, r.Actor, cause.ID, link.Causes, event.ID)
 	}
 	return r.RecordResponse(event, err)
 }
 
+// findEvent loads a continuity event, combining the records of all who started it separately.
 func findEvent(ctx context.Context, r *api.ReadContext, id string) (*plan.Event, error) {
 	state, err := r.Find(ctx, plan.KindEvent, id)
 	if err != nil {
@@ -116,6 +119,7 @@ func findEvent(ctx context.Context, r *api.ReadContext, id string) (*plan.Event,
 	return plan.EventOf(plan.RecordsOf(r.Cache, state)), nil
 }
 
+// getEvent returns a continuity event with its rendered instructions and its timeline.
 func getEvent(ctx context.Context, r *api.ReadContext, in *api.ByID) (EventView, error) {
 	event, err := findEvent(ctx, r, in.ID)
 	if err != nil {
@@ -126,6 +130,8 @@ func getEvent(ctx context.Context, r *api.ReadContext, in *api.ByID) (EventView,
 	return view, nil
 }
 
+// updateStep adds a step's progress or a note to an event's timeline. It then resets r, so that the returned event includes the new
+// entry.
 func updateStep(ctx context.Context, r *api.ReadContext, in *stepUpdateInput) (EventView, error) {
 	event, err := findEvent(ctx, r, in.ID)
 	if err != nil {
@@ -133,10 +139,10 @@ func updateStep(ctx context.Context, r *api.ReadContext, in *stepUpdateInput) (E
 	}
 	id, _ := api.ParseID(in.Body.ID) // the desk generates an id if there is none
 	by, _ := api.ParseID(in.Body.By)
-	tick := plan.TimelineEntry{
+	entry := plan.TimelineEntry{
 		ID: id, By: by, Step: in.Body.Step, Action: in.Body.What, Answer: in.Body.Answer, Text: in.Body.Text, At: in.Body.At,
 	}
-	if err := continuityservice.AddTimelineEntry(ctx, r.Desk, r.Actor, event, tick, r.AsOf); err != nil {
+	if err := continuityservice.AddTimelineEntry(ctx, r.Desk, r.Actor, event, entry, r.AsOf); err != nil {
 		return EventView{}, err
 	}
 	*r = *r.Services.NewReadContext()
@@ -164,6 +170,7 @@ func eventView(r *api.ReadContext, event *plan.Event) EventView {
 	return view
 }
 
+// eventTimeline returns an event's starts, attachments, notes, step updates and end in time order. Retracted notes are left out.
 func eventTimeline(r *api.ReadContext, event *plan.Event) (lines []TimelineLine) {
 	for _, state := range event.Records {
 		add := func(id record.ID, origin record.Origin, what, text string) {
@@ -176,9 +183,9 @@ func eventTimeline(r *api.ReadContext, event *plan.Event) (lines []TimelineLine)
 			add(file.ID, file.Origin, "attached", file.Name)
 		}
 		notes := state.Fields[trait.FieldNotes].Items
-		takenBack := trait.Retracted(notes)
+		retracted := trait.Retracted(notes)
 		for _, note := range notes {
-			if text := note.Value.AsNamed()[trait.ItemText].AsText(); text != "" && !takenBack[note.ID] {
+			if text := note.Value.AsNamed()[trait.ItemText].AsText(); text != "" && !retracted[note.ID] {
 				add(note.ID, note.Origin, plan.Noted, text)
 			}
 		}
@@ -190,10 +197,10 @@ func eventTimeline(r *api.ReadContext, event *plan.Event) (lines []TimelineLine)
 	for i := range event.Steps {
 		numbers[event.Steps[i].Key] = i + 1
 	}
-	for _, tick := range event.Timeline {
+	for _, entry := range event.Timeline {
 		lines = append(lines, TimelineLine{
-			ID: tick.ID.String(), At: tick.At, By: r.Ref(tick.By), EnteredBy: r.Ref(tick.EnteredBy),
-			What: cmp.Or(tick.Action, plan.Noted), Step: numbers[tick.Step], Answer: tick.Answer, Text: tick.Text,
+			ID: entry.ID.String(), At: entry.At, By: r.Ref(entry.By), EnteredBy: r.Ref(entry.EnteredBy),
+			What: cmp.Or(entry.Action, plan.Noted), Step: numbers[entry.Step], Answer: entry.Answer, Text: entry.Text,
 		})
 	}
 	slices.SortStableFunc(lines, func(a, b TimelineLine) int { return a.At.Compare(b.At) })

@@ -40,6 +40,8 @@ const (
 
 var unresolvedPhases = []string{string(workflow.Open), string(workflow.Paused)}
 
+// listMajorCandidates returns the recent unresolved incidents that meet a major incident rule and have not been proposed yet, newest
+// first.
 func listMajorCandidates(_ context.Context, r *api.ReadContext, _ *api.None) (MajorCandidates, error) {
 	found := MajorCandidates{Candidates: []MajorCandidate{}}
 	newest := query.Request{
@@ -47,12 +49,12 @@ func listMajorCandidates(_ context.Context, r *api.ReadContext, _ *api.None) (Ma
 		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.AsOf.Add(-maxCandidateAge))}}},
 		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
 	}
-	for among := maxIncidentsScanned; newest.Offset < among; newest.Offset += newest.Limit {
+	for scanLimit := maxIncidentsScanned; newest.Offset < scanLimit; newest.Offset += newest.Limit {
 		page, err := r.Tables.For(ticket.Incident).List(newest)
 		if err != nil {
 			return found, err
 		}
-		among = min(among, page.Total)
+		scanLimit = min(scanLimit, page.Total)
 		for i := range page.Rows {
 			if row := &page.Rows[i]; len(majorReasons(r, row)) > 0 && findMajorIncident(r, row.ID) == nil {
 				found.Candidates = append(found.Candidates, MajorCandidate{
@@ -64,6 +66,7 @@ func listMajorCandidates(_ context.Context, r *api.ReadContext, _ *api.None) (Ma
 	return found, nil
 }
 
+// getMajorCandidate returns an incident's major incident, if any, and, while it is unresolved, the rules by which it qualifies as one.
 func getMajorCandidate(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorCandidate, error) {
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {

@@ -83,19 +83,22 @@ func (s routes) registerMajors(router huma.API) {
 	)
 }
 
+// openMajor returns a major incident's summary, the deadlines of its next update and its review, and whether it is the user's
+// responsibility.
 func openMajor(r *api.ReadContext, state *record.State) OpenMajor {
-	words := r.Config.Published()
+	published := r.Config.Published()
 	view := OpenMajor{
-		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(words.Configuration()).UpdateDue(state),
+		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(published.Configuration()).UpdateDue(state),
 	}
 	if resolved := major.InStateSince(state, major.Resolved); !resolved.IsZero() {
-		view.ReviewDue = changeconfig.Rules(words.Configuration()).ReviewDue(resolved)
+		view.ReviewDue = changeconfig.Rules(published.Configuration()).ReviewDue(resolved)
 	}
 	hasRole := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
 	view.Yours = hasRole(major.FieldLead) || hasRole(major.FieldCommunication) && !view.UpdateDue.IsZero()
 	return view
 }
 
+// getMajor returns a major incident with its tickets, other proposals for the same incident, and the status updates of all of them.
 func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
@@ -124,6 +127,7 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 	return view, err
 }
 
+// proposeMajor proposes an incident as a major incident and returns the major incident's record.
 func proposeMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
@@ -132,6 +136,8 @@ func proposeMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.Re
 	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
+// postMajorUpdate records a status update on a major incident. On request, it also sends the update to the requesters and publishes it
+// on the status page.
 func postMajorUpdate(ctx context.Context, r *api.ReadContext, in *majorUpdateInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {

@@ -28,8 +28,8 @@ type packBuilder struct {
 }
 
 type chapter struct {
-	what, title string
-	write       func(api.Document)
+	label, title string
+	write        func(api.Document)
 }
 
 // rebuildRunbook is part of every pack, because Holdfast is unavailable when it is needed.
@@ -47,7 +47,7 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	p.addAssets()
 	titles := make([]string, len(p.chapters))
 	for i, one := range p.chapters {
-		titles[i] = api.JoinNonEmpty(": ", one.what, one.title)
+		titles[i] = api.JoinNonEmpty(": ", one.label, one.title)
 	}
 	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
@@ -59,13 +59,14 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 		d.Heading(p.localizer.Translate("Contents"))
 		d.Contents(titles)
 		for _, one := range p.chapters {
-			d.Chapter(one.what, one.title)
+			d.Chapter(one.label, one.title)
 			one.write(d)
 		}
 	}
 	return p.Cache.Err()
 }
 
+// addTable adds a chapter that consists of a table, unless the table is empty.
 func (p *packBuilder) addTable(title string, table pdf.Table) {
 	if len(table.Rows) > 0 {
 		p.chapters = append(p.chapters, chapter{title: p.localizer.Translate(title), write: func(d api.Document) { d.Table(table) }})
@@ -73,23 +74,25 @@ func (p *packBuilder) addTable(title string, table pdf.Table) {
 }
 
 // printable returns the name and phone number, with non-breaking spaces in the number.
-func (reach *EmergencyContact) printable(separator string) string {
-	if reach == nil {
+func (contact *EmergencyContact) printable(separator string) string {
+	if contact == nil {
 		return ""
 	}
-	return api.JoinNonEmpty(separator, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
+	return api.JoinNonEmpty(separator, contact.Person.Title, strings.ReplaceAll(contact.Phone, " ", "\u00a0"))
 }
 
+// printable returns the role's name followed by its holder, phone number and hotline in brackets.
 func (c *RoleContact) printable() string {
 	return c.Role.Title + " (" + cmp.Or(api.JoinNonEmpty(", ", c.Holder.printable(" "), c.Hotline), "–") + ")"
 }
 
+// addContacts adds the call tree as a chapter, marking phone numbers that were not confirmed recently.
 func (p *packBuilder) addContacts() {
-	cell := func(reach *EmergencyContact) string {
-		if reach != nil && reach.Stale {
-			return reach.printable("\n") + "\n" + p.localizer.Translate("(not confirmed)")
+	cell := func(contact *EmergencyContact) string {
+		if contact != nil && contact.Stale {
+			return contact.printable("\n") + "\n" + p.localizer.Translate("(not confirmed)")
 		}
-		return reach.printable("\n")
+		return contact.printable("\n")
 	}
 	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
 	for _, one := range callTreeContacts(p.ReadContext) {
@@ -109,21 +112,21 @@ func (p *packBuilder) isForSelectedRole(step RecoveryStep) bool {
 // marked, since in an emergency a draft is better than nothing.
 func (p *packBuilder) addPlans() (runbooks []string) {
 	for _, state := range plansInUse(p.ReadContext) {
-		course, _ := plannedSchedule(p.ReadContext, state)
+		schedule, _ := plannedSchedule(p.ReadContext, state)
 		elsewhere := p.order.Site != "" && !p.Cache.AppliesToSite(state, plan.FieldSite, p.order.Site)
-		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.isForSelectedRole) {
+		if len(schedule.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(schedule.Steps, p.isForSelectedRole) {
 			continue
 		}
-		for _, step := range course.Steps {
+		for _, step := range schedule.Steps {
 			runbooks = append(runbooks, step.Runbook)
 		}
 		what := p.NumberOf(state)
 		if state.Shown(trait.FieldStatus).AsText() == plan.Draft {
 			what += " " + p.localizer.Translate("(draft)")
 		}
-		p.chapters = append(p.chapters, chapter{what: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
+		p.chapters = append(p.chapters, chapter{label: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
 			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
-			p.writeSchedule(d, course)
+			p.writeSchedule(d, schedule)
 		}})
 	}
 	return runbooks
@@ -132,21 +135,24 @@ func (p *packBuilder) addPlans() (runbooks []string) {
 // printPlan writes the steps of a plan in the layout of the emergency pack.
 func printPlan(ctx context.Context, r *api.ReadContext, d api.Document, state *record.State, localizer api.Localizer) error {
 	all, err := listPlanRunbooks(ctx, r, nil)
-	course, _ := plannedSchedule(r, state)
-	(&packBuilder{ReadContext: r, localizer: localizer, runbooks: all.Runbooks}).writeSchedule(d, course)
+	schedule, _ := plannedSchedule(r, state)
+	(&packBuilder{ReadContext: r, localizer: localizer, runbooks: all.Runbooks}).writeSchedule(d, schedule)
 	return cmp.Or(err, r.Cache.Err())
 }
 
-func (p *packBuilder) writeSchedule(d api.Document, course RecoverySchedule) {
+// writeSchedule writes a plan's expected recovery time and RTO, followed by its steps.
+func (p *packBuilder) writeSchedule(d api.Document, schedule RecoverySchedule) {
 	d.Text(
-		p.localizer.Labelled("Back after", p.localizer.Minutes(course.Recovery)) + " · " +
-			p.localizer.Labelled("Objective", p.localizer.Duration(int64(course.RTO))),
+		p.localizer.Labelled("Back after", p.localizer.Minutes(schedule.Recovery)) + " · " +
+			p.localizer.Labelled("Objective", p.localizer.Duration(int64(schedule.RTO))),
 	)
-	for _, step := range course.Steps {
+	for _, step := range schedule.Steps {
 		p.writeStep(d, step)
 	}
 }
 
+// writeStep writes a step as a checklist item: its duration, prerequisites, contacts, decision options, blanks to fill in by hand, and
+// instructions.
 func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	translate, fact := p.localizer.Translate, p.localizer.Labelled
 	var after, marks, lines []string
@@ -193,7 +199,7 @@ func (p *packBuilder) addRunbooks(named []string) {
 			_, text, _ = strings.Cut(text, "\n")
 		}
 		p.chapters = append(p.chapters, chapter{
-			what: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
+			label: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) },
 		})
 	}
 }

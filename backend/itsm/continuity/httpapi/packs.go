@@ -45,6 +45,7 @@ func (s routes) registerPacks(router huma.API) {
 	)
 }
 
+// packStatus returns the settings and status of this device's emergency pack. An error in reading them is reported in Trouble.
 func packStatus(v *api.Services) PackSettings {
 	settings, err := v.EmergencyPack.State()
 	if err != nil {
@@ -57,6 +58,7 @@ func getPackSettings(_ context.Context, r *api.ReadContext, _ *api.None) (PackSe
 	return packStatus(r.Services), nil
 }
 
+// putPackSettings validates and saves the emergency pack's settings, including its encryption, and returns the new status.
 func putPackSettings(ctx context.Context, r *api.ReadContext, in *api.Body[PackSettings]) (PackSettings, error) {
 	if err := validatePackSettings(ctx, r, in.Body.Order); err != nil {
 		return PackSettings{}, err
@@ -65,6 +67,7 @@ func putPackSettings(ctx context.Context, r *api.ReadContext, in *api.Body[PackS
 	return packStatus(r.Services), err
 }
 
+// validatePackSettings checks that the site and the emergency role in the settings exist, where they are set.
 func validatePackSettings(ctx context.Context, r *api.ReadContext, order emergencypack.Order) error {
 	site, err := r.SiteByCode(order.Site)
 	if err == nil && site == nil && order.Site != "" {
@@ -88,6 +91,7 @@ func downloadPackPDF(ctx context.Context, r *api.ReadContext, in *packInput, loc
 	return api.DownloadBytes(api.MediaPDF, emergencypack.PDFName, files.PDF), err
 }
 
+// downloadPackHTML renders a one-off emergency pack for a site and role as one HTML file. It is encrypted if this device's pack is.
 func downloadPackHTML(ctx context.Context, r *api.ReadContext, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	settings, err := r.EmergencyPack.State()
 	if err != nil {
@@ -107,6 +111,8 @@ func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.
 	return renderPack(ctx, v.NewReadContext(), settings, localizer)
 }
 
+// renderPack renders the emergency pack as a PDF and an HTML page. If the settings have a lock, it returns only the encrypted page,
+// which embeds the PDF.
 func renderPack(
 	ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer,
 ) (emergencypack.Files, error) {

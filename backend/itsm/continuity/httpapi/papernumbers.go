@@ -32,6 +32,7 @@ func (s routes) registerPaperNumbers(router huma.API) {
 	)
 }
 
+// getPaperNumberIssuer elects the desktop that issues paper ticket numbers, among this device and the connected desktops of its site.
 func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (PaperNumberIssuer, error) {
 	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}
@@ -44,11 +45,11 @@ func getPaperNumberIssuer(_ context.Context, r *api.ReadContext, _ *api.None) (P
 		}
 	}
 	elected := plan.ElectNumberIssuer(desktops)
-	keeper := PaperNumberIssuer{Device: *r.Ref(elected), You: elected == own}
+	issuer := PaperNumberIssuer{Device: *r.Ref(elected), You: elected == own}
 	if device := r.Cache.Get(elected); device != nil {
-		keeper.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
+		issuer.Person = r.Ref(device.Shown(identity.FieldPerson).AsRef())
 	}
-	return keeper, nil
+	return issuer, nil
 }
 
 // printPaperNumbers prints each number on three labels: for the requester, for the paper slip and for the faulty device.

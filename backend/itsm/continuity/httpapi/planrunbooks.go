@@ -48,6 +48,8 @@ func listPlanRunbooks(ctx context.Context, r *api.ReadContext, _ *api.None) (api
 	return api.Runbooks{Runbooks: all}, nil
 }
 
+// createPlanFromRunbook creates a recovery plan from the published or built-in runbook at a path, or else from the Markdown in the
+// request.
 func createPlanFromRunbook(ctx context.Context, r *api.ReadContext, in *fromRunbookInput) (api.RecordView, error) {
 	runbook := api.Runbook{Title: cmp.Or(in.Body.Title, "Runbook"), Text: in.Body.Text}
 	if in.Body.Path != "" {

@@ -100,13 +100,14 @@ func (s routes) registerPlans(router huma.API) {
 	)
 }
 
+// getPlanSchedule returns a recovery plan's forecast schedule with rendered instructions, its direct steps and its defects.
 func getPlanSchedule(ctx context.Context, r *api.ReadContext, in *api.ByID) (PlanView, error) {
 	state, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return PlanView{}, err
 	}
-	course, findings := plannedSchedule(r, state)
-	view := PlanView{RecoverySchedule: withRenderedInstructions(r, course), Own: []DirectStep{}, Findings: []PlanFinding{}}
+	schedule, findings := plannedSchedule(r, state)
+	view := PlanView{RecoverySchedule: withRenderedInstructions(r, schedule), Own: []DirectStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
 		view.Findings = append(view.Findings, PlanFinding{
 			Sentence: finding.Sentence, Blocks: finding.Blocking, About: r.Ref(finding.About),
@@ -127,25 +128,29 @@ func plannedSchedule(r *api.ReadContext, state *record.State) (RecoverySchedule,
 	return buildSchedule(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.RestoredAt)), objectives), objectives), findings
 }
 
+// buildSchedule converts a forecast to numbered steps and the recovery time and objectives of each service, earliest first. rto is in
+// minutes.
 func buildSchedule(r *api.ReadContext, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) RecoverySchedule {
-	course := RecoverySchedule{Steps: []RecoveryStep{}, Services: []ServiceRecovery{}, Recovery: forecast.RecoveryMinutes(), RTO: rto}
+	schedule := RecoverySchedule{Steps: []RecoveryStep{}, Services: []ServiceRecovery{}, Recovery: forecast.RecoveryMinutes(), RTO: rto}
 	numbers := map[string]int{}
 	for i := range forecast.Steps {
 		numbers[forecast.Steps[i].Key] = i + 1
-		course.Steps = append(course.Steps, recoveryStepView(r, &forecast.Steps[i], forecast.Start, numbers))
+		schedule.Steps = append(schedule.Steps, recoveryStepView(r, &forecast.Steps[i], forecast.Start, numbers))
 	}
 	for id, at := range forecast.RestoredAt {
-		course.Services = append(course.Services, ServiceRecovery{
+		schedule.Services = append(schedule.Services, ServiceRecovery{
 			Service: *cmp.Or(r.Ref(id), &api.Ref{}), Back: plan.Minutes(at.Sub(forecast.Start)), RTO: objectives[id].RTO,
 			RPO: rpoOf(objectives[id]),
 		})
 	}
-	slices.SortFunc(course.Services, func(a, b ServiceRecovery) int {
+	slices.SortFunc(schedule.Services, func(a, b ServiceRecovery) int {
 		return cmp.Or(a.Back-b.Back, cmp.Compare(a.Service.Title, b.Service.Title))
 	})
-	return course
+	return schedule
 }
 
+// recoveryStepView converts a step's progress to its view, with times in minutes from start. numbers maps step keys to their display
+// numbers.
 func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, numbers map[string]int) RecoveryStep {
 	own, _, _ := strings.Cut(p.Key, "/")
 	people := p.By
@@ -186,11 +191,11 @@ func recoveryStepView(r *api.ReadContext, p *plan.Progress, start time.Time, num
 }
 
 // withRenderedInstructions returns the schedule with each step's instructions rendered as HTML.
-func withRenderedInstructions(r *api.ReadContext, course RecoverySchedule) RecoverySchedule {
-	for i := range course.Steps {
-		if step := &course.Steps[i]; step.Text != "" {
+func withRenderedInstructions(r *api.ReadContext, schedule RecoverySchedule) RecoverySchedule {
+	for i := range schedule.Steps {
+		if step := &schedule.Steps[i]; step.Text != "" {
 			step.HTML = r.Markdown.HTML(step.Text)
 		}
 	}
-	return course
+	return schedule
 }

@@ -57,12 +57,15 @@ func plansInUse(r *api.ReadContext) []*record.State {
 	return slices.DeleteFunc(r.Cache.Find(plan.KindPlan, nil), func(state *record.State) bool { return !plan.IsUsable(state) })
 }
 
+// ServicesInUse returns all services that are not retired.
 func ServicesInUse(r *api.ReadContext) []*record.State {
 	return slices.DeleteFunc(r.Cache.Find(catalog.Service, nil), func(state *record.State) bool {
 		return state.Shown(catalog.FieldStage).AsText() == catalog.StageRetired
 	})
 }
 
+// ComputeReadiness returns the status of each usable recovery plan, the services whose RTO is untested, the conflicting recovery
+// objectives, and the number of unconfirmed contacts.
 func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readiness, error) {
 	view := Readiness{
 		Plans: []PlanReadiness{}, Unproven: []UntestedService{}, Contradictions: []ObjectiveConflict{},
@@ -76,8 +79,8 @@ func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readi
 		for _, service := range services {
 			planned[service] = true
 		}
-		last, back := plan.LastExercise(r.Cache, state.ID)
-		for _, service := range back {
+		last, restored := plan.LastExercise(r.Cache, state.ID)
+		for _, service := range restored {
 			proven[service] = true
 		}
 		one := PlanReadiness{
@@ -107,12 +110,13 @@ func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readi
 	return view, nil
 }
 
+// countStaleContacts counts the role holders and deputies who must confirm their emergency number, each person once.
 func countStaleContacts(r *api.ReadContext) int {
 	stale := map[string]bool{}
 	for _, contact := range callTreeContacts(r) {
-		for _, reach := range []*EmergencyContact{contact.Holder, contact.Deputy} {
-			if reach != nil && reach.Stale {
-				stale[reach.Person.ID] = true
+		for _, person := range []*EmergencyContact{contact.Holder, contact.Deputy} {
+			if person != nil && person.Stale {
+				stale[person.Person.ID] = true
 			}
 		}
 	}

@@ -76,6 +76,7 @@ func (s routes) registerServiceStatus(router huma.API) {
 	)
 }
 
+// getServiceStatus returns the status board for the requested number of days, with a localised plain-text summary.
 func getServiceStatus(_ context.Context, r *api.ReadContext, in *statusInput) (StatusBoard, error) {
 	localizer, err := in.Localizer(r.Services)
 	if err != nil {
@@ -86,6 +87,7 @@ func getServiceStatus(_ context.Context, r *api.ReadContext, in *statusInput) (S
 	return *board, nil
 }
 
+// buildStatusBoard returns the current, planned and past outages, and each service's status and availability over the last days.
 func buildStatusBoard(r *api.ReadContext, days int) *StatusBoard {
 	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.AsOf.AddDate(0, 0, -days)
@@ -122,6 +124,7 @@ func FillOutages(r *api.ReadContext, board *StatusBoard, from time.Time) map[rec
 	return outages
 }
 
+// add appends an outage to the current, past or coming ones, as of the board's time.
 func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 	switch {
 	case one.IsOngoing(b.At):
@@ -143,11 +146,14 @@ func dependentServices(r *api.ReadContext, service record.ID) (affected []record
 	return affected
 }
 
+// IsLive reports whether a service exists and is in the live stage.
 func IsLive(r *api.ReadContext, service record.ID) bool {
 	state := r.Cache.Get(service)
 	return state != nil && state.Shown(catalog.FieldStage).AsText() == catalog.StageLive
 }
 
+// serviceStatuses returns the current status and the availability since from of each service that is live or has outages, except
+// retired ones. Degraded services come first, then the order is by name.
 func serviceStatuses(r *api.ReadContext, from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
 	services := ServicesInUse(r)
 	slices.SortStableFunc(services, func(a, b *record.State) int {
@@ -155,14 +161,14 @@ func serviceStatuses(r *api.ReadContext, from time.Time, outages map[record.ID][
 	})
 	degraded, healthy := []ServiceStatus{}, []ServiceStatus{}
 	for _, service := range services {
-		own := outages[service.ID]
-		if len(own) == 0 && !IsLive(r, service.ID) {
+		serviceOutages := outages[service.ID]
+		if len(serviceOutages) == 0 && !IsLive(r, service.ID) {
 			continue
 		}
-		a := outage.ComputeAvailability(r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
+		a := outage.ComputeAvailability(r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, serviceOutages)
 		mttr, mtbf := a.MeanTimes()
 		status := ServiceStatus{
-			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), extentOperational),
+			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(serviceOutages, r.AsOf), extentOperational),
 			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
 		}
 		if share, agreed := a.MilliPercent(); agreed {

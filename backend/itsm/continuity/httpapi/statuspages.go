@@ -57,6 +57,7 @@ func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
 	)
 }
 
+// plainText returns the current and planned outages as text to read out or paste.
 func (b *StatusBoard) plainText(localizer api.Localizer) string {
 	paragraphs := []string{localizer.Translate("IT status") + ", " + localizer.DateTimeWithZone(b.At)}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
@@ -122,6 +123,7 @@ func downloadStatusHTML(_ context.Context, r *api.ReadContext, in *statusInput, 
 	return api.Download(api.MediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
 
+// downloadStatusPDF returns the current service status as a large-print PDF, without availability or past outages.
 func downloadStatusPDF(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {

@@ -84,6 +84,7 @@ func (s routes) loadContract(ctx context.Context, op, id string) (*api.Services,
 	return v, state, err
 }
 
+// getTerms returns a contract's term, its notice dates and its chain of renewals.
 func (s routes) getTerms(ctx context.Context, in *termsInput) (*api.Body[TermsView], error) {
 	v, state, err := s.loadContract(ctx, "api.terms", in.ID)
 	if err != nil {
@@ -98,6 +99,8 @@ func (s routes) getTerms(ctx context.Context, in *termsInput) (*api.Body[TermsVi
 	return api.Respond(view, err)
 }
 
+// termsView returns a contract's term, notice dates and annual cost as of today, including automatic renewals that are not stored yet.
+// It leaves the renewal chain empty.
 func termsView(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
 	books := financeconfig.BooksOf(v.Config.Published().Configuration())
 	terms := contract.TermsOf(state.Shown, zone)
@@ -175,6 +178,8 @@ var renewalFields = []string{
 	contract.FieldNoticeUnit, contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
 }
 
+// renewContract creates the contract for the next term, copying renewalFields, tags and covered records, and links it as the renewal.
+// If a renewal exists already, it returns that.
 func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
 	v, state, err := s.loadContract(ctx, "api.renew", in.ID)
 	if err != nil {
@@ -223,6 +228,7 @@ func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[ap
 	return api.Respond(v.RecordView(created), nil)
 }
 
+// listReminders returns the due notice reminders for the user's contracts, most urgent first, except those that were snoozed.
 func (s routes) listReminders(_ context.Context, in *api.ZoneParam) (*api.Body[ReminderList], error) {
 	v, err := s.Services("api.reminders")
 	if err != nil {
@@ -280,6 +286,8 @@ func dueReminder(v *api.Services, state *record.State, today sla.Date, zone *tim
 // key identifies one reminder step of one term, in the form that the contract stores.
 func (r *ReminderView) key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
 
+// snoozeReminder records a contract's current reminder as seen, which hides it until the next reminder step. It changes nothing if no
+// reminder is due.
 func (s routes) snoozeReminder(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
 	v, state, err := s.loadContract(ctx, "api.noted", in.ID)
 	if err != nil {

@@ -88,6 +88,7 @@ func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[Ex
 	return api.Respond(findExpiries(v, in))
 }
 
+// exportExpiries returns the upcoming expiries as a table download.
 func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.exportEndings")
 	if err != nil {
@@ -97,7 +98,7 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	words := api.ParseOverrides(in.Words)
+	overrides := api.ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, len(list.Endings))
 	for i := range list.Endings {
 		one := &list.Endings[i]
@@ -110,7 +111,7 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 		what := cmp.Or(one.Class, expiryLabels[one.What])
 		rows[i] = []tabular.Cell{
 			{
-				Text: cmp.Or(words[what], what),
+				Text: cmp.Or(overrides[what], what),
 			}, {Text: one.Record.Number}, {Text: one.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner},
 			api.MoneyCell(one.Cost),
 		}
@@ -120,6 +121,8 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
 
+// findExpiries returns the contracts, licences, certificates, domains and warranties that expire or need notice within in.Days, most
+// urgent first, with totals by type. Except for warranties, it includes overdue ones.
 func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
 	today, zone, err := v.Today(in.ZoneParam)
 	if err != nil {
@@ -159,8 +162,8 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
 			if err != nil {
 				return list, err
 			}
-			if ending := expiryView(v, state, source.what, source.date, today, zone); ending != nil && ending.DaysLeft <= in.Days {
-				list.Endings = append(list.Endings, *ending)
+			if expiry := expiryView(v, state, source.what, source.date, today, zone); expiry != nil && expiry.DaysLeft <= in.Days {
+				list.Endings = append(list.Endings, *expiry)
 			}
 		}
 	}

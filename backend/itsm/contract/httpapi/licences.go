@@ -69,6 +69,7 @@ func (s routes) registerLicences(router huma.API) {
 		"How the licences for a program stand against its installations and named users, with a list of who", s.getLicencePosition)
 }
 
+// getLicencePosition returns the licence position of a licence's pool. It fails with fault.Invalid for any other kind of record.
 func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Body[LicencePosition], error) {
 	const op = "api.licencePosition"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
@@ -81,6 +82,7 @@ func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Bo
 	return api.Respond(ComputeLicencePosition(v, state, in.ZoneParam))
 }
 
+// listLicencePositions returns the position of each licence pool without its individual uses, largest shortfall first.
 func (s routes) listLicencePositions(_ context.Context, in *api.ZoneParam) (*api.Body[LicencePositions], error) {
 	v, err := s.Services("api.licencePositions")
 	if err != nil {
@@ -110,6 +112,8 @@ func (s routes) listLicencePositions(_ context.Context, in *api.ZoneParam) (*api
 	return api.Respond(list, nil)
 }
 
+// ComputeLicencePosition compares the seats of all licences in state's pool with the installations and named users of their program, as
+// of today. It lists up to maxLicenceUses uses, uncovered ones first.
 func ComputeLicencePosition(v *api.Services, state *record.State, in api.ZoneParam) (LicencePosition, error) {
 	today, zone, err := v.Today(in)
 	if err != nil {

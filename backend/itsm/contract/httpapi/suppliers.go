@@ -64,6 +64,7 @@ func (s routes) registerSuppliers(router huma.API) {
 	)
 }
 
+// getScorecard returns a supplier's contacts and contracts, and its ticket and delivery performance in the last ScoredDays.
 func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[SupplierScorecard], error) {
 	const op = "api.score"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
@@ -106,12 +107,13 @@ func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[Sup
 	return api.Respond(view, scoreContracts(v, &view, state.ID))
 }
 
-// ScoreTickets adds to view the results for the tickets of a supplier's team.
+// ScoreTickets fills view with the targets agreed with a supplier's team, and with the counts, met and breached targets and median time
+// of its tickets created since a time. It reads the newest maxScored tickets.
 func ScoreTickets(v *api.Services, view *SupplierScorecard, team record.ID, since time.Time) error {
 	name := v.Ref(team).Title
-	itself := v.Desk.Records().Get(team)
+	teamRecord := v.Desk.Records().Get(team)
 	if agreed := v.Config.Published().Agreements(func(file, party string) bool {
-		return v.Desk.Refers(itself, file, party)
+		return v.Desk.Refers(teamRecord, file, party)
 	}); agreed != nil {
 		view.Targets = agreed
 	}
@@ -172,7 +174,8 @@ func median(values []int) *int {
 	return &values[(len(values)-1)/2]
 }
 
-// ScoreDeliveries adds to view the delivery times of the assets that name a supplier.
+// ScoreDeliveries fills view with the counts of the assets that name a supplier, and with the punctuality and median duration of their
+// deliveries since a time. An overdue order counts as late.
 func ScoreDeliveries(
 	ctx context.Context, v *api.Services, view *SupplierScorecard, name string, since time.Time, today sla.Date, zone *time.Location,
 ) error {
@@ -222,11 +225,11 @@ func ScoreDeliveries(
 			continue
 		}
 		view.Deliveries++
-		came := sla.DateOf(arrived.In(zone))
-		days = append(days, sla.DateOf(ordered.In(zone)).DaysUntil(came))
+		arrivedOn := sla.DateOf(arrived.In(zone))
+		days = append(days, sla.DateOf(ordered.In(zone)).DaysUntil(arrivedOn))
 		switch {
 		case expected.IsZero():
-		case expected.Before(came):
+		case expected.Before(arrivedOn):
 			view.Late++
 		default:
 			view.OnTime++
@@ -260,7 +263,7 @@ func deliveryTimes(ctx context.Context, v *api.Services, id record.ID) (ordered,
 
 // scoreContracts adds a supplier's contracts and their annual cost to view.
 func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) error {
-	var over []api.RecordSummary
+	var ended []api.RecordSummary
 	for _, one := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
 		state, err := v.Store.View(one)
 		if err != nil {
@@ -270,7 +273,7 @@ func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) erro
 			continue
 		}
 		if v.InPhase(state, workflow.Closed) {
-			over = append(over, v.RecordSummary(one))
+			ended = append(ended, v.RecordSummary(one))
 			continue
 		}
 		view.Contracts = append(view.Contracts, v.RecordSummary(one))
@@ -280,7 +283,7 @@ func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) erro
 	}
 	byNumber := func(a, b api.RecordSummary) int { return strings.Compare(a.Number+a.ID, b.Number+b.ID) }
 	slices.SortFunc(view.Contracts, byNumber)
-	slices.SortFunc(over, byNumber)
-	view.Contracts = append(view.Contracts, over...)
+	slices.SortFunc(ended, byNumber)
+	view.Contracts = append(view.Contracts, ended...)
 	return nil
 }

@@ -43,6 +43,7 @@ func (s routes) registerBillingHistory(router huma.API) {
 		api.WithReadContext(s.Server, api.Localized(billingHistory)))
 }
 
+// billingHistory returns the effective-dated versions of each of a record's billing inputs, such as its price or shares.
 func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {
 	history := BillingHistory{Inputs: []BillingInput{}}
 	state, err := r.FindAny(ctx, in.ID)
@@ -63,6 +64,7 @@ func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedBy
 	return history, nil
 }
 
+// versionText describes the values of one version of a billing input in a localised line, or says that the record was archived then.
 func versionText(r *api.ReadContext, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
 	if v.Archived() {
 		return localizer.Translate("Archived")

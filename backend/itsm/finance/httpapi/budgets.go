@@ -43,6 +43,8 @@ func (s routes) registerBudgets(router huma.API) {
 	)
 }
 
+// ListBudgets returns each budget with its spending and forecast as of the day in.On. It sets r.Archived, so that the costs of archived
+// records count too.
 func ListBudgets(ctx context.Context, r *api.ReadContext, in *BudgetsInput, localizer api.Localizer) (BudgetList, error) {
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, loadBudgets(r, localizer.Location)
@@ -52,8 +54,8 @@ func ListBudgets(ctx context.Context, r *api.ReadContext, in *BudgetsInput, loca
 	}
 	slices.SortStableFunc(budgets, func(a, b finance.Budget) int { return a.From.DaysUntil(b.From) })
 	last := slices.MinFunc(budgets, func(a, b finance.Budget) int { return a.End().DaysUntil(b.End()) })
-	if err := r.MetricCache.WithFacts(ctx, func(kept *metrics.Facts) {
-		r.Archived = r.ArchivedAmong(kept, metrics.InputArchived)
+	if err := r.MetricCache.WithFacts(ctx, func(cached *metrics.Facts) {
+		r.Archived = r.ArchivedAmong(cached, metrics.InputArchived)
 	}); err != nil {
 		return list, err
 	}

@@ -22,6 +22,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
+// loadBudgets returns the budgets that are not archived, without the history of their cost models.
 func loadBudgets(r *api.ReadContext, zone *time.Location) (all []finance.Budget) {
 	for _, state := range r.Cache.Find(finance.KindBudget, nil) {
 		all = append(all, finance.BudgetOf(state, zone))
@@ -84,6 +85,7 @@ func Ledger(r *api.ReadContext, from, to sla.Date, localizer api.Localizer) (ent
 	return entries, notes
 }
 
+// priceHistory returns a record's prices and linked services over time, from which its payments are computed.
 func priceHistory(r *api.ReadContext, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Record: state, Source: source, Price: price,

@@ -53,6 +53,8 @@ func (s routes) registerAccessReviews(router huma.API) {
 	)
 }
 
+// getAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
+// first.
 func getAccessReview(ctx context.Context, r *api.ReadContext, in *api.ByID) (AccessReview, error) {
 	campaign, err := r.Find(ctx, governance.KindCampaign, in.ID)
 	if err != nil {
@@ -77,10 +79,11 @@ func getAccessReview(ctx context.Context, r *api.ReadContext, in *api.ByID) (Acc
 	return AccessReview{append(mine, others...)}, nil
 }
 
+// answerReview appends the user's decision to an access grant. It fails with fault.Invalid if the grant is not part of the campaign.
 func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput) (api.RecordView, error) {
-	campaign, unknown := r.Find(ctx, governance.KindCampaign, in.ID)
+	campaign, campaignErr := r.Find(ctx, governance.KindCampaign, in.ID)
 	grant, err := r.Find(ctx, governance.KindGrant, in.Body.Access)
-	if err := cmp.Or(unknown, err); err != nil {
+	if err := cmp.Or(campaignErr, err); err != nil {
 		return api.RecordView{}, err
 	}
 	if !slices.Contains(grant.Refs(governance.FieldCampaigns), campaign.ID) {
@@ -91,6 +94,7 @@ func answerReview(ctx context.Context, r *api.ReadContext, in *reviewAnswerInput
 	))
 }
 
+// awaitsMyAnswer reports whether a campaign has an active, unanswered grant whose first reviewer is the user.
 func awaitsMyAnswer(r *api.ReadContext, campaign *record.State) bool {
 	granted := map[string][]string{governance.FieldCampaigns: {campaign.ID.String()}, trait.FieldStatus: {governance.Granted}}
 	return slices.ContainsFunc(r.Cache.Find(governance.KindGrant, granted), func(state *record.State) bool {

@@ -34,6 +34,8 @@ type dossierBuilder struct {
 // by name and hash.
 const maxDossierFileBytes = 100 << 20
 
+// downloadAuditPack returns a signed HTML page, always in English, with an audit's plan, controls, evidence, samples and findings. The
+// page embeds this device's whole committed history for verification.
 func downloadAuditPack(
 	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
 ) (*huma.StreamResponse, error) {
@@ -76,17 +78,18 @@ func downloadAuditPack(
 	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
 }
 
-func (b *dossierBuilder) addControls(ctx context.Context, of *record.State) {
+// addControls adds a chapter with the controls of an audit, their current test results and their evidence.
+func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.State) {
 	b.AddChapter("Controls and their evidence")
-	for _, control := range linkedControls(b.ReadContext, of) {
+	for _, control := range linkedControls(b.ReadContext, auditRecord) {
 		view := evaluateControl(ctx, b.ReadContext, control, b.localizer)
 		facts := []audit.Fact{{Label: "Light today", Text: auditorRating(view.Light)}}
-		for _, proof := range view.Proofs {
-			text := proof.Text + " (" + auditorRating(proof.Light) + ")"
-			for _, one := range proof.Records {
+		for _, result := range view.Proofs {
+			text := result.Text + " (" + auditorRating(result.Light) + ")"
+			for _, one := range result.Records {
 				text += "\n" + api.JoinNonEmpty(" ", one.Number, one.Title)
 			}
-			facts = append(facts, audit.Fact{Label: proof.Label, Text: text})
+			facts = append(facts, audit.Fact{Label: result.Label, Text: text})
 		}
 		b.addRecord(ctx, control, facts...)
 		for _, evidence := range b.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID) {
@@ -143,6 +146,7 @@ func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, fac
 	b.Add(sheet)
 }
 
+// passageText formats a field value or list entry as plain text, with localised dates and times.
 func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, localizer api.Localizer) string {
 	switch {
 	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
@@ -155,6 +159,8 @@ func passageText(r *api.ReadContext, kind *record.Kind, p *governance.Passage, l
 	return r.ExportValue(kind, *p.Field, p.Value)
 }
 
+// enclose reads an attachment for the dossier and counts it against maxDossierFileBytes. A file that does not fit or cannot be read has
+// only its name and hash.
 func (b *dossierBuilder) enclose(file attachment.File) audit.Enclosure {
 	content := readAttachment(b.ReadContext, file, maxDossierFileBytes-b.bytes)
 	b.bytes += int64(len(content))

@@ -52,16 +52,16 @@ func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, lo
 }
 
 // drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.
-func drawSamples(ctx context.Context, r *api.ReadContext, of *record.State, localizer api.Localizer) []AuditSample {
-	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
+func drawSamples(ctx context.Context, r *api.ReadContext, auditRecord *record.State, localizer api.Localizer) []AuditSample {
+	samples, seed := []AuditSample{}, auditRecord.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
 	}
 	day := func(field string) string {
-		return governance.DayOf(of, field, localizer.Location).Format(time.DateOnly)
+		return governance.DayOf(auditRecord, field, localizer.Location).Format(time.DateOnly)
 	}
-	size := int(min(cmp.Or(of.Integer(governance.FieldSampleSize), governance.DefaultSampleSize), governance.MaxSampleSize))
-	for _, list := range of.Texts(governance.FieldSampleLists) {
+	size := int(min(cmp.Or(auditRecord.Integer(governance.FieldSampleSize), governance.DefaultSampleSize), governance.MaxSampleSize))
+	for _, list := range auditRecord.Texts(governance.FieldSampleLists) {
 		ids, err := queryAllIDs(ctx, r, list, localizer, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
 		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.RecordSummary{}}, map[string]record.ID{}
 		if err != nil {

@@ -53,22 +53,24 @@ func (s routes) registerControls(router huma.API) {
 
 // evaluationCache caches the indicators and controls that one request has evaluated.
 type evaluationCache struct {
-	proofs   map[string]ControlResult // by indicator
-	controls map[record.ID]ControlView
+	indicators map[string]ControlResult // by indicator
+	controls   map[record.ID]ControlView
 }
 
 func evaluationCacheOf(r *api.ReadContext) evaluationCache {
 	return api.Memo(r, func() evaluationCache {
-		return evaluationCache{proofs: map[string]ControlResult{}, controls: map[record.ID]ControlView{}}
+		return evaluationCache{indicators: map[string]ControlResult{}, controls: map[record.ID]ControlView{}}
 	})
 }
 
+// lastTest returns a control's latest manual test, rated as of now from its evidence records.
 func lastTest(r *api.ReadContext, control *record.State, localizer api.Localizer) governance.Test {
 	return governance.LastTest(
 		control, r.Cache.Referring(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location),
 	)
 }
 
+// evaluateControl rates a control by the worst of its automated tests and its last manual test. The result is cached for the request.
 func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) ControlView {
 	if view, known := evaluationCacheOf(r).controls[state.ID]; known {
 		return view
@@ -83,8 +85,8 @@ func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.Stat
 		view.Proofs = append(view.Proofs, manualTestResult(r, test, localizer))
 	}
 	var lights []governance.Light
-	for _, proof := range view.Proofs {
-		lights = append(lights, proof.Light)
+	for _, result := range view.Proofs {
+		lights = append(lights, result.Light)
 	}
 	view.Light = governance.Worst(lights)
 	view.LastHeld = governance.LastEffective(state, view.Light, test, r.AsOf)
@@ -107,19 +109,20 @@ func automatedTests(ctx context.Context, r *api.ReadContext, control *record.Sta
 	return proofs
 }
 
+// manualTestResult describes a control's last manual test as never done, not passed, expired or still valid.
 func manualTestResult(r *api.ReadContext, test governance.Test, localizer api.Localizer) ControlResult {
-	proof := ControlResult{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
+	result := ControlResult{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
 	if test.Evidence == nil {
-		return proof
+		return result
 	}
-	proof.Records, proof.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)},
+	result.Records, result.Text = []api.RecordSummary{r.RecordSummary(test.Evidence.ID)},
 		localizer.Translatef("valid until %s", localizer.Date(test.Until))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
-		proof.Text = localizer.Translate("not passed")
+		result.Text = localizer.Translate("not passed")
 	} else if test.Light == governance.Red {
-		proof.Text = localizer.Translatef("expired after %s", localizer.Date(test.Until))
+		result.Text = localizer.Translatef("expired after %s", localizer.Date(test.Until))
 	}
-	return proof
+	return result
 }
 
 // linkedControls returns the controls that a record refers to, except archived ones.
@@ -132,6 +135,7 @@ func linkedControls(r *api.ReadContext, state *record.State) (controls []*record
 	return controls
 }
 
+// listControls evaluates all controls, or those that the record in.Of refers to, and returns them worst first.
 func listControls(ctx context.Context, r *api.ReadContext, in *controlsInput, localizer api.Localizer) (ControlList, error) {
 	list, controls := ControlList{[]ControlView{}}, r.Cache.Find(governance.KindControl, nil)
 	if in.Of != "" {
@@ -151,6 +155,7 @@ func listControls(ctx context.Context, r *api.ReadContext, in *controlsInput, lo
 	return list, nil
 }
 
+// getControl evaluates a control and adds its evidence and the framework requirements that it covers.
 func getControl(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (ControlView, error) {
 	state, err := r.Find(ctx, governance.KindControl, in.ID)
 	if err != nil {

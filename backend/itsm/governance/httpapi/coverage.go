@@ -41,13 +41,15 @@ type coverageInput struct {
 	api.LocaleParams
 }
 
-func (s routes) registerCoverage(router huma.API) {
+func (localizer routes) registerCoverage(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework",
-		api.WithReadContext(s.Server, api.Localized(getCoverage)),
+		api.WithReadContext(localizer.Server, api.Localized(getCoverage)),
 	)
 }
 
+// getCoverage returns each requirement of a framework with the controls that cover it, and the number of requirements in each tier. It
+// fails with fault.NotFound for an unknown framework.
 func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	var keys []string
@@ -86,6 +88,7 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
+// requirementCoverage evaluates a requirement's controls and indicator, and rates it by the worst of them.
 func requirementCoverage(
 	ctx context.Context, r *api.ReadContext, entry governance.Requirement, controls []*record.State, localizer api.Localizer,
 ) RequirementCoverage {
@@ -106,8 +109,9 @@ func requirementCoverage(
 	return view
 }
 
-func requirementTitle(s api.Localizer, entry governance.Requirement) string {
-	if s.German {
+// requirementTitle returns a requirement's German title for a German reader, if it has one, and otherwise its default title.
+func requirementTitle(localizer api.Localizer, entry governance.Requirement) string {
+	if localizer.German {
 		return cmp.Or(entry.German, entry.Title)
 	}
 	return entry.Title

@@ -37,6 +37,7 @@ func (s routes) registerDue(router huma.API) {
 	)
 }
 
+// listDue returns the user's records whose review is overdue or due within daysAhead, together with governanceDue, earliest first.
 func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error) {
 	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
 	for _, kind := range r.Kinds.Having(trait.HasReviewDate) {
@@ -52,6 +53,8 @@ func listDue(_ context.Context, r *api.ReadContext, _ *api.None) (DueList, error
 	return list, nil
 }
 
+// governanceDue returns the user's open governance work: policies to read, access reviews to answer, controls to test, findings to fix
+// and data breaches to report.
 func governanceDue(r *api.ReadContext) (due []DueRecord) {
 	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
 	add := func(condition bool, state *record.State, what string, on time.Time) {

@@ -50,7 +50,7 @@ func erasePersonalData(ctx context.Context, r *api.ReadContext, in *erasureInput
 }
 
 // eraseAll erases the targets in order and stops at the first error. A file is deleted from disk together with its last attachment.
-func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, why string) (done ErasureResult, err error) {
+func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, reason string) (done ErasureResult, err error) {
 	targets = slices.Compact(targets)
 	shared, err := sharedFiles(ctx, r, targets)
 	if err != nil {
@@ -62,7 +62,7 @@ func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, 
 			return done, err
 		}
 		removal := desk.ErasureRequest{
-			Field: target.Field, Item: entry.item, Why: why, KeepInUse: target.Former && target.Item == "" || shared[entry],
+			Field: target.Field, Item: entry.item, Why: reason, KeepInUse: target.Former && target.Item == "" || shared[entry],
 		}
 		if _, err := r.Desk.Erase(ctx, r.Actor, entry.record, removal); err != nil {
 			return done, err
@@ -75,6 +75,7 @@ func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, 
 // listEntry is an entry of a record's list.
 type listEntry struct{ record, item record.ID }
 
+// entry parses the target's record id and its item id, which is zero for a whole field.
 func (p ErasureTarget) entry() (entry listEntry, err error) {
 	if entry.record, err = api.ParseID(p.Record); err == nil && p.Item != "" {
 		entry.item, err = api.ParseID(p.Item)

@@ -77,7 +77,7 @@ func queryFirstPage(
 
 // evaluateIndicator evaluates an indicator once per request. If the evaluation fails, the result is red and gives the reason.
 func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, localizer api.Localizer) ControlResult {
-	if result, known := evaluationCacheOf(r).proofs[key]; known {
+	if result, known := evaluationCacheOf(r).indicators[key]; known {
 		return result
 	}
 	at := slices.Index(governance.IndicatorKeys(), key)
@@ -92,10 +92,12 @@ func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, loca
 	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
 		result.Text = localizer.Translate("nothing to judge yet")
 	}
-	evaluationCacheOf(r).proofs[key] = result
+	evaluationCacheOf(r).indicators[key] = result
 	return result
 }
 
+// computeIndicator evaluates an indicator without the cache: against a metric's target, by the age of the last backup, or by counting
+// the failing records of its population.
 func computeIndicator(
 	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
 ) (result ControlResult, err error) {
@@ -135,13 +137,13 @@ type indicatorTally struct {
 func tallyByFilter(
 	ctx context.Context, r *api.ReadContext, indicator governance.Indicator, localizer api.Localizer,
 ) (found indicatorTally, err error) {
-	judged, err := queryAllIDs(ctx, r, indicator.Population, localizer)
-	if err == nil && len(judged) > 0 {
+	population, err := queryAllIDs(ctx, r, indicator.Population, localizer)
+	if err == nil && len(population) > 0 {
 		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, localizer)
 	}
 	if err == nil && indicator.Expected != "" {
-		hasData := make(map[record.ID]bool, len(judged))
-		for _, id := range judged {
+		hasData := make(map[record.ID]bool, len(population))
+		for _, id := range population {
 			hasData[id] = true
 		}
 		var classes []string
@@ -151,10 +153,11 @@ func tallyByFilter(
 		found.unknown, err = queryAllIDs(ctx, r, indicator.Expected, localizer, classes...)
 		found.unknown = slices.DeleteFunc(found.unknown, func(id record.ID) bool { return hasData[id] })
 	}
-	found.all = len(judged) + len(found.unknown)
+	found.all = len(population) + len(found.unknown)
 	return found, err
 }
 
+// tallyResult converts a tally to a rated result that lists the first records that fail or have no data.
 func tallyResult(r *api.ReadContext, found indicatorTally, localizer api.Localizer) ControlResult {
 	failing, unknown := len(found.failing), len(found.unknown)
 	result := ControlResult{
@@ -196,6 +199,7 @@ func emptyListResult(ctx context.Context, r *api.ReadContext, list string, local
 	return result
 }
 
+// gaugeResult rates a metric's target: green if it is reached, red if it is missed or misconfigured, and unlit without data.
 func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	if g.Mistake != "" {
 		return ControlResult{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
@@ -213,7 +217,8 @@ func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	return result
 }
 
-// backupResult checks the newest backup that a node announced. Nodes announce only backups that passed a trial restore.
+// backupResult rates the newest backup that a node announced: red if there is none or it is older than seven days, and otherwise green.
+// Nodes announce only backups that passed a trial restore.
 func backupResult(ctx context.Context, r *api.ReadContext, localizer api.Localizer) ControlResult {
 	var last clock.Stamp
 	for _, cluster := range r.Cache.Find(clusterrecovery.Cluster, nil) {

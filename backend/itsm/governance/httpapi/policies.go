@@ -84,6 +84,7 @@ func pendingReaders(r *api.ReadContext, policy *record.State) (readers []record.
 	return readers
 }
 
+// getPolicy returns a policy's published versions, and who has read or must still read the one in force.
 func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil {
@@ -107,6 +108,7 @@ func getPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (PolicyVie
 	return view, nil
 }
 
+// publishPolicy appends a policy's draft text as its new version. It fails with fault.Invalid if the draft has nothing new.
 func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || !governance.HasUnpublishedDraft(state) {
@@ -118,6 +120,7 @@ func publishPolicy(ctx context.Context, r *api.ReadContext, in *api.ByID) (api.R
 	))
 }
 
+// acknowledgePolicy records that the user has read a policy. It fails with fault.Conflict unless the named version is the one in force.
 func acknowledgePolicy(ctx context.Context, r *api.ReadContext, in *policyReadInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.CurrentPolicyVersion(state).ID.String() != in.Body.Version {

@@ -80,6 +80,8 @@ type personalDataSearch struct {
 	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
+// searchPersonalData searches all records, overwritten values and attached files on this device for a person, given by record, by names
+// or both. It fails with fault.Invalid if there is nothing to search for.
 func searchPersonalData(
 	ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer,
 ) (s *personalDataSearch, err error) {
@@ -168,6 +170,8 @@ func (s *personalDataSearch) formerMatches(
 	return matches
 }
 
+// searchRecord adds a record's current and former matches to s.found. Files that could not be searched are listed only if the record
+// has another match.
 func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.State) {
 	kind, known := s.Kinds.Kind(state.Kind)
 	if !known {
@@ -195,7 +199,7 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 }
 
 // searchedFile says whether a file names the person, and whether all of it could be read.
-type searchedFile struct{ named, whole bool }
+type searchedFile struct{ named, complete bool }
 
 // searchFile searches a file once, however often it is attached.
 func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.File) searchedFile {
@@ -203,7 +207,7 @@ func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.Fil
 	if !known {
 		content := readAttachment(s.ReadContext, file, textextract.BytesMax)
 		words, whole := s.files.Words(ctx, content)
-		searched = searchedFile{named: s.names.Matches(words), whole: whole && content != nil}
+		searched = searchedFile{named: s.names.Matches(words), complete: whole && content != nil}
 		s.searched[file.Blob] = searched
 	}
 	return searched
@@ -219,7 +223,7 @@ func (s *personalDataSearch) matchType(
 			s.attached[attached.Blob]++
 			searched := s.searchFile(ctx, attached)
 			named, file = named || searched.named, &attached
-			if !searched.whole {
+			if !searched.complete {
 				how = "unread"
 				s.found.Unread++
 			}
@@ -244,6 +248,7 @@ func (s *personalDataSearch) matchType(
 	return how, file
 }
 
+// getPersonalData runs the search and returns the first maxMatchesShown matches, erasable ones first.
 func getPersonalData(ctx context.Context, r *api.ReadContext, in *personalInput, localizer api.Localizer) (PersonalData, error) {
 	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {

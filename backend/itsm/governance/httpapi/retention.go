@@ -28,7 +28,7 @@ type RetentionDryRun struct {
 	Records   []api.RecordSummary `json:"records" doc:"the oldest 100, which one run processes"`
 	Texts     int                 `json:"texts" doc:"the number of texts and files in those records"`
 	MayRemove bool                `json:"mayRemove"`
-	places    []ErasureTarget
+	targets   []ErasureTarget
 }
 
 type retentionInput struct {
@@ -65,6 +65,8 @@ func retentionStart(r *api.ReadContext, state *record.State) time.Time {
 	return time.Time{}
 }
 
+// dryRunRetention finds the records past a retention rule's period, and the content that one run would erase from the first
+// maxRecordsPerRun of them. It changes nothing.
 func dryRunRetention(
 	ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer,
 ) (run RetentionDryRun, err error) {
@@ -88,17 +90,17 @@ func dryRunRetention(
 	run.Total = len(due)
 	for _, one := range due[:min(len(due), maxRecordsPerRun)] {
 		run.Records = append(run.Records, r.RecordSummary(one.id))
-		run.places = append(run.places, one.places...)
+		run.targets = append(run.targets, one.targets...)
 	}
-	run.Texts = len(run.places)
+	run.Texts = len(run.targets)
 	run.MayRemove, err = canErase(r)
 	return run, err
 }
 
 // expiredRecord is a record past its retention period, with the content to erase.
 type expiredRecord struct {
-	id     record.ID
-	places []ErasureTarget
+	id      record.ID
+	targets []ErasureTarget
 }
 
 // findExpired returns the records among ids that went out of use before a time and have content to erase, in the order of ids.
@@ -113,7 +115,7 @@ func findExpired(ctx context.Context, r *api.ReadContext, ids []record.ID, befor
 		}
 		return nil
 	})
-	return slices.DeleteFunc(all, func(one expiredRecord) bool { return len(one.places) == 0 }), err
+	return slices.DeleteFunc(all, func(one expiredRecord) bool { return len(one.targets) == 0 }), err
 }
 
 // erasableContent returns the texts and files that people added to a record.
@@ -127,16 +129,18 @@ func erasableContent(r *api.ReadContext, state *record.State) (places []ErasureT
 	return places
 }
 
+// runRetention permanently erases the texts and files of the expired records that the request also names, and logs the run as a note on
+// the rule.
 func runRetention(ctx context.Context, r *api.ReadContext, in *retentionInput, localizer api.Localizer) (ErasureResult, error) {
 	run, err := dryRunRetention(ctx, r, &api.LocalizedByID{ByID: in.ByID}, localizer)
 	if err != nil {
 		return ErasureResult{}, err
 	}
-	seen := slices.DeleteFunc(run.places, func(p ErasureTarget) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	why := localizer.Translatef("Retention rule: ended before %s", localizer.Date(run.Before))
-	done, err := eraseAll(ctx, r, seen, why)
+	confirmed := slices.DeleteFunc(run.targets, func(p ErasureTarget) bool { return !slices.Contains(in.Body.Records, p.Record) })
+	reason := localizer.Translatef("Retention rule: ended before %s", localizer.Date(run.Before))
+	done, err := eraseAll(ctx, r, confirmed, reason)
 	if done.Removed > 0 {
-		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, seen[:done.Removed], localizer))
+		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, confirmed[:done.Removed], localizer))
 	}
 	return done, err
 }
@@ -149,12 +153,12 @@ func logRetentionRun(ctx context.Context, r *api.ReadContext, rule string, remov
 		return err
 	}
 	var numbers []string
-	for _, place := range removed {
-		entry, err := place.entry()
+	for _, target := range removed {
+		entry, err := target.entry()
 		if err != nil {
 			return err
 		}
-		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, place.Record))
+		numbers = append(numbers, cmp.Or(r.RecordSummary(entry.record).Number, target.Record))
 	}
 	note := localizer.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
 	_, err = r.Desk.AppendEntry(

@@ -63,10 +63,11 @@ func (s routes) registerRisks(router huma.API) {
 	)
 }
 
+// rateRisk returns a risk's inherent exposure, and the residual exposure after those of its controls that are effective now.
 func rateRisk(ctx context.Context, r *api.ReadContext, state *record.State, localizer api.Localizer) RatedRisk {
-	before := governance.ExposureOf(state)
+	inherent := governance.ExposureOf(state)
 	view := RatedRisk{
-		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: before, Residual: before,
+		Record: r.RecordSummary(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Inherent: inherent, Residual: inherent,
 	}
 	for _, control := range linkedControls(r, state) {
 		if evaluateControl(ctx, r, control, localizer).Light.IsEffective() {
@@ -76,6 +77,7 @@ func rateRisk(ctx context.Context, r *api.ReadContext, state *record.State, loca
 	return view
 }
 
+// getHeatMap returns the 5 × 5 risk matrix and the unresolved risks, highest residual score first.
 func getHeatMap(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (HeatMap, error) {
 	view := HeatMap{Risks: []RatedRisk{}}
 	for cell := range 25 {
@@ -90,6 +92,7 @@ func getHeatMap(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, lo
 	return view, nil
 }
 
+// getRisk rates a risk and compares the cost and residual exposure of its treatment options, starting with doing nothing.
 func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (RatedRisk, error) {
 	state, err := r.Find(ctx, governance.KindRisk, in.ID)
 	if err != nil {
@@ -99,13 +102,13 @@ func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, loc
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	view.Currency = books.Currency
 	for _, one := range append([]*record.State{state}, r.Cache.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
-		left := view.Residual // doing nothing keeps the effective controls
+		residual := view.Residual // doing nothing keeps the effective controls
 		if one != state {
-			left = left.AfterTreatment(one)
+			residual = residual.AfterTreatment(one)
 		}
 		view.Alternatives = append(view.Alternatives, TreatmentOption{
 			Record: r.RecordSummary(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, one),
-			Residual: left,
+			Residual: residual,
 			Chosen:   one.ID == state.Ref(governance.FieldChosen),
 		})
 	}
@@ -115,6 +118,7 @@ func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, loc
 // minRecurrences is how often something must go wrong before it suggests a risk.
 const minRecurrences = 3
 
+// riskProposals suggests risks for services with repeated outages, failing controls and unreliable suppliers. Nothing is saved.
 func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (reportingapi.Proposals, error) {
 	p := reportingapi.NewProposer(r, localizer, governance.KindRisk)
 	proposeOutageRisks(p)
@@ -142,6 +146,8 @@ func riskProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams,
 	return p.All, nil
 }
 
+// proposeOutageRisks proposes a risk for each service in use with at least minRecurrences recorded outages in 90 days, not counting
+// maintenance.
 func proposeOutageRisks(p *reportingapi.Proposer) {
 	outages := map[record.ID]int{}
 	for _, state := range p.DatedWithin(outage.Kind, trait.FieldStart, metrics.Period{

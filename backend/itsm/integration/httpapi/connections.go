@@ -96,6 +96,8 @@ func (s routes) registerConnections(router huma.API) {
 	)
 }
 
+// listConnections returns each connection with the status of its jobs, its number of waiting deliveries and, for a directory, its last
+// sync.
 func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
 	for _, state := range integrationservice.Connections(r.Cache) {
@@ -116,51 +118,55 @@ func listConnections(_ context.Context, r *api.ReadContext, _ *api.None) (Connec
 	return board, nil
 }
 
-func connectionJob(r *api.ReadContext, of *record.State, direction string) ConnectionJob {
-	progress := r.Cache.Get(connection.ProgressID(of.ID, direction))
+// connectionJob returns the status of a connection's job in one direction. It reports the job's last error, or else a delivery that
+// awaits a retry, or else an unknown record kind in the settings.
+func connectionJob(r *api.ReadContext, conn *record.State, direction string) ConnectionJob {
+	progress := r.Cache.Get(connection.ProgressID(conn.ID, direction))
 	job := ConnectionJob{Direction: direction, Tried: progress != nil}
 	if job.Tried && progress.Text(connection.FieldError) != "" {
 		job.Trouble, job.Answer, job.Since = progress.Text(connection.FieldError), progress.Text(connection.FieldLastResponse),
 			progress.Origin(connection.FieldError).At.Time()
 		return job
 	}
-	for _, word := range of.Texts(connection.FieldKinds) {
+	for _, word := range conn.Texts(connection.FieldKinds) {
 		if !slices.ContainsFunc(r.Kinds, func(kind record.Kind) bool { return connection.MatchesKind(word, &kind) }) {
 			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.",
 				word
 		}
 	}
-	deferred := r.Tables.For(connection.KindDelivery).WithDate(connection.FieldNextAttempt, connection.WaitingDeliveriesFilter(of.ID))
-	if one := r.Cache.Get(cmp.Or(deferred...)); one != nil && direction == connection.Outbound {
+	deferred := r.Tables.For(connection.KindDelivery).WithDate(connection.FieldNextAttempt, connection.WaitingDeliveriesFilter(conn.ID))
+	if message := r.Cache.Get(cmp.Or(deferred...)); message != nil && direction == connection.Outbound {
 		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.",
-			one.Text(connection.FieldLastResponse), one.Created.At.Time()
-		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
+			message.Text(connection.FieldLastResponse), message.Created.At.Time()
+		if conn.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
 			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
 		}
 	}
 	return job
 }
 
+// setSecret generates and returns a secret for a script token or webhook, or takes the supplied one for another connection. It stores
+// only the hash of a token; other secrets are stored encrypted in a separate record.
 func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (generated ConnectionSecret, err error) {
 	const op = "api.setSecret"
 	id, err := api.ParseID(in.ID)
 	if err != nil {
 		return generated, err
 	}
-	of := r.Cache.Get(id)
+	conn := r.Cache.Get(id)
 	switch {
-	case of == nil:
+	case conn == nil:
 		return generated, r.NotFoundError(ctx, op, id)
-	case of.Kind == connection.KindToken:
+	case conn.Kind == connection.KindToken:
 		generated.Secret = connection.FormatToken(id, rand.Text())
-		_, err = r.Edit(ctx, id, "edit", of.SetMutation(alert.FieldToken, alert.HashToken(generated.Secret)))
+		_, err = r.Edit(ctx, id, "edit", conn.SetMutation(alert.FieldToken, alert.HashToken(generated.Secret)))
 		return generated, err
-	case of.Kind == connection.KindWebhook:
+	case conn.Kind == connection.KindWebhook:
 		generated.Secret = remote.NewWebhookSecret()
-	case !slices.Contains(connection.ServedKinds(), of.Kind) || in.Body.Secret == "":
+	case !slices.Contains(connection.ServedKinds(), conn.Kind) || in.Body.Secret == "":
 		return generated, fault.New(fault.Invalid, op, "Name a mailbox, a directory or a portal, and give its secret.")
 	}
-	sealed, err := r.Seal(of, cmp.Or(generated.Secret, in.Body.Secret))
+	sealed, err := r.Seal(conn, cmp.Or(generated.Secret, in.Body.Secret))
 	if err != nil {
 		return generated, err
 	}
@@ -171,12 +177,14 @@ func setSecret(ctx context.Context, r *api.ReadContext, in *secretInput) (genera
 	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{
 		ID: connection.SecretID(id), Kind: connection.KindSecret,
 		Fields: map[string]record.Value{
-			trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
+			trait.FieldTitle: conn.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
 		},
 	})
 	return generated, err
 }
 
+// listTraffic returns the latest emails and deliveries of a connection or, for any other record, the emails about it and the tickets
+// merged into it, newest first.
 func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, error) {
 	all := Traffic{Lines: []TrafficLine{}}
 	id, err := api.ParseID(in.ID)
@@ -192,7 +200,7 @@ func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, 
 	if slices.Contains(connection.ServedKinds(), r.KindOf(id)) {
 		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}
-	for kind, outcome := range map[string]string{
+	for kind, outcomeField := range map[string]string{
 		connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldDeliveryStatus,
 	} {
 		page, err := r.Tables.For(kind).List(query.Request{
@@ -202,8 +210,8 @@ func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, 
 			return all, err
 		}
 		for _, row := range page.Rows {
-			if one := r.Cache.Get(row.ID); one != nil {
-				all.Lines = append(all.Lines, trafficLine(r, one, outcome))
+			if message := r.Cache.Get(row.ID); message != nil {
+				all.Lines = append(all.Lines, trafficLine(r, message, outcomeField))
 			}
 		}
 	}
@@ -211,12 +219,13 @@ func listTraffic(_ context.Context, r *api.ReadContext, in *api.ByID) (Traffic, 
 	return all, nil
 }
 
-func trafficLine(r *api.ReadContext, one *record.State, outcome string) TrafficLine {
+// trafficLine converts an email or delivery record to its view. outcomeField names the field that holds its result.
+func trafficLine(r *api.ReadContext, message *record.State, outcomeField string) TrafficLine {
 	return TrafficLine{
-		Record: *r.Ref(one.ID), About: r.Ref(one.Ref(connection.FieldAbout)), At: one.Created.At.Time(),
-		Who:     cmp.Or(one.Text(connection.FieldSender), r.Ref(one.Ref(connection.FieldRecipient)).TitleOrEmpty()),
-		Outcome: r.Label(one.Kind, outcome, one.Text(outcome)), Bad: one.Text(outcome) == connection.Failed,
-		Answer: one.Text(connection.FieldLastResponse), NextTry: one.Time(connection.FieldNextAttempt), Start: one.Time(trait.FieldStart),
-		End: one.Time(trait.FieldEnd),
+		Record: *r.Ref(message.ID), About: r.Ref(message.Ref(connection.FieldAbout)), At: message.Created.At.Time(),
+		Who:     cmp.Or(message.Text(connection.FieldSender), r.Ref(message.Ref(connection.FieldRecipient)).TitleOrEmpty()),
+		Outcome: r.Label(message.Kind, outcomeField, message.Text(outcomeField)), Bad: message.Text(outcomeField) == connection.Failed,
+		Answer: message.Text(connection.FieldLastResponse), NextTry: message.Time(connection.FieldNextAttempt), Start: message.Time(trait.FieldStart),
+		End: message.Time(trait.FieldEnd),
 	}
 }

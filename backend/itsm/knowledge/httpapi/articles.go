@@ -26,6 +26,8 @@ func (s routes) registerArticles(router huma.API) {
 	api.Handle(router, http.MethodGet, "/articles/{id}", "get-article", "One article, rendered", s.getArticle)
 }
 
+// getArticle returns an article with its rendered text, available transitions, feedback, approval and the number of tickets that it
+// helped.
 func (s routes) getArticle(ctx context.Context, in *api.ByID) (*api.Body[ArticleView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.getArticle", in.ID)
 	if err != nil {

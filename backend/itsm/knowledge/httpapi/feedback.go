@@ -47,6 +47,7 @@ func (s routes) registerFeedback(router huma.API) {
 	)
 }
 
+// listArticlesToReview returns the user's articles that are due for review or have unanswered feedback, earliest review date first.
 func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[ArticlesToReview], error) {
 	v, err := s.Services("api.waitingArticles")
 	if err != nil {
@@ -76,15 +77,16 @@ func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[
 	return api.Respond(list, nil)
 }
 
+// feedbackViews returns all reader feedback on an article, with any replies.
 func feedbackViews(v *api.Services, article *record.State) []ArticleFeedback {
 	views := []ArticleFeedback{}
-	for _, remark := range knowledge.FeedbackOf(article) {
+	for _, feedback := range knowledge.FeedbackOf(article) {
 		view := ArticleFeedback{
-			Item: remark.ID.String(), Text: remark.Text, Helped: remark.Helped, By: v.Ref(remark.Author), At: api.OriginTime(remark.Origin),
-			Answered: remark.Answer != nil, Answer: remark.AnswerText(),
+			Item: feedback.ID.String(), Text: feedback.Text, Helped: feedback.Helped, By: v.Ref(feedback.Author), At: api.OriginTime(feedback.Origin),
+			Answered: feedback.Answer != nil, Answer: feedback.AnswerText(),
 		}
-		if remark.Answer != nil {
-			view.Answerer = v.Ref(remark.Answer.Author)
+		if feedback.Answer != nil {
+			view.Answerer = v.Ref(feedback.Answer.Author)
 		}
 		views = append(views, view)
 	}

@@ -56,7 +56,8 @@ const (
 	maxHitsPerWord = 50 // articles scored for each word
 )
 
-// suggestArticles scores articles by how many words of the text they contain. Rare words count for more.
+// suggestArticles returns the published articles that best match a text. It scores them by how many of the text's keywords they
+// contain, and rare words count for more.
 func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[SuggestedArticles], error) {
 	v, err := s.Services("api.fittingArticles")
 	if err != nil {

@@ -53,6 +53,8 @@ func (s routes) registerAlerts(router huma.API) {
 	)
 }
 
+// createSourceToken replaces an alert source's token with a random one, stores only its hash, and clears an expiry date that has
+// passed.
 func createSourceToken(ctx context.Context, r *api.ReadContext, in *api.ByID) (SourceToken, error) {
 	source, err := r.Find(ctx, alert.KindSource, in.ID)
 	if err != nil {
@@ -67,6 +69,8 @@ func createSourceToken(ctx context.Context, r *api.ReadContext, in *api.ByID) (S
 	return token, err
 }
 
+// listIncidentAlerts counts the firing and cleared alerts of an incident and of the tickets merged into it, and lists the first of
+// them.
 func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)

@@ -41,6 +41,7 @@ func (s routes) registerChecks(router huma.API) {
 	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReadContext(s.Server, getCheckBoard))
 }
 
+// getCheckBoard returns all availability checks with their results by site. Checks with any result other than passed come first.
 func getCheckBoard(_ context.Context, r *api.ReadContext, _ *api.None) (CheckBoard, error) {
 	failing, passing := []CheckView{}, []CheckView{}
 	for _, state := range r.Cache.Find(check.Kind, nil) {
@@ -54,11 +55,13 @@ func getCheckBoard(_ context.Context, r *api.ReadContext, _ *api.None) (CheckBoa
 	return CheckBoard{Checks: append(failing, passing...)}, nil
 }
 
-func siteResults(r *api.ReadContext, of *record.State) []SiteCheckResult {
+// siteResults returns a check's latest result from each site to which it applies, sorted by site. A result older than two report
+// intervals is marked stale.
+func siteResults(r *api.ReadContext, checkRecord *record.State) []SiteCheckResult {
 	newest := map[string]check.History{}
-	for _, state := range r.Cache.Referring(check.KindHistory, check.FieldCheck, of.ID) {
+	for _, state := range r.Cache.Referring(check.KindHistory, check.FieldCheck, checkRecord.ID) {
 		site, history := state.Space.Site(), check.HistoryOf(state)
-		if history.Last.At.After(newest[site].Last.At) && r.Cache.AppliesToSite(of, check.FieldSite, site) {
+		if history.Last.At.After(newest[site].Last.At) && r.Cache.AppliesToSite(checkRecord, check.FieldSite, site) {
 			newest[site] = history
 		}
 	}

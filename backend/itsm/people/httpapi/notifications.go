@@ -51,6 +51,8 @@ func (s routes) registerNotifications(router huma.API) {
 	)
 }
 
+// listNotifications returns the user's preferences and their newest notification of the last day for each record. It leaves out SLA
+// warnings and notifications for requesters.
 func listNotifications(_ context.Context, r *api.ReadContext, _ *api.None) (Notifications, error) {
 	me := r.Cache.Get(r.Actor.Person)
 	all := Notifications{Wishes: notification.PreferencesOf(me), Email: identity.Address(me), News: []Notification{}}
@@ -93,10 +95,11 @@ func recentRowsForActor(r *api.ReadContext) (rows []query.Row) {
 	return rows[:min(len(rows), maxRecordsScanned)]
 }
 
+// putPreferences checks the time zone and saves the notification preferences on the user's person record.
 func putPreferences(ctx context.Context, r *api.ReadContext, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
-	me, missing := r.Find(ctx, identity.Person, r.Actor.Person.String())
+	me, findErr := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	_, err := r.ZoneByName(in.Body.Zone)
-	if err = cmp.Or(missing, err); err == nil {
+	if err = cmp.Or(findErr, err); err == nil {
 		_, err = r.Edit(ctx, me.ID, "edit", me.SetMutation(identity.FieldNotificationPreferences, in.Body.Value()))
 	}
 	return in.Body, err

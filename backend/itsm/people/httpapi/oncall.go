@@ -71,6 +71,8 @@ func getOnCall(_ context.Context, r *api.ReadContext, _ *api.None) (OnCall, erro
 	return onCallBetween(r, r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
 }
 
+// onCallBetween returns each rota's shifts in a period, with its members and current escalation chain, and the gaps and overlaps across
+// all rotas.
 func onCallBetween(r *api.ReadContext, from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
@@ -95,11 +97,13 @@ func onCallBetween(r *api.ReadContext, from, to time.Time) OnCall {
 		}
 		view.Rotas = append(view.Rotas, one)
 	}
-	nobody, several := rota.GapsAndOverlaps(all, from, to)
-	view.Gaps, view.Overlaps = spanViews(nobody), spanViews(several)
+	gaps, overlaps := rota.GapsAndOverlaps(all, from, to)
+	view.Gaps, view.Overlaps = spanViews(gaps), spanViews(overlaps)
 	return view
 }
 
+// setRotationOrder saves the order in which a rota's members take shifts. It fails with fault.Invalid for a non-member or a repeated
+// member.
 func setRotationOrder(ctx context.Context, r *api.ReadContext, in *rotationOrderInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, rota.Kind, in.ID)
 	if err != nil {
@@ -132,6 +136,7 @@ func describeRotationOrder(v *api.Services, field string, value record.Value) (s
 	return strings.Join(names, ", "), true
 }
 
+// spanViews converts time spans to shifts without a person.
 func spanViews(spans []sla.Span) []ShiftView {
 	views := []ShiftView{}
 	for _, span := range spans {
@@ -140,6 +145,7 @@ func spanViews(spans []sla.Span) []ShiftView {
 	return views
 }
 
+// onCallCalendar returns an iCalendar feed of all on-call shifts from a month ago to six months ahead.
 func onCallCalendar(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	var events []icalendar.Event
 	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {

@@ -117,6 +117,7 @@ const (
 	maxCandidateIncidents = 2000
 )
 
+// listCandidates groups recent incidents without a known cause by similarity, and returns each group as a possible problem.
 func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[ProblemCandidates], error) {
 	v, err := s.Services("api.candidates")
 	if err != nil {
@@ -191,6 +192,7 @@ func hasKnownCause(v *api.Services, table *query.Table, row *query.Row) (bool, e
 	return false, err
 }
 
+// candidateView describes a non-empty group of similar incidents by their period, service and common title words.
 func candidateView(v *api.Services, group []problem.Report) ProblemCandidate {
 	first, last := group[0], group[len(group)-1]
 	view := ProblemCandidate{
@@ -212,6 +214,8 @@ func candidateView(v *api.Services, group []problem.Report) ProblemCandidate {
 	return view
 }
 
+// listKnownErrors returns the known errors whose title or symptoms resemble a text, best match first. With a service, it leaves out
+// those of other services.
 func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[KnownErrorList], error) {
 	v, err := s.Services("api.knownErrors")
 	if err != nil {
@@ -257,6 +261,7 @@ func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.B
 	return api.Respond(list, nil)
 }
 
+// createProblem creates a problem from incidents and links them to it.
 func (s routes) createProblem(ctx context.Context, in *createProblemInput) (*api.Body[api.RecordView], error) {
 	const op = "api.makeProblem"
 	v, err := s.Services(op)
@@ -283,6 +288,7 @@ func (s routes) createProblem(ctx context.Context, in *createProblemInput) (*api
 	return api.Respond(v.RecordView(state), nil)
 }
 
+// previewWorkaround returns a problem's rendered workaround and the incidents whose requesters would receive it. Nothing is sent.
 func (s routes) previewWorkaround(ctx context.Context, in *api.ByID) (*api.Body[WorkaroundView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.seeWorkaround", in.ID)
 	if err != nil {
@@ -299,6 +305,7 @@ func (s routes) previewWorkaround(ctx context.Context, in *api.ByID) (*api.Body[
 	return api.Respond(view, nil)
 }
 
+// affectedIncident returns an incident's summary with its requester's name.
 func affectedIncident(v *api.Services, incident *record.State) api.AffectedIncident {
 	requester := incident.Shown(trait.FieldCallerName).AsText()
 	if person := v.Ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
@@ -312,23 +319,27 @@ func describeTransition(v *api.Services, step *desk.OfferedTransition, view *api
 	view.FixEffect = fixEffectView(v, step.Incidents)
 }
 
-func fixEffectView(v *api.Services, freed *desk.IncidentOutcomes) *api.ProblemFixEffect {
-	if freed == nil {
+// fixEffectView lists the incidents that applying a problem's fix would resolve, and those that would stay open. It returns nil for nil
+// outcomes.
+func fixEffectView(v *api.Services, outcomes *desk.IncidentOutcomes) *api.ProblemFixEffect {
+	if outcomes == nil {
 		return nil
 	}
 	view := &api.ProblemFixEffect{
 		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.AffectedIncident{},
 		Open: []api.RecordSummary{},
 	}
-	for _, incident := range freed.Resolved {
+	for _, incident := range outcomes.Resolved {
 		view.Solved = append(view.Solved, affectedIncident(v, incident))
 	}
-	for _, incident := range freed.Open {
+	for _, incident := range outcomes.Open {
 		view.Open = append(view.Open, v.RecordSummary(incident.ID))
 	}
 	return view
 }
 
+// sendWorkaround sends a workaround to the requesters of a problem's open incidents, or of the named ones, skipping those who already
+// have it.
 func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.Body[WorkaroundSent], error) {
 	v, state, err := s.LoadRecord(ctx, "api.sendWorkaround", in.ID)
 	if err != nil {

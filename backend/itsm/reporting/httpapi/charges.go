@@ -37,10 +37,10 @@ func (k *reportBuilder) chargeFacts(q *metrics.Query, cached *metrics.Facts) (fa
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
-		split := finance.CostModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Allocation
+		allocation := finance.CostModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Allocation
 		for _, customer := range shares.forMonth(of.month).customers {
 			if slices.Contains(customer.Services, sum.Service) {
-				customers, weights = append(customers, customer.ID), append(weights, shares.weight(split, of, customer.ID.String()))
+				customers, weights = append(customers, customer.ID), append(weights, shares.weight(allocation, of, customer.ID.String()))
 			}
 		}
 		parts := finance.Allocate(sum.Cost, weights)
@@ -73,6 +73,8 @@ type billingMonth struct {
 	people    func() (customerOf map[string]string, heads map[string]int64)
 }
 
+// newCostAllocator loads all customers, including archived ones, with their shares over time. People and ticket counts are loaded on
+// first use.
 func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 	s := &costAllocator{reportBuilder: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
@@ -86,8 +88,10 @@ func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 	return s
 }
 
-func (s *costAllocator) weight(split string, of billKey, customer string) int64 {
-	switch split {
+// weight returns a customer's weight in a bill under an allocation method: its number of tickets, its head count, or 1 for equal
+// shares.
+func (s *costAllocator) weight(allocation string, of billKey, customer string) int64 {
+	switch allocation {
 	case finance.ByTickets:
 		return s.tickets()[of][customer]
 	case finance.ByPeople:
@@ -97,6 +101,7 @@ func (s *costAllocator) weight(split string, of billKey, customer string) int64 
 	return 1
 }
 
+// forMonth returns the customers that had a share in a month, with their people at that time. The result is cached.
 func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 	if known := s.months[month]; known != nil {
 		return known
@@ -121,6 +126,8 @@ func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 	return s.months[month]
 }
 
+// peopleOf assigns people to customers as of a time, and returns each person's customer and each customer's head count. People created
+// later count only if a customer names them.
 func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
 	var persons []customer.Affiliation
 	absent := map[string]bool{}
@@ -164,6 +171,7 @@ func (s *costAllocator) textAsOf(state *record.State, field string, asOf time.Ti
 	return state.Text(field)
 }
 
+// countTickets counts the tickets created for each service and month, by the requester's customer.
 func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[string]int64 {
 	counts := map[billKey]map[string]int64{}
 	for i := range cached.Packed {

@@ -46,38 +46,41 @@ func (s routes) registerDashboards(router huma.API) {
 	)
 }
 
-// listDashboards includes the draft's dashboards, so that edits show at once, even offline.
+// listDashboards returns the default, published and valid draft dashboards that the user may see. For the same key, the later of these
+// wins, so that edits show at once, even offline.
 func listDashboards(ctx context.Context, r *api.ReadContext, _ *api.None) (DashboardList, error) {
 	status, statusErr := r.Config.Status(ctx)
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
-	all, own := metrics.DefaultDashboards(), slices.Clone(r.Config.Published().Dashboards())
+	all, custom := metrics.DefaultDashboards(), slices.Clone(r.Config.Published().Dashboards())
 	for _, info := range status.Files {
 		if name, is := strings.CutPrefix(info.Path, dashboardFolder); is {
 			drafted := metrics.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
 			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil &&
 				drafted.Validate(knownMetrics(r)) == nil {
-				own = append(own, drafted)
+				custom = append(custom, drafted)
 			}
 		}
 	}
-	for _, one := range own {
-		if at := slices.IndexFunc(all, func(d metrics.Dashboard) bool { return d.Key == one.Key }); at >= 0 {
-			all[at] = one
+	for _, dashboard := range custom {
+		if at := slices.IndexFunc(all, func(d metrics.Dashboard) bool { return d.Key == dashboard.Key }); at >= 0 {
+			all[at] = dashboard
 		} else {
-			all = append(all, one)
+			all = append(all, dashboard)
 		}
 	}
 	roles, list := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
-	for _, one := range all {
-		if len(one.Roles) == 0 || may[policy.ConfigPublish] ||
-			slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
-			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
-			list.Dashboards = append(list.Dashboards, one)
+	for _, dashboard := range all {
+		if len(dashboard.Roles) == 0 || may[policy.ConfigPublish] ||
+			slices.ContainsFunc(dashboard.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
+			dashboard.Roles, dashboard.Tiles = append([]string{}, dashboard.Roles...), append([]metrics.Tile{}, dashboard.Tiles...)
+			list.Dashboards = append(list.Dashboards, dashboard)
 		}
 	}
 	return list, cmp.Or(statusErr, err)
 }
 
+// saveDashboard validates a dashboard and writes it to the configuration draft. It also publishes the draft, unless that has other
+// edits or the user may not publish.
 func saveDashboard(ctx context.Context, r *api.ReadContext, in *dashboardInput) (saved DashboardSaved, err error) {
 	path := dashboardFolder + in.Key + ".yaml"
 	text, marshalErr := yaml.Marshal(in.Body)

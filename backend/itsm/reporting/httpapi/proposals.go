@@ -75,6 +75,7 @@ func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 	}
 }
 
+// improvementProposals suggests improvements for missed targets, problems with many incidents, low SLA compliance and slow categories.
 func improvementProposals(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (Proposals, error) {
 	p := NewProposer(r, localizer, r.Actor.Site)
 	p.addMissedTargets(ctx)
@@ -91,6 +92,7 @@ func improvementFields(report *Report, baseline, target string, where ...string)
 	}
 }
 
+// addMissedTargets proposes an improvement for each target record whose metric misses its target.
 func (p *Proposer) addMissedTargets(ctx context.Context) {
 	for _, state := range p.Cache.Find(reporting.KindTarget, nil) {
 		g := ComputeGauge(ctx, p.ReadContext, state, ReportParamsOf(state), p.Localizer)
@@ -109,6 +111,8 @@ func (p *Proposer) addMissedTargets(ctx context.Context) {
 	}
 }
 
+// addMissedSLAs proposes an improvement for each service whose SLA compliance in TrendPeriod is below minSLAPercent. It ignores
+// services with too little data.
 func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 	levels, err := ComputeReport(
 		ctx, p.ReadContext, "sla", ReportParams{Period: TrendPeriod, By: trait.FieldService}, DrillDown{}, p.Localizer,
@@ -126,6 +130,8 @@ func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 	return err
 }
 
+// addSlowCategories proposes an improvement for each ticket category whose median resolution time is more than slowFactor times the
+// overall median. It ignores categories with too few tickets.
 func (p *Proposer) addSlowCategories(ctx context.Context) error {
 	times, err := ComputeReport(
 		ctx, p.ReadContext, "resolution", ReportParams{Period: TrendPeriod, By: ticket.FieldCategory}, DrillDown{}, p.Localizer,
@@ -142,6 +148,7 @@ func (p *Proposer) addSlowCategories(ctx context.Context) error {
 	return err
 }
 
+// addCommonCauses proposes an improvement for each unresolved problem that caused at least minIncidentsPerCause incidents.
 func (p *Proposer) addCommonCauses() {
 	for _, cause := range p.Cache.Find(problem.Problem, map[string][]string{
 		query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},

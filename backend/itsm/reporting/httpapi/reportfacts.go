@@ -74,6 +74,7 @@ func (k *reportBuilder) ledgerEntries(q *metrics.Query) []finance.Entry {
 	return entries
 }
 
+// costFacts returns one fact for each ledger entry of the query's period, keyed by service, cost source and site.
 func (k *reportBuilder) costFacts(q *metrics.Query) (facts []metrics.Fact) {
 	for _, e := range k.ledgerEntries(q) {
 		fact := metrics.Fact{ID: e.Record.ID}

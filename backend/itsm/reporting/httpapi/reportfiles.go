@@ -43,6 +43,7 @@ func (s routes) registerReportFiles(router huma.API) {
 	)
 }
 
+// downloadReport validates the options and returns a metric or the service report as a PDF, CSV or XLSX download.
 func downloadReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.ReportParams, DrillDown{}); err != nil {
 		return nil, err
@@ -66,6 +67,8 @@ func RenderScheduledReport(ctx context.Context, v *api.Services, report *record.
 	}, api.Localizer{German: report.Text(identity.FieldLanguage) == identity.German, Location: v.ZoneOfSite(report.Space.Site())})
 }
 
+// writeReport computes a metric or the service report and renders it to an in-memory PDF, CSV or XLSX file. CSV omits the service
+// report's lists of records.
 func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (file mail.File, err error) {
 	reports, err := reportsFor(ctx, r, in, localizer)
 	if err != nil {
@@ -95,7 +98,8 @@ func writeReport(ctx context.Context, r *api.ReadContext, in *reportFileInput, l
 	return file, err
 }
 
-// reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
+// reportsFor computes the requested metric, or all metrics of the service report. Those that the filters do not fit are left out, with
+// a note on the first report.
 func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
@@ -140,7 +144,8 @@ func (r *Report) selectionLabels(localizer api.Localizer) []string {
 	return append(slices.Clip(r.Where), localizer.Labelled("Statistic", r.query.Statistic))
 }
 
-// reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
+// reportCells returns the rows and total of each report as spreadsheet rows. Each row repeats the filters, notes and time zone, so that
+// the file stays one table that scripts can read.
 func reportCells(r *api.ReadContext, reports []Report, localizer api.Localizer) (rows [][]tabular.Cell) {
 	for _, report := range reports {
 		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(localizer), "; ")}

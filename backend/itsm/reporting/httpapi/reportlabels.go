@@ -73,6 +73,7 @@ func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 	return ""
 }
 
+// rowLabel returns the display label of a row's key. Without a grouping dimension, as for time intervals, the key is the label.
 func (k *reportBuilder) rowLabel(key string) string {
 	if k.q.By == nil {
 		return key
@@ -91,6 +92,8 @@ func (k *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
 	return k.localizer.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
 }
 
+// keyLabel returns the display label of a dimension's key: a record's title, or the translated name of an SLA clock, a kind or a
+// choice.
 func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
@@ -115,8 +118,8 @@ func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 }
 
 // describeContribution describes what one record contributes to the metric.
-func (k *reportBuilder) describeContribution(one metrics.Detail) string {
-	switch value, clock := float64(one.Value), k.keyLabel(metrics.Clock, one.Label); {
+func (k *reportBuilder) describeContribution(detail metrics.Detail) string {
+	switch value, clock := float64(detail.Value), k.keyLabel(metrics.Clock, detail.Label); {
 	case k.q.Unit == metrics.Count:
 		return clock
 	case k.q.Unit == metrics.Minutes:
@@ -124,10 +127,10 @@ func (k *reportBuilder) describeContribution(one metrics.Detail) string {
 	case k.q.Unit == metrics.Money:
 		return k.formatValue(new(value/100), k.q.Unit)
 	case k.q.Event == metrics.Uptime:
-		return k.localizer.Labelled("Down", k.formatValue(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
+		return k.localizer.Labelled("Down", k.formatValue(new(float64(detail.Weight-detail.Value)/60_000), metrics.Minutes))
 	case k.q.Unit != metrics.Percent || k.q.Event == metrics.Rated:
 		return k.formatValue(&value, metrics.Count)
 	default:
-		return api.JoinNonEmpty(": ", clock, k.localizer.Translate([]string{"missed", "reached"}[one.Value]))
+		return api.JoinNonEmpty(": ", clock, k.localizer.Translate([]string{"missed", "reached"}[detail.Value]))
 	}
 }

@@ -14,6 +14,8 @@ import (
 // maxBars limits a chart in a report with several charts. The largest or worst rows come first.
 const maxBars = 10
 
+// printReports writes a PDF with a summary tile and a chart for each report. Several reports make a service report, which also lists
+// targets, outages, changes and improvements.
 func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title string, reports []Report, localizer api.Localizer) error {
 	letter, err := r.Letterhead(title, "", localizer)
 	if err != nil {
@@ -38,6 +40,7 @@ func printReports(ctx context.Context, r *api.ReadContext, to io.Writer, title s
 	return p.Write(to)
 }
 
+// tile returns the report's summary tile: its total, the previous period's total and, for a survey, the number of answers.
 func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 	tile := pdf.Tile{Label: r.Label, Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
@@ -49,6 +52,8 @@ func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 	return tile
 }
 
+// print writes the report's bar chart, total, definition and notes. Unless the report is alone in the document, it is skipped when
+// empty, and a ranking is cut to maxBars.
 func (r *Report) print(p *pdf.Document, localizer api.Localizer, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return

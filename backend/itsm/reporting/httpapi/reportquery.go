@@ -23,6 +23,8 @@ import (
 
 const opReport = "api.report"
 
+// applyPeriod sets the period of the query and the report from a named period or explicit bounds. A forecast always covers today. It
+// fails with fault.Invalid unless the period begins before it ends.
 func (k *reportBuilder) applyPeriod(params ReportParams) (err error) {
 	zone := k.localizer.Location
 	if k.q.IsForecast() {
@@ -46,6 +48,8 @@ func (k *reportBuilder) applyPeriod(params ReportParams) (err error) {
 	return nil
 }
 
+// applyGrouping groups the query by a time interval or a dimension, if by is set. An open-ended period then starts at the earliest
+// event. A per-service metric cannot be grouped by customer.
 func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err error) {
 	switch {
 	case by == "":
@@ -76,6 +80,8 @@ func (k *reportBuilder) isPerService() bool {
 	return slices.Contains([]metrics.Event{metrics.Uptime, metrics.Measured, metrics.ChangeClosed}, k.q.Event)
 }
 
+// applyFilters parses FIELD=VALUE conditions into query filters and their labels, and restricts the query to k.Sites if that is set.
+// For a per-service metric, a customer stands for its services.
 func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
 	wanted := map[metrics.Dimension][]string{}
 	for _, condition := range conditions {
@@ -158,6 +164,7 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 	return keys, nil
 }
 
+// servicesOfCustomers returns the ids of the services that the customers with the given ids use.
 func servicesOfCustomers(r *api.ReadContext, customers []string) (services []string) {
 	for _, candidate := range r.Cache.Find(customer.Customer, nil) {
 		if slices.Contains(customers, candidate.ID.String()) {

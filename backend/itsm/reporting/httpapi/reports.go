@@ -113,6 +113,7 @@ func (s routes) registerReports(router huma.API) {
 	)
 }
 
+// listMetrics returns the translated descriptions of all metrics, and the named periods.
 func listMetrics(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (list MetricList, err error) {
 	for _, f := range knownMetrics(r) {
 		view := MetricView{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Definition: localizer.Translate(f.Definition)}
@@ -168,6 +169,8 @@ func ComputeReport(
 	return k.report, cmp.Or(cacheErr, k.historyErr, err)
 }
 
+// compute applies the grouping and filters, runs the query, and fills k.report with the total, the rows and the previous period's
+// total. With drillDown.Explain, it adds the definition and the contributing records.
 func (k *reportBuilder) compute(cached *metrics.Facts, params ReportParams, drillDown DrillDown) error {
 	if k.q.Unit == metrics.Money {
 		k.Archived = k.ArchivedAmong(cached, metrics.InputArchived)

@@ -26,6 +26,7 @@ type reportSection struct {
 	table   pdf.Table
 }
 
+// print writes the section's heading and table, or a note if it has no rows.
 func (s reportSection) print(p *pdf.Document, localizer api.Localizer) {
 	p.Heading(localizer.Translate(s.heading))
 	if len(s.table.Rows) == 0 {
@@ -81,10 +82,10 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 	outages, board := localizer.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
 	for _, one := range slices.Concat(board.Current, board.Past) {
-		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
-		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(one.Outage.ID))) {
+		affected := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
+		if len(affected) > 0 && one.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(one.Outage.ID))) {
 			outages.Rows = append(outages.Rows, []string{
-				one.Outage.Title, api.JoinTitles(hit), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
+				one.Outage.Title, api.JoinTitles(affected), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
 			})
 		}
 	}
@@ -107,6 +108,7 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
 }
 
+// targetLine evaluates a target over period and returns its table row: description, target, actual value and verdict.
 func targetLine(ctx context.Context, r *api.ReadContext, target *record.State, period metrics.Period, localizer api.Localizer) []string {
 	params := ReportParamsOf(target)
 	params.From, params.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)

@@ -95,8 +95,10 @@ func isZeroWithoutData(ctx context.Context, r *api.ReadContext, report *Report, 
 	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
+// Missed reports whether the metric misses its target. It is false without a target or without data.
 func (g *Gauge) Missed() bool { return g.Reached != nil && !*g.Reached }
 
+// listTargets evaluates every target record and returns the results, missed ones first.
 func listTargets(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
 	for _, state := range r.Cache.Find(reporting.KindTarget, nil) {
@@ -106,6 +108,7 @@ func listTargets(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, l
 	return list, nil
 }
 
+// getGauge evaluates the metric that a record of any kind specifies against that record's target.
 func getGauge(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
@@ -114,6 +117,8 @@ func getGauge(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, lo
 	return ComputeGauge(ctx, r, state, ReportParamsOf(state), localizer), nil
 }
 
+// measureImprovement computes an improvement's metric and saves the value in the record as its baseline or result. It fails with
+// fault.Invalid if the period has no data.
 func measureImprovement(ctx context.Context, r *api.ReadContext, in *measureInput, localizer api.Localizer) (api.RecordView, error) {
 	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {

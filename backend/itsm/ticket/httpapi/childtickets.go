@@ -39,28 +39,31 @@ func (s routes) registerChildTickets(router huma.API) {
 		"Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back", s.replyToChildren)
 }
 
+// listChildTickets returns a ticket's children with their requesters and locations.
 func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[ChildTickets], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listParts", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	parts, err := ticketservice.ChildTickets(v.Desk, state)
+	children, err := ticketservice.ChildTickets(v.Desk, state)
 	if err != nil {
 		return nil, err
 	}
 	list := ChildTickets{Parts: []ChildTicket{}}
-	for _, part := range parts {
+	for _, child := range children {
 		view := ChildTicket{
-			RecordSummary: v.RecordSummary(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText(),
+			RecordSummary: v.RecordSummary(child.ID), Caller: requesterName(v, child), Place: child.Shown(ticket.FieldLocation).AsText(),
 		}
 		if view.Place == "" {
-			view.Place = part.Space.Site()
+			view.Place = child.Space.Site()
 		}
 		list.Parts = append(list.Parts, view)
 	}
 	return api.Respond(list, nil)
 }
 
+// replyToChildren sends one reply on all open child tickets, and optionally on the parent, and resolves them if a resolution code is
+// given. A dry run only reports the result.
 func (s routes) replyToChildren(ctx context.Context, in *replyToChildrenInput) (*api.Body[api.BulkEditResult], error) {
 	v, state, err := s.LoadRecord(ctx, "api.answerParts", in.ID)
 	if err != nil {

@@ -72,6 +72,7 @@ func (s routes) registerHandover(router huma.API) {
 		"What is due, overdue or taken up again in the next shift, to begin a hand-over note with", s.listAttention)
 }
 
+// listHandovers returns the user's teams, and the open handover notes for those teams or for no team, newest first.
 func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverList], error) {
 	v, err := s.Services("api.listHandovers")
 	if err != nil {
@@ -103,6 +104,8 @@ func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverLis
 	return api.Respond(list, nil)
 }
 
+// listAttention returns the unresolved tickets that are overdue, fall due or come off hold within the next in.Hours, optionally for one
+// team. Those that do not fit in a handover note are only counted.
 func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[AttentionList], error) {
 	v, err := s.Services("api.listAttention")
 	if err != nil {

@@ -55,8 +55,8 @@ func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[MoveTarge
 	if err != nil {
 		return nil, err
 	}
-	places, err := moveTargets(v)
-	return api.Respond(MoveTargets{places}, err)
+	targets, err := moveTargets(v)
+	return api.Respond(MoveTargets{targets}, err)
 }
 
 // moveTargets returns this device's sites. A node can move tickets to every site of the organisation.
@@ -77,12 +77,12 @@ func moveTargets(v *api.Services) ([]MoveTarget, error) {
 			}
 		}
 	}
-	places := make([]MoveTarget, 0, len(codes))
+	targets := make([]MoveTarget, 0, len(codes))
 	for _, code := range codes {
-		places = append(places, MoveTarget{code, cmp.Or(known[code], code)})
+		targets = append(targets, MoveTarget{code, cmp.Or(known[code], code)})
 	}
-	slices.SortFunc(places, func(a, b MoveTarget) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
-	return places, nil
+	slices.SortFunc(targets, func(a, b MoveTarget) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Code, b.Code)) })
+	return targets, nil
 }
 
 // siteNames returns the names of the organisation's sites by their codes.
@@ -104,17 +104,18 @@ func siteNames(v *api.Services) (map[string]string, error) {
 	return names, nil
 }
 
+// moveTicket moves a ticket to another site. It fails with fault.Forbidden unless that site is among this device's moveTargets.
 func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[TicketView], error) {
 	const op = "api.moveTicket"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	places, err := moveTargets(v)
+	targets, err := moveTargets(v)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(places, func(p MoveTarget) bool { return p.Code == in.Body.Site }) {
+	if !slices.ContainsFunc(targets, func(p MoveTarget) bool { return p.Code == in.Body.Site }) {
 		return nil, fault.Newf(
 			fault.Forbidden,
 			op,

@@ -44,6 +44,8 @@ func (s routes) registerSLANotices(router huma.API) {
 		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.listSLANotices)
 }
 
+// listSLANotices returns the latest SLA warnings and breaches of the user's open tickets and of their teams' unassigned ones, earliest
+// deadline first.
 func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[SLANotices], error) {
 	v, err := s.Services("api.clockNotices")
 	if err != nil {
@@ -133,11 +135,11 @@ func describeSLAEntry(_ *api.Services, _ string, value record.Value) (string, bo
 		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric], reminder.Metric) + ": " + reminder.Step, true
 	}
 	if breach, retracted, ok := ticket.ParseBreach(value); ok {
-		words := cmp.Or(breach.Party, ClockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
+		text := cmp.Or(breach.Party, ClockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
 		if retracted {
-			words = "✓ " + words
+			text = "✓ " + text
 		}
-		return words, true
+		return text, true
 	}
 	return "", false
 }

@@ -165,6 +165,7 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 	return past, err
 }
 
+// optionalTime converts a stamp to a time, or returns nil for the zero stamp.
 func optionalTime(stamp clock.Stamp) *time.Time {
 	if stamp == 0 {
 		return nil

@@ -34,15 +34,17 @@ func (s routes) registerSurveys(router huma.API) {
 	)
 }
 
+// getSurvey returns a ticket's latest satisfaction rating, who entered it, and whether the ticket can be rated now.
 func getSurvey(ctx context.Context, r *api.ReadContext, in *api.ByID) (Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err
 	}
-	rating, given := ticket.LatestRating(state)
-	return Survey{ticketservice.IsRateable(r.Desk, state), rating, r.Ref(given.Author)}, nil
+	rating, origin := ticket.LatestRating(state)
+	return Survey{ticketservice.IsRateable(r.Desk, state), rating, r.Ref(origin.Author)}, nil
 }
 
+// answerSurvey records a satisfaction rating on a ticket, entered by the user.
 func answerSurvey(ctx context.Context, r *api.ReadContext, in *ratingInput) (Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {

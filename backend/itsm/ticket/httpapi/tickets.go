@@ -99,6 +99,7 @@ func (s routes) getTicket(ctx context.Context, in *api.ByID) (*api.Body[TicketVi
 	return api.Respond(BuildTicketView(ctx, v, state))
 }
 
+// takeTicket claims a ticket for the user, on the condition that its assignee is still the one that the client saw.
 func (s routes) takeTicket(ctx context.Context, in *takeInput) (*api.Body[TicketView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.takeTicket", in.ID)
 	if err != nil {
@@ -138,6 +139,8 @@ func (s routes) addEntry(ctx context.Context, field string, in *entryInput) (*ap
 	return api.Respond(BuildTicketView(ctx, v, state))
 }
 
+// BuildTicketView returns everything that a ticket's page shows, including SLA clocks, conversation, approval and parked edits. The
+// fields of a moved or merged ticket are read-only.
 func BuildTicketView(ctx context.Context, v *api.Services, state *record.State) (TicketView, error) {
 	status := state.Shown(trait.FieldStatus).AsText()
 	view := TicketView{
@@ -181,6 +184,8 @@ var formFields = []string{
 // defaultChannel is the most common channel of tickets that agents enter by hand.
 const defaultChannel = "phone"
 
+// ticketForm returns the standard and custom fields of a new incident or request, with defaults and templates. The form is empty for
+// any other kind.
 func (s routes) ticketForm(_ context.Context, in *formInput) (*api.Body[TicketForm], error) {
 	v, err := s.Services("api.ticketForm")
 	if err != nil {

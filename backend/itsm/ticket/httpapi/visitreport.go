@@ -27,6 +27,7 @@ func (s routes) registerVisitReport(router huma.API) {
 	)
 }
 
+// visitReport returns a PDF of all visits for a job, with times, work done, parts, photos and signatures.
 func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
@@ -77,6 +78,7 @@ func visitStart(one *VisitView) *time.Time {
 	return nil
 }
 
+// jobFacts returns the header fields of a visit report: contact, location, parent record, assets and date. Empty ones are left out.
 func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.Field {
 	var facts []pdf.Field
 	add := func(name, value string) {
@@ -105,6 +107,7 @@ func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.F
 	return facts
 }
 
+// printTimes prints a table of each visit's times, travel and work, with a total row if there are several.
 func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day time.Time) {
 	p.Heading(localizer.Translate("Time on site"))
 	if len(visits.Visits) == 0 {
@@ -171,6 +174,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 	}
 }
 
+// printSignatures prints a job's signatures. If times or parts were edited after one, it also prints what was originally signed.
 func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
@@ -192,6 +196,7 @@ func printSignatures(v *api.Services, p *pdf.Document, state *record.State, visi
 	}
 }
 
+// signedLine formats one visit of a signed statement: technician, date, times and parts.
 func signedLine(line visit.StatementLine, localizer api.Localizer) string {
 	day := line.SetOff
 	if day.IsZero() {

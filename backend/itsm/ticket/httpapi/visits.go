@@ -118,6 +118,7 @@ func (s routes) registerVisits(router huma.API) {
 // maxOtherJobs limits the jobs shown that are not for today.
 const maxOtherJobs = 50
 
+// listJobs returns the user's open tickets and tasks, split into today's and the others in the requested time zone.
 func (s routes) listJobs(_ context.Context, in *dayInput) (*api.Body[DayOfJobs], error) {
 	v, err := s.Services("api.listJobs")
 	if err != nil {
@@ -173,6 +174,7 @@ func isJobForDay(job *JobView, midnight, tomorrow time.Time) bool {
 	return by(job.Due) || begun
 }
 
+// inRouteOrder returns jobs in the order in which visit.Route would visit them, by time and place. It also sorts its argument by id.
 func inRouteOrder(jobs []JobView) []JobView {
 	known := func(at *time.Time) time.Time {
 		if at == nil {
@@ -259,6 +261,7 @@ func jobContact(v *api.Services, about *record.State, site string) (*Contact, st
 	return contact, cmp.Or(person.Shown(identity.FieldSite).AsText(), site), nil
 }
 
+// siteAddress returns the address of the site with a code, or "" if there is no such site.
 func siteAddress(v *api.Services, site string) (string, error) {
 	state, err := v.SiteByCode(site)
 	if state == nil {
@@ -290,6 +293,7 @@ func loadVisitViews(v *api.Services, of record.ID) ([]VisitView, error) {
 	return visitViews(v, reports, pending), err
 }
 
+// visitViews converts visit reports to their views. pending marks the visits that have tentative edits.
 func visitViews(v *api.Services, reports []visit.Report, pending map[record.ID]bool) []VisitView {
 	views := make([]VisitView, 0, len(reports))
 	for _, r := range reports {
@@ -339,6 +343,8 @@ func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[re
 	return reports, pending, nil
 }
 
+// jobVisits returns a job with its assets and all its visits, their total times and parts, the statement to sign, and the signatures
+// with their validity.
 func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	view := JobVisits{Parts: []string{}, Signatures: []Signature{}}
 	var err error
