@@ -213,6 +213,7 @@ export const api = {
   setSites: (id: string, body: BodyOf<'/sync/devices/{id}/sites', 'put'>) =>
     put('/sync/devices/{id}/sites', { path: { id }, body }),
   setAddress: (id: string, address: string) => put('/sync/members/{id}/address', { path: { id }, body: { address } }),
+  /** Discards tentative edits in batches. If a batch fails, the earlier ones stay discarded. */
   discardEdits: async (edits: readonly string[]) => {
     for (let at = 0; at < edits.length; at += discardBatchMax)
       await post('/sync/give-up', { body: { edits: edits.slice(at, at + discardBatchMax) } });

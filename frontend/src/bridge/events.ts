@@ -23,7 +23,8 @@ export function parseChangeEvent(data: unknown): ChangeEvent {
   }
   if (typeof value !== 'object' || value === null) return everything;
   const v = value as Record<string, unknown>;
-  const strings = (x: unknown) => (Array.isArray(x) ? x.filter((one): one is string => typeof one === 'string') : []);
+  const strings = (x: unknown) =>
+    Array.isArray(x) ? x.filter((item): item is string => typeof item === 'string') : [];
   const present = strings(v['present']);
   return {
     ...(present.length === 0 ? {} : { present }),
@@ -50,7 +51,7 @@ export function browserFeed(
     for (const listener of listeners) listener(change);
   };
   const emitConnection = (up: boolean) => {
-    for (const watch of connectionListeners) watch(up);
+    for (const listener of connectionListeners) listener(up);
   };
   const handlers: StreamHandlers = {
     opened: () => {

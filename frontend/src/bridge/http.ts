@@ -110,6 +110,7 @@ async function send(request: Request): Promise<Response> {
   throw await readError(response);
 }
 
+/** Builds an ApiError from a response's problem document, or from its status alone if the body is not JSON. */
 async function readError(response: Response): Promise<ApiError> {
   let failure: Partial<Failure> = {};
   try {
@@ -146,6 +147,7 @@ interface UntypedOptions {
 /** TypeScript cannot resolve the client's types for a route that is still generic. The functions below check each call instead. */
 const request = client.request as (method: Method, route: string, init: object) => Promise<{ data?: unknown }>;
 
+/** Sends a request and returns the parsed response body. Keepalive is dropped for a body that is too large for it. */
 async function call<T>(
   method: Method,
   route: string,

@@ -37,7 +37,7 @@ export const queries = {
     queryOptions({
       queryKey: keys.kinds,
       queryFn: ({ signal }) => api.kinds(signal),
-      select: (answer) => answer.kinds,
+      select: (response) => response.kinds,
     }),
   prefs: () => queryOptions({ queryKey: keys.prefs, queryFn: ({ signal }) => api.prefs(signal) }),
   ticketPage: (query: QueryOf<'/tickets'>, offset: number, limit = 200) =>
@@ -102,7 +102,7 @@ export const queries = {
     queryOptions({
       queryKey: keys.conflictingChanges,
       queryFn: ({ signal }) => api.conflictingChanges(signal),
-      select: (answer) => answer.changes,
+      select: (response) => response.changes,
     }),
   changeRisk: (id: string) =>
     queryOptions({ queryKey: keys.changeRisk(id), queryFn: ({ signal }) => api.changeRisk(id, signal) }),
@@ -110,7 +110,7 @@ export const queries = {
     queryOptions({
       queryKey: keys.problemCandidates,
       queryFn: ({ signal }) => api.problemCandidates(signal),
-      select: (answer) => answer.candidates,
+      select: (response) => response.candidates,
     }),
   workaround: (id: string, text: string) =>
     queryOptions({ queryKey: keys.workaround(id, text), queryFn: ({ signal }) => api.workaround(id, signal) }),
@@ -118,7 +118,7 @@ export const queries = {
     queryOptions({
       queryKey: keys.knownErrors(text, service),
       queryFn: ({ signal }) => api.knownErrors({ text, service }, signal),
-      select: (answer) => answer.errors,
+      select: (response) => response.errors,
       placeholderData: keepPreviousData,
     }),
   basicRecord: (id: string) =>
@@ -132,7 +132,7 @@ export const queries = {
     queryOptions({
       queryKey: [...keys.listOf('article'), 'waiting'],
       queryFn: ({ signal }) => api.articlesToReview(signal),
-      select: (answer) => answer.articles,
+      select: (response) => response.articles,
     }),
   contractTerms: (id: string) =>
     queryOptions({
@@ -143,7 +143,7 @@ export const queries = {
     queryOptions({
       queryKey: [...keys.listOf('contract'), 'reminders'],
       queryFn: ({ signal }) => api.contractReminders(siteZone(), signal),
-      select: (answer) => answer.reminders,
+      select: (response) => response.reminders,
     }),
   /** Grouped with the lists of assets, because an edit to an installation does not name its licences. */
   licencePosition: (id: string) =>
@@ -183,25 +183,25 @@ export const queries = {
     queryOptions({
       queryKey: keys.macros(kinds),
       queryFn: ({ signal }) => api.macros(kinds, signal),
-      select: (answer) => answer.macros,
+      select: (response) => response.macros,
     }),
   slaNotifications: () =>
     queryOptions({
       queryKey: keys.slaNotifications,
       queryFn: ({ signal }) => api.slaNotifications(signal),
-      select: (answer) => answer.notices,
+      select: (response) => response.notices,
     }),
   approvals: () =>
     queryOptions({
       queryKey: keys.approvals,
       queryFn: ({ signal }) => api.approvals(signal),
-      select: (answer) => answer.records,
+      select: (response) => response.records,
     }),
   forms: (service: string) =>
     queryOptions({
       queryKey: [...keys.record(service), 'forms'],
       queryFn: ({ signal }) => api.forms(service, signal),
-      select: (answer) => answer.forms,
+      select: (response) => response.forms,
     }),
   formCheck: (key: string, answers: Record<string, string>) =>
     queryOptions({
@@ -242,7 +242,9 @@ export const queries = {
       queryFn: ({ signal }) => api.attachments(id, signal),
       // Downloading a file edits no record, so there is no change event for it.
       refetchInterval: ({ state }) =>
-        state.data?.attachments.some((one) => one.state === 'coming' || one.state === 'waiting') === true
+        state.data?.attachments.some(
+          (attachment) => attachment.state === 'coming' || attachment.state === 'waiting',
+        ) === true
           ? attachmentPollMs
           : false,
     }),

@@ -10,18 +10,21 @@ export const debounceMs = 30;
 /** The wildcard that events carry after an import or a first sync. */
 const allKinds = '*';
 
-/** Returns the distinct query keys that these events invalidate. */
+/**
+ * Returns the distinct query keys that these events invalidate. An event that names nothing yields the empty key, which matches every
+ * query.
+ */
 export function keysToInvalidate(changes: readonly ChangeEvent[]): QueryKey[] {
   const found = new Map<string, QueryKey>();
   const add = (key: QueryKey) => found.set(JSON.stringify(key), key);
   for (const change of changes) {
     const present = change.present ?? [];
     for (const id of present) add(keys.presence(id));
-    const data = change.ids.length > 0 || change.kinds.length > 0;
+    const recordsChanged = change.ids.length > 0 || change.kinds.length > 0;
     if (change.config) [keys.configAll, keys.meta, keys.me, keys.setup, keys.listOf('change')].forEach(add);
-    if (change.sync || data) add(keys.syncAll);
-    if (!data && !change.sync && !change.config && present.length === 0) return [[]];
-    if (!data) continue;
+    if (change.sync || recordsChanged) add(keys.syncAll);
+    if (!recordsChanged && !change.sync && !change.config && present.length === 0) return [[]];
+    if (!recordsChanged) continue;
     if (change.ids.length === 0) add(keys.records);
     for (const id of change.ids) add(keys.record(id));
     const kinds = change.kinds;
@@ -42,12 +45,12 @@ export function keysToInvalidate(changes: readonly ChangeEvent[]): QueryKey[] {
  * not restart it, so it is invalidated again once it has finished.
  */
 function refetch(client: QueryClient, queryKey: QueryKey): void {
-  const first = client
+  const initialFetches = client
     .getQueryCache()
     .findAll({ queryKey, fetchStatus: 'fetching' })
     .filter((query) => query.state.data === undefined);
   void client.invalidateQueries({ queryKey });
-  for (const query of first) {
+  for (const query of initialFetches) {
     const again = () => client.invalidateQueries({ queryKey: query.queryKey, exact: true });
     query.promise?.then(again, () => undefined);
   }

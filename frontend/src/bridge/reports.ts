@@ -12,8 +12,8 @@ export type ReportQuery = { figure: string; where?: string[]; statistic?: string
 type ReportParameters = QueryOf<'/reports/{name}'>;
 
 /** The statistic may come from the address bar. It is passed on as it is, because the program explains why it refuses one. */
-const parametersOf = ({ figure: _figure, statistic, ...question }: ReportQuery) => ({
-  ...question,
+const parametersOf = ({ figure: _figure, statistic, ...reportQuery }: ReportQuery) => ({
+  ...reportQuery,
   statistic: statistic as ReportParameters['statistic'],
 });
 
@@ -22,13 +22,13 @@ const always = () => true;
 export const reportQueries = {
   all: (language: Language) => liveQuery('/reports', { query: { language } }),
   report: (
-    question: ReportQuery,
+    reportQuery: ReportQuery,
     language: Language,
     drillDown: Pick<ReportParameters, 'explain' | 'offset' | 'limit'> = {},
   ) => ({
     ...liveQuery(
       '/reports/{name}',
-      { path: { name: question.figure }, query: { ...parametersOf(question), ...drillDown, language } },
+      { path: { name: reportQuery.figure }, query: { ...parametersOf(reportQuery), ...drillDown, language } },
       always,
     ),
     placeholderData: keepPreviousData,
@@ -55,6 +55,10 @@ export const reportApi = {
 };
 
 export const reportFileUrl = (
-  question: ReportQuery,
+  reportQuery: ReportQuery,
   more: Pick<QueryOf<'/reports/{name}/file'>, 'language' | 'format' | 'title'>,
-) => urlOf('/reports/{name}/file', { path: { name: question.figure }, query: { ...parametersOf(question), ...more } });
+) =>
+  urlOf('/reports/{name}/file', {
+    path: { name: reportQuery.figure },
+    query: { ...parametersOf(reportQuery), ...more },
+  });

@@ -38,6 +38,7 @@ export function inWindow(): boolean {
   return host().runtime !== undefined && methods() !== undefined;
 }
 
+/** Subscribes to an event of the native window and returns a function that unsubscribes. Does nothing in a browser. */
 export function onWindowEvent(name: string, listener: (data: unknown) => void): () => void {
   return (
     host().runtime?.EventsOn(name, (...data) => {
@@ -72,6 +73,7 @@ export function openTab(path: string): void {
   window.open(path, '_blank', 'noopener');
 }
 
+/** Passes the theme to the native window. Does nothing in a browser, and ignores failures. */
 export function setWindowTheme(theme: string): void {
   void methods()
     ?.SetTheme?.(theme)

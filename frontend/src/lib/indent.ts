@@ -17,6 +17,7 @@ export function lineRange(text: string, line: number): [number, number] {
   return [from, from + (lines[at] ?? '').length];
 }
 
+/** Extends a selection to the start of its first line and the end of its last. */
 function wholeLines(text: string, start: number, end: number): [number, number] {
   const from = text.lastIndexOf('\n', start - 1) + 1;
   const next = text.indexOf('\n', Math.max(start, end - 1));

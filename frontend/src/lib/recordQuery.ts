@@ -46,12 +46,12 @@ const stringParams = ['by', 'group', 'saved', 'at'] as const;
 /** Parses a list query from URL parameters. Invalid values fall back to the defaults. */
 export function readRecordQuery(
   params: Record<string, unknown>,
-  own: FilterParams = {},
+  filterParams: FilterParams = {},
   start: ListDefaults = standardListDefaults,
 ): RecordQuery {
   const view = firstParam(params['view']);
   const filters: Record<string, string[]> = {};
-  for (const [param, field] of Object.entries(own)) {
+  for (const [param, field] of Object.entries(filterParams)) {
     const keys = allParams(params[param]);
     if (keys.length > 0) filters[field] = keys;
   }
@@ -106,7 +106,7 @@ export function isSameQuery(a: RecordQuery, b: RecordQuery): boolean {
 /** Returns the URL parameters of a query, omitting defaults. */
 export function recordParams(
   query: RecordQuery,
-  own: FilterParams = {},
+  filterParams: FilterParams = {},
   start: ListDefaults = standardListDefaults,
 ): Record<string, string | string[]> {
   const params: Record<string, string | string[]> = {
@@ -122,7 +122,7 @@ export function recordParams(
   }
   const others: Record<string, string[]> = {};
   for (const [field, keys] of Object.entries(query.filters)) {
-    const param = Object.keys(own).find((one) => own[one] === field);
+    const param = Object.keys(filterParams).find((one) => filterParams[one] === field);
     if (param !== undefined) params[param] = keys ?? [];
     else others[field] = keys ?? [];
   }
@@ -148,12 +148,13 @@ export function recordRequest({ view, q, sort, filters, group }: RecordQuery): R
 }
 
 /** Cycles a column's sort order: ascending, descending, then the default. The changedAt column starts with descending. */
-export function nextSort(now: string, column: string, usual = defaultSort): string {
+export function nextSort(current: string, column: string, fallback = defaultSort): string {
   const [first, second] = column === 'changedAt' ? [`-${column}`, column] : [column, `-${column}`];
-  if (now === first) return second;
-  return now === second ? usual : first;
+  if (current === first) return second;
+  return current === second ? fallback : first;
 }
 
+/** Returns the query with a field's filter replaced by `keys`, or removed if there are none. */
 export function withFilter<Q extends Pick<RecordQuery, 'filters'>>(query: Q, field: string, keys: string[]): Q {
   const { [field]: _gone, ...others } = query.filters;
   return { ...query, filters: keys.length === 0 ? others : { ...others, [field]: keys } };

@@ -10,6 +10,7 @@ const stopWords = new Set(
     .map(toUpperAscii),
 );
 
+/** Uppercases a word, strips its accents and drops everything but ASCII letters and digits. */
 function toUpperAscii(word: string): string {
   return word
     .replaceAll('ß', 'ss')

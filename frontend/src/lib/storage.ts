@@ -1,6 +1,7 @@
 /** Wrappers for localStorage. If it is full or blocked, the value is lost but nothing throws. */
 const prefix = 'holdfast:';
 
+/** Returns the stored text, or null if it is missing or the storage is blocked. */
 export function readStored(key: string): string | null {
   try {
     return localStorage.getItem(prefix + key);

@@ -7,6 +7,7 @@ export interface Store<T> {
   subscribe(listener: () => void): () => void;
 }
 
+/** Creates a store that notifies its listeners synchronously, unless the new value is identical to the old one. */
 export function createStore<T>(initial: T): Store<T> {
   let value = initial;
   const listeners = new Set<() => void>();
@@ -25,6 +26,7 @@ export function createStore<T>(initial: T): Store<T> {
   };
 }
 
+/** Returns a store's value and rerenders the component when it changes. */
 export function useStore<T>(store: Store<T>): T {
   return useSyncExternalStore(
     (listener) => store.subscribe(listener),

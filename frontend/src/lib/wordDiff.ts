@@ -14,6 +14,7 @@ interface Word {
 /** The largest LCS table to compute. For larger texts, everything between the common prefix and suffix counts as changed. */
 const cellsMax = 4_000_000;
 
+/** Splits a text into words with their trailing whitespace. Leading whitespace is a word of its own. */
 function tokenise(text: string): Word[] {
   const lead = /^\s+/.exec(text)?.[0] ?? '';
   const words = [...text.slice(lead.length).matchAll(/(\S+)(\s*)/g)].map(([whole, key = '']) => ({ key, whole }));
@@ -59,12 +60,12 @@ const same = (a: readonly Word[], b: readonly Word[]): boolean =>
 export function diffWords(older: string, newer: string): DiffSegment[] {
   const [a, b] = [tokenise(older), tokenise(newer)];
   const found = alignWords(a, b);
-  const pieces: DiffSegment[] = [];
+  const segments: DiffSegment[] = [];
   const add = (op: DiffSegment['op'], text: string) => {
-    const last = pieces.at(-1);
+    const last = segments.at(-1);
     if (text === '') return;
     if (last?.op === op) last.text += text;
-    else pieces.push({ op, text });
+    else segments.push({ op, text });
   };
   let j = 0;
   a.forEach((word, i) => {
@@ -75,7 +76,7 @@ export function diffWords(older: string, newer: string): DiffSegment[] {
     j = place + 1;
   });
   add('+', join(b.slice(j)));
-  return pieces;
+  return segments;
 }
 
 export interface MergeResult {
@@ -88,7 +89,7 @@ export interface MergeResult {
 export function mergeWords(base: string, ours: string, theirs: string): MergeResult {
   const [b, o, t] = [tokenise(base), tokenise(ours), tokenise(theirs)];
   const [inOurs, inTheirs] = [alignWords(b, o), alignWords(b, t)];
-  let [i, j, k, text, clashes] = [0, 0, 0, '', 0];
+  let [i, j, k, text, conflicts] = [0, 0, 0, '', 0];
   while (i < b.length || j < o.length || k < t.length) {
     let n = i;
     while (n < b.length && ((inOurs[n] ?? -1) < j || (inTheirs[n] ?? -1) < k)) n++;
@@ -100,10 +101,10 @@ export function mergeWords(base: string, ours: string, theirs: string): MergeRes
       text += [join(mine), join(other)]
         .map((side, at) => (at === 0 && side !== '' && !/\s$/.test(side) && other.length > 0 ? `${side} ` : side))
         .join('');
-      clashes++;
+      conflicts++;
     }
     if (n < b.length) text += longer(o[nj], t[nk]);
     [i, j, k] = n < b.length ? [n + 1, nj + 1, nk + 1] : [n, nj, nk];
   }
-  return { text, clashes };
+  return { text, clashes: conflicts };
 }

@@ -55,13 +55,14 @@ export function EraseButton(props: EraseButtonProps) {
   );
 }
 
+/** Asks for a reason, then permanently erases the content and refetches the record. */
 function EraseForm({ record, field, item, close }: EraseButtonProps & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [why, setWhy] = useState('');
+  const [reason, setReason] = useState('');
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    api.eraseContent(record, { field, why: why.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
+    api.eraseContent(record, { field, why: reason.trim(), ...(item === undefined ? {} : { item }) }).then(() => {
       close();
       toast({ tone: 'good', sentence: t.removal.done });
       return client.invalidateQueries({ queryKey: keys.record(record) });
@@ -75,16 +76,16 @@ function EraseForm({ record, field, item, close }: EraseButtonProps & { close: (
         mt="md"
         label={t.removal.why}
         description={t.removal.whyHint}
-        value={why}
+        value={reason}
         maxLength={500}
         required
         data-autofocus
         onChange={(event) => {
-          setWhy(event.currentTarget.value);
+          setReason(event.currentTarget.value);
         }}
       />
       <Group mt="lg">
-        <Button type="submit" color="red" disabled={why.trim() === ''}>
+        <Button type="submit" color="red" disabled={reason.trim() === ''}>
           {t.removal.act}
         </Button>
         <Button variant="default" onClick={close}>

@@ -18,14 +18,14 @@ export function genericKindConfig(kind: string, label: string, many = label): Ki
 
 /** Returns the configuration that a feature registered for a kind. */
 export function useKindConfig(kind: string): KindConfig | undefined {
-  return use(KindsContext).find((one) => one.kind === kind);
+  return use(KindsContext).find((config) => config.kind === kind);
 }
 
 /** Returns a function that builds the path of a record's page. */
 export function useRecordPath(): (record: { kind: string; id: string }) => string {
   const shown = use(KindsContext);
   return ({ kind, id }) =>
-    (shown.find((one) => one.kind === kind) ?? genericKindConfig(kind, kind)).page.replace('$id', id);
+    (shown.find((config) => config.kind === kind) ?? genericKindConfig(kind, kind)).page.replace('$id', id);
 }
 
 export interface ResolvedKind extends KindConfig {
@@ -41,9 +41,9 @@ export function useAllKinds(): readonly ResolvedKind[] {
   const { data } = useQuery(queries.kinds());
   return useMemo(() => {
     const details = data ?? [];
-    const others = details.filter((detail) => !shown.some((one) => one.kind === detail.name));
+    const others = details.filter((detail) => !shown.some((config) => config.kind === detail.name));
     return [
-      ...shown.map((one) => ({ ...one, detail: details.find(({ name }) => name === one.kind), plain: false })),
+      ...shown.map((config) => ({ ...config, detail: details.find(({ name }) => name === config.kind), plain: false })),
       ...others.map((detail) => ({
         ...genericKindConfig(detail.name, detail.label, detail.many),
         detail,
@@ -53,8 +53,9 @@ export function useAllKinds(): readonly ResolvedKind[] {
   }, [shown, data]);
 }
 
+/** Returns a kind's configuration and definition. An unknown kind gets the generic configuration and no definition. */
 export function useKind(name: string): ResolvedKind {
-  const found = useAllKinds().find((one) => one.kind === name);
+  const found = useAllKinds().find((config) => config.kind === name);
   return found ?? { ...genericKindConfig(name, name), detail: undefined, plain: true };
 }
 

@@ -75,14 +75,14 @@ export function useUndo(): () => void {
   };
 
   const revertBulk = async (entry: Undoable, edits: readonly RecordEditRef[], isRedo: boolean) => {
-    const { changed, refused, edits: back } = await undoBulkEdit(client, edits);
+    const { changed, refused, edits: undoEdits } = await undoBulkEdit(client, edits);
     if (refused > 0) toast({ tone: 'idle', sentence: t.undo.manyKept(refused) });
     if (changed === 0) return;
-    if (isRedo) pushUndo({ action: entry.action, done: [], together: back });
+    if (isRedo) pushUndo({ action: entry.action, done: [], together: undoEdits });
     const redo = {
       label: t.undo.redo,
       run: () => {
-        revertBulk(entry, back, true).catch(toastError);
+        revertBulk(entry, undoEdits, true).catch(toastError);
       },
     };
     toast({ tone: 'good', sentence: t.undo.many(changed, isRedo), ...(isRedo ? {} : { action: redo }) });

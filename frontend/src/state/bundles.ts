@@ -33,16 +33,16 @@ export async function uploadBundleFiles(
   signal: AbortSignal,
 ): Promise<string[] | null> {
   const ids: string[] = [];
-  let before = 0;
+  let sentBytes = 0;
   for (const file of files) {
     const { id = '' } = await api.announceBundleFile({ name: file.name, size: file.size });
     for (let n = 0; n * chunkBytes < file.size; n++) {
       if (signal.aborted) return null;
       const chunk = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
       await api.bundleChunk(id, n, toBase64(new Uint8Array(chunk)));
-      onProgress(before + Math.min(file.size, (n + 1) * chunkBytes));
+      onProgress(sentBytes + Math.min(file.size, (n + 1) * chunkBytes));
     }
-    before += file.size;
+    sentBytes += file.size;
     ids.push(id);
   }
   return ids;

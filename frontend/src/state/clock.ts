@@ -10,6 +10,7 @@ function tick(): void {
   for (const listener of listeners) listener();
 }
 
+/** Adds a listener to the shared timer, which runs only while it has listeners. */
 function subscribe(listener: () => void): () => void {
   if (timer === null) {
     now = Date.now();

@@ -25,8 +25,8 @@ const retryMs = 2000;
 const localDrafts = new Map<string, LocalDraft>();
 /** Keys whose latest value the program does not have yet. */
 const unsent = new Set<string>();
-const page = newId();
-let turn = 0;
+const pageId = newId();
+let sequence = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let sending = Promise.resolve();
 /** Keys for which an error has been shown already. */
@@ -36,14 +36,16 @@ export function allDrafts(): ReadonlyMap<string, LocalDraft> {
   return localDrafts;
 }
 
+/** Stores a draft in memory and schedules saving it to the program. An undefined value deletes the draft. */
 export function setDraft(key: string, value: unknown, at = Date.now()): void {
   if (value === undefined && !localDrafts.has(key)) return;
-  localDrafts.set(key, { at, value, turn: ++turn });
+  localDrafts.set(key, { at, value, turn: ++sequence });
   unsent.add(key);
   // Send a deletion at once, so that a submitted or discarded draft does not come back.
   scheduleFlush(value === undefined ? 0 : debounceMs);
 }
 
+/** Schedules a flush unless one is already scheduled. A delay of 0 replaces the scheduled one. */
 function scheduleFlush(ms: number): void {
   if (timer !== undefined && ms > 0) return;
   clearTimeout(timer);
@@ -64,7 +66,10 @@ export function flushDrafts(): Promise<void> {
   return sending;
 }
 
-/** Sends one draft. Returns false when it must be retried. */
+/**
+ * Sends one draft and deletes its copy in the browser's storage. Returns false when it must be retried: no connection, 401 or a server
+ * error. Any other refusal is shown once and not retried.
+ */
 async function send(key: string): Promise<boolean> {
   const draft = localDrafts.get(key);
   if (draft === undefined) return true;
@@ -89,7 +94,7 @@ const bodyOf = (key: string, draft: LocalDraft) => ({
   key,
   at: new Date(draft.at).toISOString(),
   value: draft.value ?? null,
-  page,
+  page: pageId,
   turn: draft.turn,
 });
 
@@ -119,7 +124,7 @@ export function flushDraftsOnExit(): () => void {
 
 /** Loads the saved drafts, without overwriting those edited here in the meantime. */
 export async function fetchDrafts(signal?: AbortSignal): Promise<void> {
-  const [since, busy] = [turn, new Set(unsent)];
+  const [since, busy] = [sequence, new Set(unsent)];
   const { drafts } = await api.drafts(signal);
   const isNewerLocally = (key: string) => busy.has(key) || (localDrafts.get(key)?.turn ?? 0) > since;
   const savedKeys = new Set(drafts.map((draft) => draft.key));

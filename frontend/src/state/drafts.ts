@@ -64,6 +64,7 @@ export function useDraft<T>(
   return [state.value, set, drop, state.restored];
 }
 
+/** Returns the saved draft if `accept` recognises it, or else the initial value. */
 function load<T>(
   key: string,
   initial: T,

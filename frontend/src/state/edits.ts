@@ -18,8 +18,11 @@ interface SaveOptions {
 export interface RecordEdits {
   /** Saves one edit and returns whether it succeeded. A failure is shown as a toast. */
   save: (action: string, changes: Mutation[], options?: SaveOptions) => Promise<boolean>;
+  /** Saves a field's new value, relative to its state when editing began. */
   setField: (field: FieldView, before: Baseline, value: FieldValue, options?: SaveOptions) => Promise<boolean>;
+  /** Resolves a field's conflict in favour of `value`. This cannot be undone. */
   settle: (field: FieldView, value: FieldValue, display?: string) => Promise<boolean>;
+  /** Dismisses a parked edit. This cannot be undone. */
   dismiss: (edit: string) => Promise<boolean>;
 }
 
@@ -48,6 +51,10 @@ export function saveEdit(
   return changes.length === 0 ? Promise.resolve(true) : trackEdit(storeEdit(client, id, action, changes, options));
 }
 
+/**
+ * Updates the cache optimistically, sends the edit and pushes it on the undo stack. On failure it restores the cache, shows a toast and
+ * returns false.
+ */
 async function storeEdit(
   client: QueryClient,
   id: string,
@@ -77,7 +84,9 @@ async function storeEdit(
 
 /** Adds the record's `sight` to a transition, which ties an approval decision to what the user was shown. */
 function withSight(change: Mutation, shown: readonly (readonly [unknown, unknown])[]): Mutation {
-  const sight = shown.flatMap(([, value]) => (isRecord(value) ? [value.sight] : [])).find((one) => one !== undefined);
+  const sight = shown
+    .flatMap(([, value]) => (isRecord(value) ? [value.sight] : []))
+    .find((candidate) => candidate !== undefined);
   return change.op === 'transition' && sight !== undefined ? { ...change, sight } : change;
 }
 

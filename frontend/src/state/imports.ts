@@ -15,7 +15,7 @@ export interface ImportRequest {
   kind?: string;
 }
 
-/** Uploads a file in chunks, then starts a dry run. `onProgress` receives the bytes sent so far. */
+/** Uploads a file in chunks, then starts a dry run. Aborting cancels the import. `onProgress` receives the bytes sent so far. */
 export async function uploadImportFile(
   request: ImportRequest,
   onProgress: (bytes: number) => void,
@@ -25,8 +25,8 @@ export async function uploadImportFile(
   const job = await api.startImport({ as, name: file.name, size: file.size, ...(kind === undefined ? {} : { kind }) });
   for (let n = 0; n * chunkBytes < file.size; n++) {
     if (signal.aborted) return api.cancelImport(job.id);
-    const part = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
-    await api.importChunk(job.id, n, toBase64(new Uint8Array(part)));
+    const chunk = await file.slice(n * chunkBytes, (n + 1) * chunkBytes).arrayBuffer();
+    await api.importChunk(job.id, n, toBase64(new Uint8Array(chunk)));
     onProgress(Math.min(file.size, (n + 1) * chunkBytes));
   }
   return api.planImport(job.id);
@@ -47,6 +47,7 @@ export const importUpload = createStore<ImportUpload | null>(null);
 /** The id of the import that the screen shows; '' for none. */
 export const currentImport = createStore<string>(readStored('import') ?? '');
 
+/** Makes an import the current one, also across reloads; '' clears it. */
 export function rememberImport(id: string): void {
   currentImport.set(id);
   writeStored('import', id === '' ? null : id);
@@ -61,8 +62,10 @@ export async function beginImport(request: ImportRequest): Promise<void> {
     const job = await uploadImportFile(
       request,
       (sent) => {
-        importUpload.set((now) =>
-          now === null ? null : { ...now, sent, rate: (1000 * sent) / Math.max(1, performance.now() - startedAt) },
+        importUpload.set((upload) =>
+          upload === null
+            ? null
+            : { ...upload, sent, rate: (1000 * sent) / Math.max(1, performance.now() - startedAt) },
         );
       },
       stop.signal,

@@ -89,7 +89,7 @@ export function ticketReturnAddress(): string {
   return returnAddress;
 }
 
-const around = 200;
+const neighbourPageSize = 200;
 
 /** Replaces the known neighbours with a page of the list, if that page contains the record. */
 export function extendNeighbours(
@@ -121,27 +121,27 @@ export function useNeighbours(
   const needsMore = at < 0 || (at === 0 && known.first > 0) || (at === known.ids.length - 1 && !last);
   const filter = { ...request, around: id };
   const ofTickets = useQuery({
-    ...queries.ticketPage(filter, 0, around),
+    ...queries.ticketPage(filter, 0, neighbourPageSize),
     enabled: needsMore && request !== null && kinds === undefined,
   });
   const ofRecords = useQuery({
-    ...queries.recordPage(kinds ?? [], { ...filter, fields: ['-'] }, 0, around),
+    ...queries.recordPage(kinds ?? [], { ...filter, fields: ['-'] }, 0, neighbourPageSize),
     enabled: needsMore && request !== null && kinds !== undefined,
   });
   const data = kinds === undefined ? ofTickets.data : ofRecords.data;
-  const now =
+  const current =
     needsMore && request !== null
       ? extendNeighbours(known, id, data, { request, ...(kinds === undefined ? {} : { kinds }) })
       : known;
   useEffect(() => {
-    if (opened) neighbours = now;
-    else unlistedNeighbours = now;
-  }, [opened, now]);
-  const place = now.ids.indexOf(id);
+    if (opened) neighbours = current;
+    else unlistedNeighbours = current;
+  }, [opened, current]);
+  const index = current.ids.indexOf(id);
   return {
-    before: place > 0 ? now.ids[place - 1] : undefined,
-    after: place >= 0 ? now.ids[place + 1] : undefined,
-    place: place < 0 ? -1 : now.first + place,
-    total: now.total,
+    before: index > 0 ? current.ids[index - 1] : undefined,
+    after: index >= 0 ? current.ids[index + 1] : undefined,
+    place: index < 0 ? -1 : current.first + index,
+    total: current.total,
   };
 }

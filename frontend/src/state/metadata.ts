@@ -27,6 +27,7 @@ export function targetOf(meta: Meta | undefined, kind: string, field: string): s
   return found ?? guessTarget(field);
 }
 
+/** Guesses the kind that a reference points to from the field's name, defaulting to person. */
 function guessTarget(field: string): string {
   if (field === 'team') return 'team';
   if (field === 'service' || field === 'services' || field === 'depends_on') return 'service';

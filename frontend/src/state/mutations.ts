@@ -18,17 +18,18 @@ export function rawText(value: FieldValue | undefined): string {
 const itemsOf = (value: FieldValue) => (Array.isArray(value) ? value : []);
 
 /** The members of a set of ids or keys; empty for any other value. */
-export const asList = (value: FieldValue): string[] => itemsOf(value).filter((one) => typeof one === 'string');
+export const asList = (value: FieldValue): string[] => itemsOf(value).filter((item) => typeof item === 'string');
 
+/** Compares field values. Sets are compared in any order, and null equals empty text or an empty set. */
 export function sameValue(a: FieldValue, b: FieldValue): boolean {
   if (Array.isArray(a) || Array.isArray(b)) {
     const [left, right] = [[...itemsOf(a)].sort(), [...itemsOf(b)].sort()];
-    return left.length === right.length && left.every((one, i) => one === right[i]);
+    return left.length === right.length && left.every((item, i) => item === right[i]);
   }
   return (a ?? '') === (b ?? '');
 }
 
-/** Returns the mutations that take a field from its baseline to `next`; none when they are equal. */
+/** Returns the mutations that take a field from its baseline to `next`; none when they are equal, or for a list or record number field. */
 export function mutationsFor(field: { name: string; rule: FieldRule }, before: Baseline, next: FieldValue): Mutation[] {
   if (sameValue(before.value, next)) return [];
   switch (field.rule) {
@@ -38,9 +39,11 @@ export function mutationsFor(field: { name: string; rule: FieldRule }, before: B
       const had = new Set(asList(before.value));
       const has = new Set(asList(next));
       return [
-        ...[...has].filter((one) => !had.has(one)).map((value): Mutation => ({ op: 'add', field: field.name, value })),
+        ...[...has]
+          .filter((item) => !had.has(item))
+          .map((value): Mutation => ({ op: 'add', field: field.name, value })),
         ...[...had]
-          .filter((one) => !has.has(one))
+          .filter((item) => !has.has(item))
           .map((value): Mutation => ({ op: 'remove', field: field.name, value, seen: before.seen })),
       ];
     }
@@ -59,7 +62,7 @@ export function mutationsFor(field: { name: string; rule: FieldRule }, before: B
 
 /** Returns the edit ids of all of a field's values. A mutation must have seen them all to resolve a conflict. */
 export function seenOfAll(field: Pick<FieldView, 'seen' | 'conflicts'>): Seen {
-  return [...new Set([...field.seen, ...field.conflicts.map((held) => held.edit)])];
+  return [...new Set([...field.seen, ...field.conflicts.map((conflict) => conflict.edit)])];
 }
 
 /** Returns the mutation that resolves a field's conflict in favour of `value`. */
@@ -115,14 +118,14 @@ export function withMutations<R extends RecordView>(
     const own = touched.get(field.name);
     if (own === undefined) return field;
     const value = own.reduce<FieldValue>(nextValue, field.value);
-    const settled = own.some(
-      (mutation) => 'seen' in mutation && field.conflicts.every((held) => mutation.seen?.includes(held.edit)),
+    const resolvesConflicts = own.some(
+      (mutation) => 'seen' in mutation && field.conflicts.every((conflict) => mutation.seen?.includes(conflict.edit)),
     );
     return {
       ...field,
       value,
       pending: true,
-      conflicts: settled ? [] : field.conflicts,
+      conflicts: resolvesConflicts ? [] : field.conflicts,
       display: display ?? displayText(field, value),
     };
   });
@@ -130,6 +133,7 @@ export function withMutations<R extends RecordView>(
   return { ...record, fields, title: typeof title === 'string' ? title : record.title, pending: record.pending + 1 };
 }
 
+/** Returns a field's value after one mutation, for the optimistic update. */
 function nextValue(value: FieldValue, mutation: Mutation): FieldValue {
   switch (mutation.op) {
     case 'set':
@@ -137,9 +141,9 @@ function nextValue(value: FieldValue, mutation: Mutation): FieldValue {
     case 'claim':
       return mutation.value;
     case 'add':
-      return [...asList(value).filter((one) => one !== mutation.value), mutation.value];
+      return [...asList(value).filter((item) => item !== mutation.value), mutation.value];
     case 'remove':
-      return asList(value).filter((one) => one !== mutation.value);
+      return asList(value).filter((item) => item !== mutation.value);
     case 'count':
       return Number(value ?? 0) + mutation.delta;
     case 'transition':
@@ -149,6 +153,7 @@ function nextValue(value: FieldValue, mutation: Mutation): FieldValue {
   }
 }
 
+/** Returns the text to display for an edited field, or undefined if only the program can supply the label. */
 function displayText(field: FieldView, value: FieldValue): string | undefined {
   if (sameValue(field.value, value)) return field.display;
   return typeof value === 'string' && (field.type === 'text' || field.type === 'markdown') ? value : undefined;

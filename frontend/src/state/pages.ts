@@ -54,7 +54,7 @@ export function usePagedRecords(
 /** How many rows are loaded before they scroll into view. */
 const prefetchRows = 20;
 
-/** Returns the pages to load, as an array that is stable while they stay the same. */
+/** Returns the numbers of the pages around the visible rows, except page 0, which is always loaded. The array is memoised. */
 function usePages(first: number, last: number): number[] {
   const pageList = pagesFor(first - prefetchRows, last + prefetchRows)
     .filter((page) => page !== 0)
@@ -78,6 +78,7 @@ const recordsOf = (results: readonly PageResult[]): (RecordPage | undefined)[] =
 const none: readonly never[] = [];
 const noFacets: Record<string, FacetCount[]> = {};
 
+/** Combines the first page, which supplies the total and facets, with the other loaded pages for access by row index. */
 function usePagedRows(
   head: PageResult & { error: unknown; refetch: () => unknown },
   rest: readonly (RecordPage | undefined)[],

@@ -40,10 +40,10 @@ export function languageOf(prefs: Settings): Language {
 /** Returns a function that applies settings at once and saves them. A failure is shown as a toast. */
 export function useSavePrefs(): (part: Partial<Settings>) => void {
   const client = useQueryClient();
-  const now = usePrefs();
+  const current = usePrefs();
   return useCallback(
     (part) => {
-      const next = { ...now, ...part };
+      const next = { ...current, ...part };
       client.setQueryData(keys.prefs, next);
       writeStoredJson(key, next);
       api
@@ -52,7 +52,7 @@ export function useSavePrefs(): (part: Partial<Settings>) => void {
           toastError(error);
         });
     },
-    [client, now],
+    [client, current],
   );
 }
 

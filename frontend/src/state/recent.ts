@@ -16,12 +16,14 @@ const recentMax = 8;
  */
 export const recentlyOpened = createStore<readonly OpenedRecord[]>([]);
 
+/** Moves a record to the front of the recent list and reports it to the program. A failed request is ignored. */
 export function rememberOpened(entry: OpenedRecord): void {
   const before = recentlyOpened.get();
-  recentlyOpened.set([entry, ...before.filter((one) => one.id !== entry.id)].slice(0, recentMax));
+  recentlyOpened.set([entry, ...before.filter((recent) => recent.id !== entry.id)].slice(0, recentMax));
   if (before[0]?.id !== entry.id) api.markOpened(entry.id).catch(() => undefined);
 }
 
+/** Loads the recent list from the program into `recentlyOpened`, after migrating a list from the browser's storage. */
 export async function fetchOpened(signal?: AbortSignal): Promise<void> {
   await migrateLegacyList();
   const { records } = await api.recentlyOpened(signal);
@@ -34,12 +36,15 @@ const legacyKey = 'recent';
 function isOpenedList(value: unknown): value is { id: string }[] {
   return (
     Array.isArray(value) &&
-    value.every((one: unknown) => typeof one === 'object' && one !== null && 'id' in one && typeof one.id === 'string')
+    value.every(
+      (item: unknown) => typeof item === 'object' && item !== null && 'id' in item && typeof item.id === 'string',
+    )
   );
 }
 
+/** Sends the list in the browser's storage to the program, oldest first, then deletes it even if a request failed. */
 async function migrateLegacyList(): Promise<void> {
-  for (const one of (readStoredJson(legacyKey, isOpenedList) ?? []).reverse())
-    await api.markOpened(one.id).catch(() => undefined);
+  for (const record of (readStoredJson(legacyKey, isOpenedList) ?? []).reverse())
+    await api.markOpened(record.id).catch(() => undefined);
   writeStored(legacyKey, null);
 }

@@ -31,6 +31,7 @@ const viewsMax = 200;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
+/** Converts a stored view record to a SavedView. An unknown audience counts as personal. */
 function readView({ id, title, team, values }: RecordRow): SavedView {
   const audience = textOf(values['for']);
   return {
@@ -86,12 +87,13 @@ export function useSavedViews(): readonly SavedView[] | undefined {
     .map(readView);
 }
 
-function useTeamsOf(person: Ref | null, wanted: boolean): readonly string[] {
+/** Returns the ids of the person's own team and of the teams that list them as a member. Fetches only when `enabled`. */
+function useTeamsOf(person: Ref | null, enabled: boolean): readonly string[] {
   const id = person?.id ?? '';
-  const own = useQuery({ ...queries.basicRecord(id), enabled: wanted && id !== '' }).data?.fields;
+  const own = useQuery({ ...queries.basicRecord(id), enabled: enabled && id !== '' }).data?.fields;
   const teams = useQuery({
     ...queries.recordPage(['team'], { view: 'all', fields: ['members'] }, 0, viewsMax),
-    enabled: wanted,
+    enabled,
   }).data?.rows;
   const memberOf = (teams ?? []).filter(
     ({ values }) => Array.isArray(values['members']) && values['members'].includes(id),
@@ -106,6 +108,7 @@ export interface ViewEdits {
   remove: (id: string) => Promise<boolean>;
 }
 
+/** Returns functions that create, update and archive saved views. Failures are shown as toasts. */
 export function useViewEdits(): ViewEdits {
   const client = useQueryClient();
   return {
@@ -122,9 +125,9 @@ export function useViewEdits(): ViewEdits {
     },
     change: async (id, view) => {
       try {
-        const now = await api.record(id);
+        const record = await api.record(id);
         const wanted = viewFields(view);
-        const changes = now.fields.flatMap((field) => {
+        const changes = record.fields.flatMap((field) => {
           const next: FieldValue | undefined = wanted[field.name];
           return next === undefined ? [] : mutationsFor(field, field, next);
         });

@@ -33,6 +33,7 @@ export function chordOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'
   return `${mod}${alt}${shift}${key}`;
 }
 
+/** Whether the target is a text input, a select or editable content. */
 function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.isContentEditable || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement)
@@ -65,6 +66,10 @@ function isHandledByTarget(target: EventTarget | null, chord: string): boolean {
   return target.closest('button, a, input, summary, [role="button"], [role="tab"]') !== null;
 }
 
+/**
+ * Runs the shortcut with the highest precedence that matches a key, or remembers the key as the start of a sequence. In a text field only
+ * chords marked `whileTyping` run; in menus and dialogs only chords.
+ */
 export function handleKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing || ['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
   const chord = chordOf(event);
@@ -76,21 +81,21 @@ export function handleKey(event: KeyboardEvent): void {
     .get()
     .flatMap((layer) => layer.current)
     .reverse();
-  const usable = all.filter((one) =>
+  const usable = all.filter((shortcut) =>
     typing
-      ? one.whileTyping === true && one.keys.includes('+')
-      : !isHandledByTarget(event.target, chord) || one.keys.includes('+'),
+      ? shortcut.whileTyping === true && shortcut.keys.includes('+')
+      : !isHandledByTarget(event.target, chord) || shortcut.keys.includes('+'),
   );
   const found =
-    (sequence === '' ? undefined : usable.find((one) => one.keys === sequence)) ??
-    usable.find((one) => one.keys === chord);
+    (sequence === '' ? undefined : usable.find((shortcut) => shortcut.keys === sequence)) ??
+    usable.find((shortcut) => shortcut.keys === chord);
   if (found !== undefined) {
     event.preventDefault();
     if (found.opens !== undefined) typeAhead(found.opens);
     found.run();
     return;
   }
-  if (usable.some((one) => one.keys.startsWith(`${chord} `))) {
+  if (usable.some((shortcut) => shortcut.keys.startsWith(`${chord} `))) {
     prefix = chord;
     prefixAt = now;
   }
@@ -109,7 +114,7 @@ export function useShortcuts(list: readonly Shortcut[], below = false): void {
   useEffect(() => {
     activeShortcuts.set((before) => (below ? [layer, ...before] : [...before, layer]));
     return () => {
-      activeShortcuts.set((before) => before.filter((one) => one !== layer));
+      activeShortcuts.set((before) => before.filter((other) => other !== layer));
     };
   }, [below]);
 }

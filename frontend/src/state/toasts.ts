@@ -23,12 +23,13 @@ export const toasts = createStore<readonly Toast[]>([]);
 const shownMs = 6000;
 const graceMs = 1000;
 const toastsMax = 4;
-let last = 0;
+let lastId = 0;
 
+/** Shows a toast, replacing an identical one and keeping the newest four. Errors stay; other toasts close after six seconds. */
 export function toast(entry: Omit<Toast, 'id' | 'since'>): void {
-  const id = ++last;
+  const id = ++lastId;
   toasts.set((before) => {
-    const others = before.filter((one) => !isDuplicate(one, entry));
+    const others = before.filter((existing) => !isDuplicate(existing, entry));
     return [...others, { ...entry, id, since: Date.now() }].slice(-toastsMax);
   });
   if (entry.tone !== 'bad')
@@ -37,13 +38,13 @@ export function toast(entry: Omit<Toast, 'id' | 'since'>): void {
     }, shownMs);
 }
 
-function isDuplicate(one: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
+function isDuplicate(existing: Toast, entry: Omit<Toast, 'id' | 'since'>): boolean {
   return (
-    one.sentence === entry.sentence &&
-    one.code === entry.code &&
-    one.tone === entry.tone &&
-    one.ticket?.id === entry.ticket?.id &&
-    one.action?.label === entry.action?.label
+    existing.sentence === entry.sentence &&
+    existing.code === entry.code &&
+    existing.tone === entry.tone &&
+    existing.ticket?.id === entry.ticket?.id &&
+    existing.action?.label === entry.action?.label
   );
 }
 
@@ -57,16 +58,16 @@ export function toastError(error: unknown): void {
  * Dismisses the errors of the page being left, except those younger than `graceMs`, which the user has not read yet.
  */
 export function dismissErrorsOnNavigation(now: number = Date.now()): void {
-  toasts.set((before) => before.filter((one) => one.tone !== 'bad' || now - one.since < graceMs));
+  toasts.set((before) => before.filter((existing) => existing.tone !== 'bad' || now - existing.since < graceMs));
 }
 
 export function dismissToast(id: number): void {
-  toasts.set((before) => before.filter((one) => one.id !== id));
+  toasts.set((before) => before.filter((existing) => existing.id !== id));
 }
 
 /** Dismisses the toast that offered to undo this entry. */
 export function dismissUndoToast(undone: unknown): void {
-  toasts.set((before) => before.filter((one) => one.undoes === undefined || one.undoes !== undone));
+  toasts.set((before) => before.filter((existing) => existing.undoes === undefined || existing.undoes !== undone));
 }
 
 /** Returns an error's message and code. The message is empty when the program sent none. */

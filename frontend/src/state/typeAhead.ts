@@ -54,6 +54,7 @@ export function stopTypeAhead(): void {
   window.removeEventListener('pointerdown', stopTypeAhead, true);
 }
 
+/** Adds a keystroke to the buffer and hides it from the page. Escape or the timeout ends buffering. */
 function bufferKey(event: KeyboardEvent): void {
   if (buffer === null || event.key === 'Escape' || Date.now() - buffer.since > timeoutMs) {
     stopTypeAhead();

@@ -69,6 +69,7 @@ export function refOf(record: RecordView): Ref {
   return { id: record.id, kind: record.kind, title: record.title, number: record.number ?? record.provisional };
 }
 
+/** Returns the distinct names of the fields that the mutations write. A transition writes `status` and the fields sent with it. */
 function fieldsTouchedBy(changes: readonly Mutation[]): string[] {
   return [
     ...new Set(
@@ -93,9 +94,13 @@ export function describeEdit(
 }
 
 /** Returns the mutations that restore the fields that a transition cleared, such as the reason for a hold. */
-function restoreClearedFields(beside: readonly FieldView[], now: readonly FieldView[], status: FieldView): Mutation[] {
+function restoreClearedFields(
+  beside: readonly FieldView[],
+  currentFields: readonly FieldView[],
+  status: FieldView,
+): Mutation[] {
   return beside.flatMap((was): Mutation[] => {
-    const is = now.find((field) => field.name === was.name);
+    const is = currentFields.find((field) => field.name === was.name);
     const emptied = is !== undefined && sameValue(is.value, null) && is.seen.some((edit) => status.seen.includes(edit));
     return emptied ? [{ op: 'set', field: was.name, value: was.value, seen: is.seen }] : [];
   });
@@ -107,34 +112,42 @@ const replacesValue = (change: Mutation): boolean => ['set', 'text', 'claim', 't
 /** Returns the mutations that undo an edit, or the field that has been edited since and prevents it. */
 export function planUndo(
   { changes, before, after, beside = [] }: AppliedEdit,
-  now: readonly FieldView[],
+  currentFields: readonly FieldView[],
 ): { changes: Mutation[] } | { since: FieldView } {
-  const back: Mutation[] = [];
+  const inverses: Mutation[] = [];
   for (const change of changes) {
     for (const name of fieldsTouchedBy([change])) {
-      const [was, left, is] = [before, after, now].map((fields) => fields.find((field) => field.name === name));
+      const [was, left, is] = [before, after, currentFields].map((fields) =>
+        fields.find((field) => field.name === name),
+      );
       if (was === undefined || is === undefined) continue;
       if (replacesValue(change) && (is.conflicts.length > 0 || left === undefined || !sameValue(left.value, is.value)))
         return { since: is };
-      if (change.op !== 'transition') back.push(...[inverseOf(change, was, is)].filter((one) => one !== null));
+      if (change.op !== 'transition') inverses.push(...[inverseOf(change, was, is)].filter((one) => one !== null));
       else if (name === 'status')
-        back.push(
+        inverses.push(
           { op: 'transition', to: rawText(was.value), from: rawText(is.value), with: {} },
-          ...restoreClearedFields(beside, now, is),
+          ...restoreClearedFields(beside, currentFields, is),
         );
-      else if (!sameValue(was.value, is.value)) back.push({ op: 'set', field: name, value: was.value, seen: is.seen });
+      else if (!sameValue(was.value, is.value))
+        inverses.push({ op: 'set', field: name, value: was.value, seen: is.seen });
     }
   }
-  return { changes: mergeIntoTransition(back) };
+  return { changes: mergeIntoTransition(inverses) };
 }
 
 /** Moves field values into the transition, because the target state may require them. */
 function mergeIntoTransition(changes: readonly Mutation[]): Mutation[] {
-  const step = changes.find((change) => change.op === 'transition');
-  if (step === undefined) return [...changes];
-  const along = changes.flatMap((change) => (change.op === 'set' && !sameValue(change.value, null) ? [change] : []));
-  const rest = changes.filter((change) => change !== step && !along.some((one) => one === change));
-  return [{ ...step, with: Object.fromEntries(along.map((change) => [change.field, change.value])) }, ...rest];
+  const transition = changes.find((change) => change.op === 'transition');
+  if (transition === undefined) return [...changes];
+  const transitionValues = changes.flatMap((change) =>
+    change.op === 'set' && !sameValue(change.value, null) ? [change] : [],
+  );
+  const rest = changes.filter((change) => change !== transition && !transitionValues.some((one) => one === change));
+  return [
+    { ...transition, with: Object.fromEntries(transitionValues.map((change) => [change.field, change.value])) },
+    ...rest,
+  ];
 }
 
 export interface UndoResult {
@@ -148,17 +161,17 @@ export interface UndoResult {
 export async function applyUndo(
   client: QueryClient,
   entry: Undoable,
-  show: (client: QueryClient, record: RecordView) => void,
+  onSaved: (client: QueryClient, record: RecordView) => void,
 ): Promise<UndoResult> {
   const result: UndoResult = { done: [], kept: [] };
-  for (const one of entry.done) {
-    const now = await api.record(one.record.id);
-    const plan = planUndo(one, now.fields);
-    if ('since' in plan) result.kept.push({ record: refOf(now), field: plan.since });
+  for (const applied of entry.done) {
+    const record = await api.record(applied.record.id);
+    const plan = planUndo(applied, record.fields);
+    if ('since' in plan) result.kept.push({ record: refOf(record), field: plan.since });
     else if (plan.changes.length > 0) {
-      const stored = await api.edit(one.record.id, { action: 'undo', changes: plan.changes });
-      show(client, stored);
-      result.done.push(describeEdit(stored, plan.changes, now.fields));
+      const stored = await api.edit(applied.record.id, { action: 'undo', changes: plan.changes });
+      onSaved(client, stored);
+      result.done.push(describeEdit(stored, plan.changes, record.fields));
     }
   }
   return result;

@@ -29,11 +29,11 @@ export interface PendingUpload {
 export const uploads = createStore<readonly PendingUpload[]>([]);
 
 function updateUpload(item: string, part: Partial<PendingUpload>): void {
-  uploads.set((all) => all.map((one) => (one.item === item ? { ...one, ...part } : one)));
+  uploads.set((all) => all.map((upload) => (upload.item === item ? { ...upload, ...part } : upload)));
 }
 
 function removeUpload(item: string): void {
-  uploads.set((all) => all.filter((one) => one.item !== item));
+  uploads.set((all) => all.filter((upload) => upload.item !== item));
 }
 
 /** Uploads a file and attaches it. Returns whether that succeeded; the error is in `uploads`. */
@@ -45,7 +45,7 @@ export async function attachFile(
   signature?: PendingUpload['signature'],
 ): Promise<boolean> {
   const stop = new AbortController();
-  const one: PendingUpload = {
+  const upload: PendingUpload = {
     item: newId(),
     record,
     file,
@@ -55,40 +55,43 @@ export async function attachFile(
     stop,
     ...(signature && { signature }),
   };
-  uploads.set((all) => [...all, one]);
-  return send(client, one);
+  uploads.set((all) => [...all, upload]);
+  return uploadAndAttach(client, upload);
 }
 
 /** Resumes a failed upload. */
 export function retryUpload(client: QueryClient, item: string): Promise<boolean> {
-  const one = uploads.get().find((each) => each.item === item);
-  if (one === undefined) return Promise.resolve(false);
+  const upload = uploads.get().find((candidate) => candidate.item === item);
+  if (upload === undefined) return Promise.resolve(false);
   updateUpload(item, { error: null });
-  return send(client, { ...one, error: null });
+  return uploadAndAttach(client, { ...upload, error: null });
 }
 
 /** Cancels an upload that is not attached yet. */
 export function cancelUpload(item: string): void {
-  const one = uploads.get().find((each) => each.item === item);
-  one?.stop.abort();
+  const upload = uploads.get().find((candidate) => candidate.item === item);
+  upload?.stop.abort();
   removeUpload(item);
   // If this request fails, the program deletes the partial upload after a week.
-  if (one !== undefined) api.cancelUpload(one.record, item).catch(() => undefined);
+  if (upload !== undefined) api.cancelUpload(upload.record, item).catch(() => undefined);
 }
 
-async function send(client: QueryClient, one: PendingUpload): Promise<boolean> {
-  const { item, record, file, stop } = one;
+/**
+ * Uploads the remaining chunks and attaches the file. Success removes it from `uploads`; a failure is stored there unless it was cancelled.
+ */
+async function uploadAndAttach(client: QueryClient, upload: PendingUpload): Promise<boolean> {
+  const { item, record, file, stop } = upload;
   try {
-    await uploadChunks(one);
+    await uploadChunks(upload);
     if (stop.signal.aborted) return false;
     const sha256 = await checksumOf(file);
     if (stop.signal.aborted) return false;
     const all = await api.attach(record, item, {
-      name: one.name,
+      name: upload.name,
       size: file.size,
       media: file.type,
       ...(sha256 === '' ? {} : { sha256 }),
-      ...one.signature,
+      ...upload.signature,
     });
     client.setQueryData(keys.attachments(record), all);
     removeUpload(item);
@@ -114,14 +117,18 @@ async function checksumOf(file: File): Promise<string> {
   return [...new Uint8Array(sum)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
+/**
+ * Uploads chunks from the offset that the program reports, and updates the progress. After a 409 it asks for the offset again, up to
+ * `resyncsMax` times.
+ */
 async function uploadChunks({ item, record, file, name, stop }: PendingUpload): Promise<void> {
   const begin = () => api.beginUpload(record, item, { name, size: file.size, media: file.type });
   let { received, attached } = await begin();
   for (let resyncs = 0; !attached && received < file.size && !stop.signal.aborted;) {
     updateUpload(item, { sent: received });
-    const part = await file.slice(received, received + chunkBytes).arrayBuffer();
+    const chunk = await file.slice(received, received + chunkBytes).arrayBuffer();
     try {
-      ({ received } = await api.uploadBytes(record, item, received, toBase64(new Uint8Array(part))));
+      ({ received } = await api.uploadBytes(record, item, received, toBase64(new Uint8Array(chunk))));
     } catch (error) {
       if (!(error instanceof ApiError) || error.status !== 409 || ++resyncs > resyncsMax) throw error;
       ({ received, attached } = await begin());

@@ -11,13 +11,14 @@ const storageKey = 'zoom';
 export type Zoom = 'in' | 'out' | 'reset';
 
 /** Returns the next larger or smaller level, or the default. */
-export function nextZoom(now: number, by: Zoom): number {
+export function nextZoom(level: number, by: Zoom): number {
   if (by === 'reset') return defaultZoom;
-  const next = by === 'in' ? steps.find((step) => step > now) : steps.findLast((step) => step < now);
-  return next ?? now;
+  const next = by === 'in' ? steps.find((step) => step > level) : steps.findLast((step) => step < level);
+  return next ?? level;
 }
 
-function current(): number {
+/** Returns the saved zoom level, or the default if it is missing or out of range. */
+function savedZoom(): number {
   const saved = Number(readStored(storageKey));
   return Number.isFinite(saved) && saved >= steps[0] && saved <= 300 ? saved : defaultZoom;
 }
@@ -47,6 +48,7 @@ function scaleConditions(rules: CSSRuleList, zoom: number): void {
   }
 }
 
+/** Zooms the page with CSS, rescales the media queries and updates `zoomLevel`. The level is not saved. */
 function applyZoom(zoom: number): void {
   zoomLevel.set(zoom);
   for (const sheet of document.styleSheets) scaleConditions(sheet.cssRules, zoom);
@@ -57,14 +59,14 @@ function applyZoom(zoom: number): void {
 
 /** Changes the zoom level and saves it on this device. */
 export function zoomBy(by: Zoom): void {
-  const next = nextZoom(current(), by);
+  const next = nextZoom(savedZoom(), by);
   writeStored(storageKey, next === defaultZoom ? null : String(next));
   applyZoom(next);
 }
 
 /** Restores the saved zoom level in the native window. Browsers have their own zoom. */
 export function restoreZoom(): void {
-  if (inWindow()) applyZoom(current());
+  if (inWindow()) applyZoom(savedZoom());
 }
 
 const zoomKeys: readonly [string, Zoom][] = [

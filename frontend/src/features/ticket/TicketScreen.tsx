@@ -126,7 +126,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     setComposerKey((n) => n + 1);
     focusComposer(entryKind);
   };
-  const useParkedText = prefillComposer('note');
+  const prefillNote = prefillComposer('note');
   const prefillReply = prefillComposer('reply');
 
   const sendEntry = (entryKind: ComposerKind, entry: NewEntry, extraMutations: readonly MutationRequest[]) => {
@@ -175,7 +175,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 key={parked.edit}
                 parked={parked}
                 dismiss={() => void edits.dismiss(parked.edit)}
-                useText={useParkedText}
+                useText={prefillNote}
                 here
               />
             ))}

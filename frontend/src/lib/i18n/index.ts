@@ -144,6 +144,7 @@ export type Language = 'en' | 'de';
 export type LocalisedText = Readonly<Record<Language, string>>;
 export type Catalogue = { readonly [A in keyof typeof areas]: (typeof areas)[A]['en'] };
 
+/** Collects every area's texts in one language. */
 function catalogueOf(language: Language): Catalogue {
   return Object.fromEntries(
     Object.entries(areas).map(([name, texts]) => [name, texts[language]]),

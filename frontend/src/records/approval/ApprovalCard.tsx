@@ -74,6 +74,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
   );
 }
 
+/** Shows one approver's vote with its time and reason, and the deputy who cast it, if any. */
 function VoterRow({ voter, children }: { voter: Voter; children: ReactNode }) {
   const t = useText();
   return (

@@ -18,12 +18,12 @@ interface ReassignProps {
 
 /** Lets an administrator pass one approver's pending approval on to another person, or assign a missing approver. */
 export function Reassign({ id, approver }: ReassignProps) {
-  const words = useText().requests;
+  const labels = useText().requests;
   const [opened, setOpened] = useState(false);
   const close = () => {
     setOpened(false);
   };
-  const title = approver === undefined ? words.assign : words.reassignFrom(approver.title);
+  const title = approver === undefined ? labels.assign : labels.reassignFrom(approver.title);
   return (
     <>
       <Button
@@ -34,7 +34,7 @@ export function Reassign({ id, approver }: ReassignProps) {
           setOpened(true);
         }}
       >
-        {approver === undefined ? words.assign : words.reassign}
+        {approver === undefined ? labels.assign : labels.reassign}
       </Button>
       {opened && (
         <Dialog opened onClose={close} title={title}>
@@ -45,8 +45,9 @@ export function Reassign({ id, approver }: ReassignProps) {
   );
 }
 
+/** Picks the new approver and saves the reassignment; without `approver`, it assigns a missing one. */
 function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => void }) {
-  const words = useText().requests;
+  const labels = useText().requests;
   const client = useQueryClient();
   const [person, setPerson] = useState<{ id: string | null; name: string }>({ id: null, name: '' });
   const reassignment = useMutation({
@@ -54,7 +55,7 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
     onSuccess: (record) => {
       onDone();
       updateCachedRecord(client, record);
-      toast({ tone: 'good', sentence: approver === undefined ? words.assigned : words.reassigned });
+      toast({ tone: 'good', sentence: approver === undefined ? labels.assigned : labels.reassigned });
     },
     onError: toastError,
   });
@@ -63,8 +64,8 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
       <RefInput
         target="person"
         {...(approver !== undefined && { except: approver.id })}
-        label={words.newApprover}
-        description={approver === undefined ? words.assignHint : words.reassignHint}
+        label={labels.newApprover}
+        description={approver === undefined ? labels.assignHint : labels.reassignHint}
         autoFocus
         value={person.id}
         display={person.name}
@@ -79,7 +80,7 @@ function ReassignForm({ id, approver, onDone }: ReassignProps & { onDone: () => 
           if (person.id !== null) reassignment.mutate(person.id);
         }}
       >
-        {approver === undefined ? words.assign : words.reassign}
+        {approver === undefined ? labels.assign : labels.reassign}
       </Button>
     </Stack>
   );

@@ -28,7 +28,7 @@ export function Attachments({ id }: { id: string }) {
   const { data } = useQuery(queries.attachments(id));
   const picker = useRef<HTMLInputElement>(null);
   const [shown, setShown] = useState<Attachment | null>(null);
-  const recordUploads = useStore(uploads).filter((one) => one.record === id);
+  const recordUploads = useStore(uploads).filter((upload) => upload.record === id);
   const attachAll = (files: NamedFile[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
@@ -70,13 +70,13 @@ export function Attachments({ id }: { id: string }) {
       </div>
       {files.length > 0 && (
         <ul className={classes.list} aria-label={t.attachments.list}>
-          {files.map((one) => (
+          {files.map((attachment) => (
             <AttachmentRow
-              key={one.item}
-              id={one.on?.id ?? id}
-              file={one}
+              key={attachment.item}
+              id={attachment.on?.id ?? id}
+              file={attachment}
               show={() => {
-                setShown(one);
+                setShown(attachment);
               }}
             />
           ))}
@@ -84,8 +84,8 @@ export function Attachments({ id }: { id: string }) {
       )}
       {recordUploads.length > 0 && (
         <ul className={classes.list} aria-label={t.attachments.sending}>
-          {recordUploads.map((one) => (
-            <UploadRow key={one.item} one={one} />
+          {recordUploads.map((upload) => (
+            <UploadRow key={upload.item} one={upload} />
           ))}
         </ul>
       )}
@@ -110,6 +110,7 @@ export function Attachments({ id }: { id: string }) {
   );
 }
 
+/** One attachment with its thumbnail and details, and buttons to save it, fetch it from another device or erase it. */
 function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show: () => void }) {
   const t = useText();
   const language = useLanguage();
@@ -183,6 +184,7 @@ function DownloadProgress({ file }: { file: Attachment }) {
   );
 }
 
+/** A button that asks the program to download an attachment from another device. */
 function FetchButton({ id, file }: { id: string; file: Attachment }) {
   const t = useText();
   const client = useQueryClient();
@@ -196,12 +198,13 @@ function FetchButton({ id, file }: { id: string; file: Attachment }) {
   );
 }
 
-function UploadRow({ one }: { one: PendingUpload }) {
+/** Shows an upload's progress, or its error with a retry button. The upload can be cancelled. */
+function UploadRow({ one: upload }: { one: PendingUpload }) {
   const t = useText();
   const client = useQueryClient();
   const language = useLanguage();
-  const [part, whole] = formatFileProgress(one.sent, one.file.size, language);
-  const failed = one.error !== null ? describeError(one.error) : null;
+  const [part, whole] = formatFileProgress(upload.sent, upload.file.size, language);
+  const failed = upload.error !== null ? describeError(upload.error) : null;
   return (
     <li className={classes.row}>
       <span className={classes.thumb}>
@@ -209,14 +212,14 @@ function UploadRow({ one }: { one: PendingUpload }) {
       </span>
       <div className={classes.what}>
         <span className={classes.name}>
-          <b title={one.name}>{one.name}</b>
+          <b title={upload.name}>{upload.name}</b>
         </span>
         {failed === null ? (
           <span className={classes.bar}>
             <Progress
-              value={one.file.size === 0 ? 100 : (100 * one.sent) / one.file.size}
+              value={upload.file.size === 0 ? 100 : (100 * upload.sent) / upload.file.size}
               size="xs"
-              aria-label={one.name}
+              aria-label={upload.name}
               transitionDuration={100}
             />
             <span>{t.attachments.progress(part, whole)}</span>
@@ -232,17 +235,17 @@ function UploadRow({ one }: { one: PendingUpload }) {
           <Button
             variant="default"
             size="compact-xs"
-            onClick={() => void retryUpload(client, one.item)}
-            aria-label={t.attachments.retryOf(one.name)}
+            onClick={() => void retryUpload(client, upload.item)}
+            aria-label={t.attachments.retryOf(upload.name)}
           >
             {t.attachments.retry}
           </Button>
         )}
         <ActionIcon
-          aria-label={t.attachments.cancelOf(one.name)}
+          aria-label={t.attachments.cancelOf(upload.name)}
           title={t.attachments.cancel}
           onClick={() => {
-            cancelUpload(one.item);
+            cancelUpload(upload.item);
           }}
         >
           <IconX size={16} stroke={1.5} />

@@ -24,14 +24,18 @@ function withFileName(file: File, screenshot: string): NamedFile {
 }
 
 /**
- * Reports files that are pasted or dropped anywhere in the window while the component is mounted. Returns whether files are being dragged
- * over the window.
+ * Passes files that are pasted or dropped anywhere in the window to `onFiles`; a drop that contains a folder calls `onFolder` instead.
+ * Returns whether files are being dragged over the window.
  */
-export function useDroppedFiles(screenshot: string, take: (files: NamedFile[]) => void, folder: () => void): boolean {
+export function useDroppedFiles(
+  screenshot: string,
+  onFiles: (files: NamedFile[]) => void,
+  onFolder: () => void,
+): boolean {
   const [over, setOver] = useState(false);
-  const latest = useRef({ screenshot, take, folder });
+  const latest = useRef({ screenshot, take: onFiles, folder: onFolder });
   useEffect(() => {
-    latest.current = { screenshot, take, folder };
+    latest.current = { screenshot, take: onFiles, folder: onFolder };
   });
   useEffect(() => {
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;

@@ -21,7 +21,9 @@ export function useCannedResponses(
   const words = (match?.[2] ?? '').toLowerCase();
   const { data } = useQuery({ ...queries.cannedResponses(id), enabled: match !== null });
   const matches = (data?.replies ?? [])
-    .filter((one) => (one.note === true) === note && t.common.word(one.label).toLowerCase().includes(words))
+    .filter(
+      (response) => (response.note === true) === note && t.common.word(response.label).toLowerCase().includes(words),
+    )
     .slice(0, maxSuggestions);
   return useSuggestions(
     text,

@@ -44,6 +44,7 @@ interface ConversationProps {
   answered: boolean;
 }
 
+/** Shows a record's replies and notes in chronological order, with its other edits collapsed between them. */
 export function Conversation({ id, entries, answered }: ConversationProps) {
   const t = useText();
   const history = useQuery(queries.history(id));
@@ -69,6 +70,7 @@ export function Conversation({ id, entries, answered }: ConversationProps) {
   );
 }
 
+/** One reply or note with its author, text, quoted mail and files. Erased and withdrawn entries show a placeholder instead of the text. */
 function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const reply = entry.kind === 'reply';
@@ -121,6 +123,7 @@ function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
   );
 }
 
+/** A collapsible list of the edits that were made between two messages. */
 function EventGroup({ rows }: { rows: HistoryEntry[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
@@ -140,8 +143,8 @@ function EventGroup({ rows }: { rows: HistoryEntry[] }) {
       </button>
       {open && (
         <ul className={classes.eventList}>
-          {edits.map((one, i) => (
-            <EditLine key={`${one[0]?.edit ?? ''}-${String(i)}`} rows={one} />
+          {edits.map((editRows, i) => (
+            <EditLine key={`${editRows[0]?.edit ?? ''}-${String(i)}`} rows={editRows} />
           ))}
         </ul>
       )}

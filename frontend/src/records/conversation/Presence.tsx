@@ -19,9 +19,9 @@ const leaveDelayMs = 500;
 /** Registers a mounted composer. The returned cleanup reports that the user has left unless another composer is mounted soon. */
 function trackMount(id: string): () => void {
   const count = (by: number) => {
-    const now = (mountCounts.get(id) ?? 0) + by;
-    if (now === 0) mountCounts.delete(id);
-    else mountCounts.set(id, now);
+    const total = (mountCounts.get(id) ?? 0) + by;
+    if (total === 0) mountCounts.delete(id);
+    else mountCounts.set(id, total);
   };
   count(1);
   return () => {
@@ -32,7 +32,10 @@ function trackMount(id: string): () => void {
   };
 }
 
-/** Shows who else is viewing or typing on a record. Typing is only reported while someone else is present. */
+/**
+ * Announces that the user has a record open, and shows who else is viewing or typing. Typing is only reported while someone else is
+ * present.
+ */
 export function Presence({ id, text }: { id: string; text: string }) {
   const t = useText();
   const client = useQueryClient();
@@ -53,14 +56,14 @@ export function Presence({ id, text }: { id: string; text: string }) {
     if (!hasOthers || text === '' || Date.now() - lastReport.current.at < typingThrottleMs) return;
     lastReport.current.at = Date.now();
     api.presence(id, 'writes').then(
-      (answer) => client.setQueryData(keys.presence(id), answer),
+      (response) => client.setQueryData(keys.presence(id), response),
       () => undefined, // presence is ephemeral, and the next report replaces this one
     );
   }, [hasOthers, client, id, text]);
   useEffect(() => trackMount(id), [id]);
-  const writing = others.filter((one) => one.writes);
+  const writing = others.filter((person) => person.writes);
   const shown = writing.length > 0 ? writing : others;
-  const names = shown.map((one) => one.title).join(', ');
+  const names = shown.map((person) => person.title).join(', ');
   const StatusIcon = writing.length > 0 ? IconPencil : IconUser;
   return (
     <div className={classes.company} data-writing={writing.length > 0} role="status" aria-label={t.presence.label}>

@@ -61,9 +61,9 @@ export function useMarkMentionRead(record: Pick<RecordView, 'id' | 'fields'>): v
   const lastSent = useRef('');
   const seen = field?.seen ?? [];
   useEffect(() => {
-    const which = `${record.id} ${seen.join(' ')}`;
-    if (!isUnread || lastSent.current === which) return;
-    lastSent.current = which;
+    const mentionKey = `${record.id} ${seen.join(' ')}`;
+    if (!isUnread || lastSent.current === mentionKey) return;
+    lastSent.current = mentionKey;
     // A failure can be ignored: the mention stays unread and is marked the next time the record is opened.
     api
       .edit(record.id, { action: 'seen', changes: [{ op: 'remove', field: 'mentioned', value: me, seen }] })

@@ -21,19 +21,19 @@ export function useSuggestions(text: string, label: string, suggestions: readonl
   const [dismissedText, setDismissedText] = useState('');
   if (dismissedText === text || suggestions.length === 0) return { list: null, onKey: () => false };
   const active = Math.min(index, suggestions.length - 1);
-  const choose = (one: TextSuggestion | undefined) => {
-    if (one === undefined) return;
+  const choose = (suggestion: TextSuggestion | undefined) => {
+    if (suggestion === undefined) return;
     setIndex(0);
-    one.choose();
+    suggestion.choose();
   };
   return {
     list: (
       <div className={classes.ready} role="listbox" aria-label={label}>
-        {suggestions.map((one, i) => (
+        {suggestions.map((suggestion, i) => (
           // The text field above handles the keyboard.
           // eslint-disable-next-line jsx-a11y/click-events-have-key-events
           <div
-            key={one.key}
+            key={suggestion.key}
             role="option"
             tabIndex={-1}
             aria-selected={i === active}
@@ -42,11 +42,11 @@ export function useSuggestions(text: string, label: string, suggestions: readonl
               event.preventDefault();
             }}
             onClick={() => {
-              choose(one);
+              choose(suggestion);
             }}
           >
-            <b>{one.title}</b>
-            <span>{one.hint}</span>
+            <b>{suggestion.title}</b>
+            <span>{suggestion.hint}</span>
           </div>
         ))}
       </div>

@@ -57,6 +57,7 @@ export function DependencySummary({ id }: { id: string }) {
 const compareByVisibility = (a: ImpactNode, b: ImpactNode) =>
   Number(b.record.kind === 'service') - Number(a.record.kind === 'service') || a.steps - b.steps;
 
+/** Lists the first eight records of a dependency graph and counts the rest. Among dependents, services come first. */
 function DependencyList({ title, graph, none }: { title: string; graph: ImpactView; none: string }) {
   const t = useText();
   const reached = graph.nodes.filter((node) => node.steps > 0);
@@ -80,6 +81,7 @@ function DependencyList({ title, graph, none }: { title: string; graph: ImpactVi
   );
 }
 
+/** Links to one record of a dependency graph, with a badge for its open work. */
 function DependencyRow({ node }: { node: ImpactNode }) {
   const { record, workCount } = node;
   return (

@@ -23,8 +23,8 @@ interface DateTimeInputProps {
 export function DateTimeInput({ label, day, alone = false, value, onChange }: DateTimeInputProps) {
   const t = useText();
   const [pendingTime, setPendingTime] = useState(''); // a time that was typed before the date
-  const given = parseInstant(typeof value === 'string' ? value : '');
-  const at = given !== null && alone ? storedDateToInstant(given) : given;
+  const parsed = parseInstant(typeof value === 'string' ? value : '');
+  const at = parsed !== null && alone ? storedDateToInstant(parsed) : parsed;
   const [date = '', clock = ''] = at === null ? ['', pendingTime] : toLocalInput(at).split('T');
   const shown = at !== null && clock === '00:00' ? '' : clock;
   const change = (nextDate: string, nextClock: string) => {

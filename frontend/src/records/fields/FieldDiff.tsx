@@ -16,21 +16,21 @@ export function FieldDiff({ changed }: { changed: readonly DifferenceView[] }) {
     if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return formatDateTime(new Date(value), language);
     return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
   };
-  return changed.map((one, i) => (
+  return changed.map((difference, i) => (
     <div key={i} className={classes.held}>
-      <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
+      <div className={classes.heldMeta}>{fieldLabel(t, difference.field, difference.label)}</div>
       <div className={classes.parkedText}>
-        {diffWords(format(one.then, one.day), format(one.now, one.day)).map((piece, n) =>
-          piece.op === '+' ? (
+        {diffWords(format(difference.then, difference.day), format(difference.now, difference.day)).map((segment, n) =>
+          segment.op === '+' ? (
             <ins key={n} className={merge.added}>
-              {piece.text}
+              {segment.text}
             </ins>
-          ) : piece.op === '-' ? (
+          ) : segment.op === '-' ? (
             <del key={n} className={merge.removed}>
-              {piece.text}
+              {segment.text}
             </del>
           ) : (
-            <span key={n}>{piece.text}</span>
+            <span key={n}>{segment.text}</span>
           ),
         )}
       </div>

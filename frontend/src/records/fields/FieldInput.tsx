@@ -111,6 +111,7 @@ export function FieldInput(props: FieldInputProps) {
   }
 }
 
+/** Returns the label, error and accessibility props that the plain inputs share. */
 function labelProps({ spec, hideLabel = false, autoFocus = false, error, description }: FieldInputProps) {
   return {
     ...(hideLabel ? { 'aria-label': spec.label } : { label: spec.label, withAsterisk: spec.required }),
@@ -122,12 +123,13 @@ function labelProps({ spec, hideLabel = false, autoFocus = false, error, descrip
   };
 }
 
+/** A searchable picker for one of a field's choices, which can be cleared unless the field is required. */
 function ChoiceInput(props: FieldInputProps) {
   const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
   const value = text(props.value) === '' ? null : text(props.value);
-  const options = props.spec.choices.map((one) => ({ value: one.key, label: one.label }));
-  const display = options.find((one) => one.value === value)?.label ?? value ?? props.display ?? '';
+  const options = props.spec.choices.map((choice) => ({ value: choice.key, label: choice.label }));
+  const display = options.find((choice) => choice.value === value)?.label ?? value ?? props.display ?? '';
   return (
     <Picker
       {...pickerProps(props)}
@@ -143,6 +145,7 @@ function ChoiceInput(props: FieldInputProps) {
   );
 }
 
+/** Returns the props that the single-value pickers share. */
 function pickerProps({ spec, hideLabel = false, error, description, onChange, onLeftOpen, beyond }: FieldInputProps) {
   return {
     label: spec.label,
@@ -157,6 +160,7 @@ function pickerProps({ spec, hideLabel = false, error, description, onChange, on
   };
 }
 
+/** The input for a set: a picker of records or of choices, or else free-text tags. */
 function SetInput(props: FieldInputProps) {
   const { spec, value, onChange, hideLabel = false, error, description, autoFocus = false } = props;
   const field = {
@@ -183,9 +187,10 @@ function SetInput(props: FieldInputProps) {
   );
 }
 
+/** A searchable picker for several of a field's choices. */
 function ChoicesInput({ choices, ...field }: MultiPickerProps & { choices: FieldSpec['choices'] }) {
   const [typed, setTyped] = useState('');
-  const options = choices.map((one) => ({ value: one.key, label: one.label }));
+  const options = choices.map((choice) => ({ value: choice.key, label: choice.label }));
   return (
     <MultiPicker
       {...field}
@@ -193,7 +198,7 @@ function ChoicesInput({ choices, ...field }: MultiPickerProps & { choices: Field
       onTyped={setTyped}
       options={withSelectedOptions(
         filterOptions(options, typed),
-        options.filter((one) => field.value.includes(one.value)),
+        options.filter((choice) => field.value.includes(choice.value)),
       )}
     />
   );

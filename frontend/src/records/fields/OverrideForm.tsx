@@ -24,11 +24,11 @@ export function OverrideForm({ title, action, record, edits, shown, reason, clos
   const t = useText();
   const meta = useMeta();
   const [chosen, setChosen] = useState<FieldValue>(shown.value);
-  const [why, setWhy] = useState<FieldValue>(reason.value);
+  const [reasonText, setReasonText] = useState<FieldValue>(reason.value);
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
   const specs = [shown, reason].map((field) => ({ ...resolveFieldSpec(t, meta, record.kind, field), required: true }));
-  const values = [chosen, why];
+  const values = [chosen, reasonText];
   const isBlank = (value: FieldValue | undefined) => typeof value !== 'string' || value.trim() === '';
   const submit = async () => {
     setTried(true);
@@ -36,7 +36,7 @@ export function OverrideForm({ title, action, record, edits, shown, reason, clos
     setBusy(true);
     const stored = await edits.save(action, [
       { op: 'set', field: shown.name, value: chosen, seen: shown.seen },
-      { op: 'set', field: reason.name, value: why, seen: reason.seen },
+      { op: 'set', field: reason.name, value: reasonText, seen: reason.seen },
     ]);
     setBusy(false);
     if (stored) close();
@@ -56,7 +56,7 @@ export function OverrideForm({ title, action, record, edits, shown, reason, clos
             key={spec.name}
             spec={spec}
             value={values[i] ?? null}
-            onChange={i === 0 ? setChosen : setWhy}
+            onChange={i === 0 ? setChosen : setReasonText}
             error={tried && isBlank(values[i]) ? t.newTicket.missing(spec.label) : undefined}
           />
         ))}

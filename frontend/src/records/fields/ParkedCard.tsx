@@ -12,7 +12,10 @@ import classes from './property.module.css';
 
 const actions = ['again', 'look', 'dismiss'] as const;
 
-/** Shows a parked edit: why it was not applied, its author, the proposed values and all typed text. */
+/**
+ * Shows a parked edit: why it was not applied, its author, the proposed values and all typed text, with buttons to retry or dismiss it and
+ * to reuse the text.
+ */
 export function ParkedCard({
   parked,
   dismiss,
@@ -57,9 +60,9 @@ export function ParkedCard({
     );
   };
   const title = t.ticket.parkedTitle(actionLabel(t, parked.action));
-  const typed = parked.texts.map((one) => one.text).join('\n\n');
+  const typed = parked.texts.map((entry) => entry.text).join('\n\n');
   const proposed = parked.proposed ?? [];
-  const otherTexts = parked.texts.filter((one) => !proposed.some(({ field }) => field === one.field));
+  const otherTexts = parked.texts.filter((entry) => !proposed.some(({ field }) => field === entry.field));
   return (
     <div className={classes.card} role="group" aria-label={title}>
       <div className={classes.cardTitle}>
@@ -69,10 +72,10 @@ export function ParkedCard({
       <div>{t.errors.said(parked.reason.code, parked.reason.sentence)}</div>
       <FieldDiff changed={parked.changed ?? []} />
       <ProposedValues values={proposed} />
-      {otherTexts.map((one, i) => (
+      {otherTexts.map((entry, i) => (
         <div key={i} className={classes.held}>
-          <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
-          <div className={classes.parkedText}>{one.text}</div>
+          <div className={classes.heldMeta}>{fieldLabel(t, entry.field, entry.label)}</div>
+          <div className={classes.parkedText}>{entry.text}</div>
         </div>
       ))}
       {parked.kept && typed !== '' && <div>{t.waiting.keptAlready}</div>}

@@ -84,15 +84,16 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
   );
 }
 
+/** Shows a field's formatted value: a placeholder if it is empty, and one chip for each member of a set of choices or tags. */
 function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldView; words: string }) {
   const t = useText();
   if (words === '') return <span className={classes.unset}>{t.common.noValue}</span>;
   if (spec.rule === 'set' && spec.type !== 'ref' && Array.isArray(field.value)) {
     return (
       <span className={classes.chips}>
-        {asList(field.value).map((one) => (
-          <span key={one} className={classes.chip}>
-            {spec.choices.find((c) => c.key === one)?.label ?? one}
+        {asList(field.value).map((member) => (
+          <span key={member} className={classes.chip}>
+            {spec.choices.find((c) => c.key === member)?.label ?? member}
           </span>
         ))}
       </span>
@@ -101,6 +102,7 @@ function ValueText({ spec, field, words }: { spec: FieldSpec; field: FieldView; 
   return <span className={classes.text}>{words}</span>;
 }
 
+/** The inline editor of a field. A single reference, choice or flag is saved as soon as it is picked; other values need confirmation. */
 function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEdit; addNew: PropertyProps['addNew'] }) {
   const t = useText();
   const { editing } = edit;
@@ -139,6 +141,7 @@ function PropertyEditor({ spec, edit, addNew }: { spec: FieldSpec; edit: FieldEd
   return <TypedEditor spec={spec} edit={edit} />;
 }
 
+/** An inline editor with Save and Cancel buttons. Enter saves (Ctrl+Enter for Markdown and sets), unless the input is incomplete. */
 function TypedEditor({ spec, edit }: { spec: FieldSpec; edit: FieldEdit }) {
   const t = useText();
   const box = useRef<HTMLDivElement>(null);
@@ -177,6 +180,7 @@ function TypedEditor({ spec, edit }: { spec: FieldSpec; edit: FieldEdit }) {
   );
 }
 
+/** Wraps an inline editor so that Escape calls `leave` and does not reach the page's shortcuts. */
 function EscapeBox({
   leave,
   onKeyDown,

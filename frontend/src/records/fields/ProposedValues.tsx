@@ -9,33 +9,33 @@ import classes from './property.module.css';
 export function ProposedValues({ values }: { values: readonly ProposedValue[] }) {
   const t = useText();
   const language = useLanguage();
-  const formatValue = (one: ProposedValue, value: string) => {
-    if (one.type === 'instant')
-      return one.day === true
+  const formatValue = (proposal: ProposedValue, value: string) => {
+    if (proposal.type === 'instant')
+      return proposal.day === true
         ? formatDate(storedDateToInstant(new Date(value)), language)
         : formatDateTime(new Date(value), language);
-    if (one.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
-    if (one.type === 'flag' || one.field === 'votes')
+    if (proposal.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
+    if (proposal.type === 'flag' || proposal.field === 'votes')
       return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : value;
-    return one.type === 'choice' ? t.common.word(value) : value;
+    return proposal.type === 'choice' ? t.common.word(value) : value;
   };
-  const line = (one: ProposedValue, caption: string, words: string[] | null) => (
+  const line = (proposal: ProposedValue, caption: string, words: string[] | null) => (
     <div className={classes.parkedText}>
       <span className={classes.heldMeta}>{caption}: </span>
-      <span>{words?.length ? words.map((value) => formatValue(one, value)).join(', ') : t.waiting.noValue}</span>
+      <span>{words?.length ? words.map((value) => formatValue(proposal, value)).join(', ') : t.waiting.noValue}</span>
     </div>
   );
-  return values.map((one, i) => (
+  return values.map((proposal, i) => (
     <div key={i} className={classes.held}>
       <div className={classes.heldMeta}>
-        {one.record !== undefined && `${one.record.number ?? one.record.title} · `}
-        {fieldLabel(t, one.field, one.label)}
+        {proposal.record !== undefined && `${proposal.record.number ?? proposal.record.title} · `}
+        {fieldLabel(t, proposal.field, proposal.label)}
       </div>
-      {one.effect !== 'add' && line(one, t.waiting.currentValue, one.current)}
-      {one.effect === 'erase' ? (
+      {proposal.effect !== 'add' && line(proposal, t.waiting.currentValue, proposal.current)}
+      {proposal.effect === 'erase' ? (
         <strong>{t.waiting.erasesValue}</strong>
       ) : (
-        line(one, t.waiting.proposedValue, one.proposed)
+        line(proposal, t.waiting.proposedValue, proposal.proposed)
       )}
     </div>
   ));

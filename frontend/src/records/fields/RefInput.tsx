@@ -33,7 +33,9 @@ const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provision
   label: `${numberOf(record)} ${record.title}`.trim(),
 });
 
-/** Returns the records whose title or number matches the typed text. */
+/**
+ * Searches for records of the target kinds that match the typed text. With several kinds and no text, it returns the recently opened ones.
+ */
 function useOptions(target: Target, typed: string): OptionResults {
   const t = useText();
   const [q] = useDebouncedValue(typed.trim(), 60);
@@ -63,10 +65,10 @@ function useOptions(target: Target, typed: string): OptionResults {
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
   if (kind !== '') return { options: rankByLabel((others.data?.records ?? []).map(toOption), q), settled };
-  const hasTargetKind = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
+  const hasTargetKind = (record: { kind: string }) => several.length === 0 || several.includes(record.kind);
   const options =
     q === ''
-      ? recent.filter(hasTargetKind).map((one) => toOption({ ...one, provisional: '' }))
+      ? recent.filter(hasTargetKind).map((record) => toOption({ ...record, provisional: '' }))
       : (found.data?.hits ?? []).filter(hasTargetKind).map(toOption);
   return { options, settled };
 }
@@ -86,7 +88,7 @@ export function RefInput({ target, except, ...field }: RefInputProps) {
       {...field}
       typed={typed}
       onTyped={setTyped}
-      options={options.filter((one) => one.value !== except)}
+      options={options.filter((option) => option.value !== except)}
       settled={settled}
     />
   );

@@ -3,17 +3,17 @@ import classes from './textMerge.module.css';
 
 /** Renders a diff with insertions and deletions highlighted. */
 export function TextDiff({ pieces }: { pieces: readonly DiffSegment[] }) {
-  return pieces.map((piece, i) =>
-    piece.op === '+' ? (
+  return pieces.map((segment, i) =>
+    segment.op === '+' ? (
       <ins key={i} className={classes.added}>
-        {piece.text}
+        {segment.text}
       </ins>
-    ) : piece.op === '-' ? (
+    ) : segment.op === '-' ? (
       <del key={i} className={classes.removed}>
-        {piece.text}
+        {segment.text}
       </del>
     ) : (
-      <span key={i}>{piece.text}</span>
+      <span key={i}>{segment.text}</span>
     ),
   );
 }

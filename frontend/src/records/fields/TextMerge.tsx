@@ -82,6 +82,7 @@ export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
   );
 }
 
+/** Shows one side of a text conflict as a diff, with its author and a button that chooses it. */
 function Version({
   side,
   current,

@@ -43,6 +43,7 @@ export function CompareVersionsButton({ id, field, label }: { id: string; field:
   );
 }
 
+/** Shows two selectable versions of a text side by side with their differences, starting with the two newest. */
 function Comparison({ versions }: { versions: readonly Version[] }) {
   const t = useText();
   const language = useLanguage();
@@ -52,7 +53,7 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
     return { value: String(i), label: `${when === null ? at : formatDateTime(when, language)} · ${by}` };
   });
   const [older, newer] = sides.map((i) => versions[i]?.text ?? '') as [string, string];
-  const pieces = diffWords(older, newer);
+  const segments = diffWords(older, newer);
   const choose = (side: 0 | 1) => (value: string | null) => {
     if (value !== null) setSides(side === 0 ? [Number(value), sides[1]] : [sides[0], Number(value)]);
   };
@@ -73,7 +74,7 @@ function Comparison({ versions }: { versions: readonly Version[] }) {
             onChange={choose(side)}
           />
           <div className={classes.version}>
-            <TextDiff pieces={pieces.filter((piece) => piece.op !== (side === 0 ? '+' : '-'))} />
+            <TextDiff pieces={segments.filter((segment) => segment.op !== (side === 0 ? '+' : '-'))} />
           </div>
         </section>
       ))}

@@ -68,10 +68,10 @@ export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEd
     setEditing(null);
   };
   const change = (value: FieldValue, display?: string) => {
-    setEditing((now) => {
-      if (now === null) return null;
-      writeDraft(key, { value, before: now.before.value, seen: now.before.seen } satisfies FieldDraft);
-      return { ...now, value, display };
+    setEditing((current) => {
+      if (current === null) return null;
+      writeDraft(key, { value, before: current.before.value, seen: current.before.seen } satisfies FieldDraft);
+      return { ...current, value, display };
     });
   };
   const commit = async (value?: FieldValue, display?: string) => {

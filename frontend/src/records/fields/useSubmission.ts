@@ -5,7 +5,9 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
  * input's value is empty, so the content would be lost.
  */
 export function findIncompleteInput(within: ParentNode): HTMLElement | null {
-  const input = [...within.querySelectorAll('input')].find((one) => one.validity.badInput || one.validity.customError);
+  const input = [...within.querySelectorAll('input')].find(
+    (candidate) => candidate.validity.badInput || candidate.validity.customError,
+  );
   input?.reportValidity();
   return input ?? null;
 }
@@ -22,7 +24,7 @@ export function findUnresolvedField(): HTMLElement | null {
 const pollMs = 20;
 const maxPolls = 100;
 
-/** Waits until no picker is still resolving its typed text. */
+/** Waits until no picker is still resolving its typed text, for about two seconds at most. */
 async function waitForPickers(): Promise<void> {
   let quiet = 0;
   for (let polls = 0; polls < maxPolls; polls++) {
@@ -43,6 +45,7 @@ interface Submission {
   onKey: (event: KeyboardEvent) => boolean;
 }
 
+/** Returns submit and key handlers that wait for the form's pickers to resolve their text and ignore repeated submissions. */
 export function useSubmission(submit: (another: boolean) => Promise<void>): Submission {
   const latest = useRef(submit);
   const inFlight = useRef(false);

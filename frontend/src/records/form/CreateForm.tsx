@@ -90,18 +90,18 @@ export function CreateForm({
   const [busy, setBusy] = useState(false);
   const [expanded, setExpanded] = useState(false);
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: onBack }]);
-  const defined = meta?.kinds.find((one) => one.name === kind)?.fields ?? [];
+  const defined = meta?.kinds.find((definition) => definition.name === kind)?.fields ?? [];
   const shown = [...fields, ...more.filter((name) => expanded || !isBlank(draft.values[name]))];
   const specs = shown.flatMap((name) => {
-    const field = defined.find((one) => one.name === name);
+    const field = defined.find((definition) => definition.name === name);
     return field === undefined || !isFieldApplicable(field.shownWhen, { ...initial, ...draft.values })
       ? []
       : [resolveFieldSpec(t, meta, kind, { ...field, required: required.includes(name) })];
   });
   const templates = useKind(kind).detail?.templates ?? [];
-  const tasks = templates.find((one) => one.key === draft.template)?.tasks ?? [];
+  const tasks = templates.find((option) => option.key === draft.template)?.tasks ?? [];
   const applyTemplate = (key: string | null) => {
-    const chosen = templates.find((one) => one.key === key);
+    const chosen = templates.find((option) => option.key === key);
     setDraft({
       ...draft,
       id: draft.id || newId(),
@@ -139,9 +139,14 @@ export function CreateForm({
     }
     setBusy(true);
     try {
-      const given = Object.fromEntries(Object.entries(values).filter(([, value]) => !isBlank(value)));
+      const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => !isBlank(value)));
       const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
-      const record = await api.create(kind, { id: draft.id || newId(), action: 'create', fields: given, ...template });
+      const record = await api.create(kind, {
+        id: draft.id || newId(),
+        action: 'create',
+        fields: filledValues,
+        ...template,
+      });
       pushIrreversible('create', record);
       drop();
       setTried(false);
@@ -182,7 +187,7 @@ export function CreateForm({
           clearable
           value={draft.template === '' ? null : (draft.template ?? null)}
           onChange={applyTemplate}
-          data={templates.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+          data={templates.map((option) => ({ value: option.key, label: t.common.word(option.label) }))}
           w={240}
         />
       )}

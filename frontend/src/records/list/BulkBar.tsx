@@ -199,6 +199,7 @@ export function BulkBar(props: BulkProps) {
   );
 }
 
+/** Asks for one tag and submits it trimmed, unless it is blank. */
 function TagForm({ submit }: { submit: (word: string) => void }) {
   const t = useText();
   const [word, setWord] = useState('');

@@ -62,9 +62,9 @@ export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
   );
   // A status change needs its fields only for the records that lack them, and the preview names those.
   const isStatus = field?.rule === 'state';
-  const given = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
-  const complete = isStatus || extraFields.every((one) => one.name in given);
-  const changes = field === undefined || !complete ? [] : buildMutations(field, value, given);
+  const filledValues = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
+  const complete = isStatus || extraFields.every((one) => one.name in filledValues);
+  const changes = field === undefined || !complete ? [] : buildMutations(field, value, filledValues);
   const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
     queryKey: ['bulk', meant, debouncedChanges],
@@ -111,9 +111,9 @@ export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
           })}
           value={value}
           display={display}
-          onChange={(next, called) => {
+          onChange={(next, nextDisplay) => {
             setValue(next);
-            setDisplay(called ?? '');
+            setDisplay(nextDisplay ?? '');
             if (isStatus) setExtraValues({});
           }}
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
@@ -142,23 +142,26 @@ export function BulkEdit({ kind, meant, words, submit }: BulkEditProps) {
 }
 
 /** Builds the mutations for the chosen value. The server fills in each record's current state and seen edits. */
-function buildMutations(field: FieldMeta, value: FieldValue, along: Values): Mutation[] {
+function buildMutations(field: FieldMeta, value: FieldValue, extraValues: Values): Mutation[] {
   if (field.rule === 'set') return asList(value).map((one) => ({ op: 'add', field: field.name, value: one }));
   if (isOverride(field) && value === null) return [];
   if (field.rule !== 'state')
-    return Object.entries({ [field.name]: value, ...along }).map(([name, given]) => ({
+    return Object.entries({ [field.name]: value, ...extraValues }).map(([name, fieldValue]) => ({
       op: 'set',
       field: name,
-      value: given,
+      value: fieldValue,
       seen: [],
     }));
-  return typeof value === 'string' && value !== '' ? [{ op: 'transition', to: value, from: '', with: along }] : [];
+  return typeof value === 'string' && value !== ''
+    ? [{ op: 'transition', to: value, from: '', with: extraValues }]
+    : [];
 }
 
 /** The server does not localise values of these types, so the preview omits them. The form above shows them. */
 const unformatted = ['instant', 'money', 'flag'];
 const shownMax = 60;
 
+/** One line of a bulk preview: a field, its new value, and on how many records it is filled, replaced, cleared or kept. */
 function Effect({ effect }: { effect: FieldEffect }) {
   const t = useText();
   const { field, label, type, display, filled, replaced, kept } = effect;
@@ -177,6 +180,7 @@ function Effect({ effect }: { effect: FieldEffect }) {
   );
 }
 
+/** Shows a bulk edit's dry run: how many records it updates, the effect on each field, and which records it refuses and why. */
 export function BulkPreview({ plan, words }: { plan: BulkEditResult; words: ListLabels }) {
   const t = useText();
   return (

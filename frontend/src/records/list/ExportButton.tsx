@@ -44,8 +44,8 @@ export function ExportButton({ title, kinds, request, columns }: ExportButtonPro
     saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address,
     ])
-      .then((where) => {
-        if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+      .then((path) => {
+        if (path !== null) toast({ tone: 'good', sentence: t.exchange.exported(path) });
       })
       .catch(toastError);
   };

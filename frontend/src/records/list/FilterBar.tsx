@@ -19,16 +19,17 @@ const viewFacets: readonly string[] = ['phase', 'mark'];
 /** Filters whose labels come from the configuration and are translated, like those of every choice field. */
 const translatedFilters: readonly string[] = ['status', 'stage', 'priority', 'kind', 'category'];
 
+/** Returns the translated label of a filter, which is a field or a built-in property such as the creation time. */
 export function filterName(t: Catalogue, kind: KindDetail | undefined, field: string): string {
-  const dates: Record<string, string> = {
+  const builtInLabels: Record<string, string> = {
     kind: t.tickets.kind,
     due: t.tickets.due,
     createdAt: t.tickets.created,
     changedAt: t.tickets.changed,
     import: t.exchange.importTitle,
   };
-  if (dates[field] !== undefined) return dates[field];
-  return fieldLabel(t, field, kind?.fields.find((one) => one.name === field)?.label ?? field);
+  if (builtInLabels[field] !== undefined) return builtInLabels[field];
+  return fieldLabel(t, field, kind?.fields.find((definition) => definition.name === field)?.label ?? field);
 }
 
 /** Returns the name of a kind's workflow state field. */
@@ -52,28 +53,28 @@ interface FilterBarProps {
 
 /** The search box and filters above a list. Memoised so that it only renders when they change. */
 export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
-  const { query, facets, kind, onChange, searchBox, mixed, byState, standing = defaultFilters } = props;
+  const { query, facets, kind, onChange, searchBox, mixed, byState, standing: pinnedFilters = defaultFilters } = props;
   const t = useText();
   const [added, setAdded] = useState<string | null>(null);
   const dates = kind?.dates ?? [];
   const numberFields = kind?.figures ?? [];
   // Reference fields with too many values for facets, such as the requester.
   const refFields = (kind?.fields ?? []).filter(
-    (one) =>
-      one.type === 'ref' &&
-      one.target !== undefined &&
-      kind?.filters.includes(one.name) === true &&
-      facets[one.name] === undefined,
+    (definition) =>
+      definition.type === 'ref' &&
+      definition.target !== undefined &&
+      kind?.filters.includes(definition.name) === true &&
+      facets[definition.name] === undefined,
   );
   const offered = [
-    ...refFields.map((one) => one.name),
+    ...refFields.map((definition) => definition.name),
     ...Object.keys(facets).filter((field) => !viewFacets.includes(field) && (mixed || field !== 'kind')),
     ...dates,
     ...numberFields,
   ];
   const state = byState ? stateField(kind) : undefined;
   const oneState = state !== undefined && (query.filters[state]?.length ?? 0) < 2;
-  const always = standing.filter((field) => offered.includes(field) && !(oneState && field === state));
+  const always = pinnedFilters.filter((field) => offered.includes(field) && !(oneState && field === state));
   const chosen = Object.keys(query.filters).filter(
     (field) => !always.includes(field) && !(oneState && field === state),
   );
@@ -103,7 +104,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
         />
       )}
       {shown.map((field) => {
-        const refers = refFields.find((one) => one.name === field);
+        const refers = refFields.find((definition) => definition.name === field);
         if (refers !== undefined)
           return (
             <RefFilter
@@ -144,7 +145,8 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
             key={field}
             label={filterName(t, kind, field)}
             worded={
-              translatedFilters.includes(field) || kind?.fields.find((one) => one.name === field)?.type === 'choice'
+              translatedFilters.includes(field) ||
+              kind?.fields.find((definition) => definition.name === field)?.type === 'choice'
             }
             facets={facets[field] ?? []}
             chosen={query.filters[field] ?? []}
@@ -199,6 +201,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
 
 const typingMs = 15;
 
+/** The list's debounced search box. Enter and Escape move the focus to the table. */
 function TextFilter({
   value,
   onChange,

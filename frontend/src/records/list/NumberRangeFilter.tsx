@@ -11,14 +11,14 @@ const noValue = '-';
 /** Formats a number range for display. */
 export function formatNumberRange(t: Catalogue, language: string, span: string): string {
   if (span === noValue) return t.records.noFigure;
-  const format = (figure: string) => Number(figure).toLocaleString(language);
+  const format = (bound: string) => Number(bound).toLocaleString(language);
   const [from = '', to = from] = span.split('..');
   if (from === to) return format(from);
   if (from === '') return t.records.date.until(format(to));
   return to === '' ? t.records.date.since(format(from)) : `${format(from)} – ${format(to)}`;
 }
 
-/** Converts localised input to the API's number format. Returns null if it is not a number. */
+/** Converts localised input to the API's number format. Returns '' for blank input and null if it is not a number. */
 export function parseRangeBound(text: string, language: string): string | null {
   const hundredths = parseAmount(text, language);
   if (hundredths === null) return text.trim() === '' ? '' : null;
@@ -57,6 +57,9 @@ export function NumberRangeFilter({ label, span, onChange, open = false }: Numbe
   );
 }
 
+/**
+ * The inputs for a range's bounds, with buttons for "no value" and for clearing. The range is reported only while both bounds are valid.
+ */
 function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>) {
   const t = useText();
   const language = useLanguage();

@@ -43,20 +43,21 @@ export function RecordBoard(props: ListLayoutProps) {
   const board = useQuery(queries.board(listing.kinds, { ...request, by, limit: firstCards }));
   const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
   const moves = useBoardMoves(by);
-  const [held, setHeld] = useState<DraggedCard | null>(null);
+  const [dragged, setDragged] = useState<DraggedCard | null>(null);
   const [focused, setFocused] = useState<string | null>(null);
   const frame = useRef<HTMLDivElement>(null);
   const columns = board.data?.columns ?? [];
 
-  const take = async (row: Row) => {
-    setHeld({ row, record: null });
+  const startDrag = async (row: Row) => {
+    setDragged({ row, record: null });
     const record = await fetchRecordToMove(row.id);
-    setHeld((now) => (now?.row.id === row.id ? (record === null ? null : { row, record }) : now));
+    setDragged((current) => (current?.row.id === row.id ? (record === null ? null : { row, record }) : current));
     return record;
   };
-  const put = async (row: Row, column: Column) => {
-    const record = held?.row.id === row.id && held.record !== null ? held.record : await fetchRecordToMove(row.id);
-    setHeld(null);
+  const dropOn = async (row: Row, column: Column) => {
+    const record =
+      dragged?.row.id === row.id && dragged.record !== null ? dragged.record : await fetchRecordToMove(row.id);
+    setDragged(null);
     setFocused(row.id);
     if (record !== null) await moves.put(record, column);
   };
@@ -66,7 +67,7 @@ export function RecordBoard(props: ListLayoutProps) {
     if (record === null) return;
     const beside = side === 1 ? columns.slice(from + 1) : columns.slice(0, from).reverse();
     const to = beside.find((column) => checkMove(t, record, by, column.key).allowed) ?? beside[0];
-    setHeld(null);
+    setDragged(null);
     setFocused(row.id);
     if (to !== undefined) await moves.put(record, to);
   };
@@ -82,7 +83,7 @@ export function RecordBoard(props: ListLayoutProps) {
     const row = card === null ? undefined : rowsOf.current.get(card.dataset['card'] ?? '');
     if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     const side = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    if (side !== 0 && (event.shiftKey || held !== null)) void shift(row, x, side);
+    if (side !== 0 && (event.shiftKey || dragged !== null)) void shift(row, x, side);
     else if (side !== 0) {
       for (let next = x + side; next >= 0 && next < all.length; next += side) {
         const column = all[next] ?? [];
@@ -92,8 +93,8 @@ export function RecordBoard(props: ListLayoutProps) {
       }
     } else if (event.key === 'ArrowDown' || event.key === 'j') all[x]?.[y + 1]?.focus();
     else if (event.key === 'ArrowUp' || event.key === 'k') all[x]?.[y - 1]?.focus();
-    else if (event.key === ' ') void take(row);
-    else if (event.key === 'Escape' && held !== null) setHeld(null);
+    else if (event.key === ' ') void startDrag(row);
+    else if (event.key === 'Escape' && dragged !== null) setDragged(null);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -140,15 +141,19 @@ export function RecordBoard(props: ListLayoutProps) {
             kinds={listing.kinds}
             label={`${title}: ${t.common.word(column.label)}, ${words.resultCount(column.count)}`}
             rows={rowsOf}
-            way={held?.record === undefined || held.record === null ? null : checkMove(t, held.record, by, column.key)}
-            home={held !== null && column.records.some((row) => row.id === held.row.id)}
-            held={held?.row.id}
-            take={(row) => void take(row)}
+            way={
+              dragged?.record === undefined || dragged.record === null
+                ? null
+                : checkMove(t, dragged.record, by, column.key)
+            }
+            home={dragged !== null && column.records.some((row) => row.id === dragged.row.id)}
+            held={dragged?.row.id}
+            take={(row) => void startDrag(row)}
             letGo={() => {
-              setHeld(null);
+              setDragged(null);
             }}
             drop={() => {
-              if (held !== null) void put(held.row, column);
+              if (dragged !== null) void dropOn(dragged.row, column);
             }}
           />
         ))}
@@ -236,8 +241,8 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
         className={classes.cards}
         onScroll={(event) => {
           const { scrollTop, clientHeight, scrollHeight } = event.currentTarget;
-          const waits = more.some((page) => page.isPending);
-          if (!waits && cards.size < column.count && scrollTop + clientHeight > scrollHeight - loadAheadPx)
+          const loading = more.some((page) => page.isPending);
+          if (!loading && cards.size < column.count && scrollTop + clientHeight > scrollHeight - loadAheadPx)
             setPages(pages + 1);
         }}
       >
@@ -274,6 +279,7 @@ interface CardFaceProps {
   staffed: boolean;
 }
 
+/** The content of a board card: priority, number, title, the responsible person and the due date. */
 function CardFace({ row, staffed }: CardFaceProps) {
   const t = useText();
   const person = row.assignee ?? row.user ?? row.owner;

@@ -28,7 +28,10 @@ const maxPerDayInMonth = 3;
 const maxPerDayInWeek = 30;
 const steps: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
-/** A month or week calendar that places records by one of their date fields. */
+/**
+ * A month or week calendar that places records by a date field. If the field is editable, dragging an entry or Shift+arrow saves a new
+ * date.
+ */
 export function RecordCalendar(props: ListLayoutProps) {
   const { listing, kind, query, onQuery } = props;
   const t = useText();
@@ -83,7 +86,7 @@ export function RecordCalendar(props: ListLayoutProps) {
     if (day !== (dateOnly ? storedDateToDay(from) : dayOf(from))) void setDate(client, entry.id, by, moved);
   };
   const open = (entry: Entry) => {
-    rememberNeighbours(fixedNeighbours(days.flatMap((day) => day.records.map((one) => one.id))));
+    rememberNeighbours(fixedNeighbours(days.flatMap((day) => day.records.map((record) => record.id))));
     void navigate({ to: pathOf(entry) });
   };
   const press = (entry: Entry) => (event: MouseEvent) => {
@@ -93,9 +96,9 @@ export function RecordCalendar(props: ListLayoutProps) {
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const id = (event.target as Element).closest<HTMLElement>('[data-entry]')?.dataset['entry'];
-    const x = days.findIndex((day) => day.records.some((one) => one.id === id));
+    const x = days.findIndex((day) => day.records.some((record) => record.id === id));
     const records = days[x]?.records ?? [];
-    const y = records.findIndex((one) => one.id === id);
+    const y = records.findIndex((record) => record.id === id);
     const [entry, step] = [records[y], steps[event.key]];
     if (entry === undefined || step === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();

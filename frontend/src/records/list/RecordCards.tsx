@@ -89,8 +89,8 @@ export function RecordCards({ card: Card, ...props }: ListLayoutProps & { card: 
           aria-label={title}
           onKeyDown={onKeyDown}
           onScroll={({ currentTarget: { scrollTop, clientHeight, scrollHeight } }) => {
-            const waits = more.some((page) => page.isPending);
-            if (!waits && rows.length < (total ?? 0) && scrollTop + clientHeight > scrollHeight - loadAheadPx)
+            const loading = more.some((page) => page.isPending);
+            if (!loading && rows.length < (total ?? 0) && scrollTop + clientHeight > scrollHeight - loadAheadPx)
               setPages(pages + 1);
           }}
         >

@@ -63,7 +63,7 @@ export function RecordTable(props: ListLayoutProps) {
     [t, language, seen, grouped, groups],
   );
   const total = pages.total ?? 0;
-  const place = useListSelection(list, rowAt);
+  const selection = useListSelection(list, rowAt);
   const rows = useVirtualRows({ scroller, count: total, size, head: headerHeight, shown, setShown });
   const hasRows = total > 0;
   useEffect(() => {
@@ -72,27 +72,27 @@ export function RecordTable(props: ListLayoutProps) {
     if (document.activeElement === document.body) scroller.current?.focus({ preventScroll: true });
   }, [list, hasRows]);
 
-  const cursor = Math.max(0, Math.min(place.cursor, total - 1));
+  const cursor = Math.max(0, Math.min(selection.cursor, total - 1));
   const active = rowAt(cursor);
   const move = (to: number) => {
     const index = Math.max(0, Math.min(total - 1, to));
-    place.point(index);
+    selection.point(index);
     rows.reveal(index);
     scroller.current?.focus({ preventScroll: true });
   };
   const open = (row: RecordRow | undefined, index: number, focus?: string) => {
     if (row === undefined) return;
-    place.point(index);
+    selection.point(index);
     rememberNeighbours({ ...loadedNeighbours(rowAt, index), total, request, kinds });
     void navigate({ to: pathOf(row), search: focus === undefined ? {} : { focus } });
   };
-  const all = place.selected.size > 0 && fullySelectedList === list;
+  const all = selection.selected.size > 0 && fullySelectedList === list;
   const clear = () => {
     setFullySelectedList('');
-    place.clear();
+    selection.clear();
   };
   const assigneeField = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
-  const chosen = place.selected.size > 0 ? [...place.selected] : active === undefined ? [] : [active.id];
+  const chosen = selection.selected.size > 0 ? [...selection.selected] : active === undefined ? [] : [active.id];
   const group = 'list';
   useShortcuts([
     {
@@ -116,7 +116,7 @@ export function RecordTable(props: ListLayoutProps) {
       label: t.shortcuts.select,
       group,
       run: () => {
-        if (active !== undefined) place.select(active, cursor, false);
+        if (active !== undefined) selection.select(active, cursor, false);
       },
     },
     {
@@ -178,7 +178,7 @@ export function RecordTable(props: ListLayoutProps) {
       move(to);
     } else if (event.key === ' ' && active !== undefined && event.target === scroller.current) {
       event.preventDefault();
-      place.select(active, cursor, event.shiftKey);
+      selection.select(active, cursor, event.shiftKey);
     }
   };
 
@@ -209,7 +209,7 @@ export function RecordTable(props: ListLayoutProps) {
         dialog={dialog}
         setDialog={setDialog}
         clear={clear}
-        bar={place.selected.size > 0}
+        bar={selection.selected.size > 0}
         whose={assigneeField}
         tagged={pages.facets['tags'] !== undefined}
         words={words}
@@ -248,15 +248,15 @@ export function RecordTable(props: ListLayoutProps) {
               onQuery({ ...query, sort: nextSort(query.sort, column, start.sort) });
             }}
             cursor={cursor}
-            selected={place.selected}
+            selected={selection.selected}
             all={all}
             onSelect={(row, index, range) => {
               setFullySelectedList('');
-              place.select(row, index, range);
+              selection.select(row, index, range);
             }}
-            onSelectAll={(some) => {
+            onSelectAll={(selectedRows) => {
               setFullySelectedList('');
-              place.selectAll(some);
+              selection.selectAll(selectedRows);
             }}
             onOpen={open}
           />
@@ -289,6 +289,7 @@ function groupColumn(t: Catalogue, language: Language, label: string, groups: re
   };
 }
 
+/** Shows the name of a row's group; in the group's first row it is bold and followed by the group's size. */
 function GroupCell({ group, first }: { group: FacetCount | undefined; first: boolean }) {
   const t = useText();
   const language = useLanguage();
@@ -308,6 +309,7 @@ interface ColumnChooserProps {
   onChange: (column: string, visible: boolean) => void;
 }
 
+/** A popover with a checkbox for each column that can be hidden. */
 function ColumnChooser({ columns, seen, onChange }: ColumnChooserProps) {
   const t = useText();
   return (

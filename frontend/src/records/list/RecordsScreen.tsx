@@ -32,11 +32,11 @@ export interface RecordsScreenProps {
 
 /** Returns the default saved view. A personal view takes precedence over a team view, and that over a site view. */
 function findDefaultView(views: readonly SavedView[]): SavedView | undefined {
-  const usual = views.filter((view) => view.usual);
+  const defaults = views.filter((view) => view.usual);
   return (
-    usual.find((view) => view.for === 'person') ??
-    usual.find((view) => view.for === 'team') ??
-    usual.find((view) => view.for === 'site')
+    defaults.find((view) => view.for === 'person') ??
+    defaults.find((view) => view.for === 'team') ??
+    defaults.find((view) => view.for === 'site')
   );
 }
 
@@ -66,13 +66,13 @@ export function dropUnknownFields(
 }
 
 /** Lists the records of a kind on this device, in the layout that the saved view or the user selects. */
-export function RecordsScreen({ title, listing, query: asked, onQuery, ...others }: RecordsScreenProps) {
+export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...others }: RecordsScreenProps) {
   const t = useText();
   const kind = useQuery(queries.kinds()).data?.find((one) => one.name === listing.kinds[0]);
   const saved = useSavedViews();
   const { start = standardListDefaults } = listing;
-  const plain = isUnmodifiedQuery(asked, start);
-  if (saved === undefined && plain)
+  const unmodified = isUnmodifiedQuery(urlQuery, start);
+  if (saved === undefined && unmodified)
     return (
       <Page title={title} bare>
         <LoadingLines count={10} />
@@ -80,22 +80,28 @@ export function RecordsScreen({ title, listing, query: asked, onQuery, ...others
     );
 
   const views = (saved ?? []).filter((view) => view.kinds.join() === listing.kinds.join());
-  const usual = findDefaultView(views);
-  const view = asked.saved === undefined ? (plain ? usual : undefined) : views.find((one) => one.id === asked.saved);
+  const defaultView = findDefaultView(views);
+  const view =
+    urlQuery.saved === undefined
+      ? unmodified
+        ? defaultView
+        : undefined
+      : views.find((one) => one.id === urlQuery.saved);
   const wanted: RecordQuery =
-    view === undefined || !plain
-      ? asked
+    view === undefined || !unmodified
+      ? urlQuery
       : {
           ...view.query,
-          ...(asked.at === undefined ? {} : { at: asked.at }),
-          ...(asked.span === undefined ? {} : { span: asked.span }),
+          ...(urlQuery.at === undefined ? {} : { at: urlQuery.at }),
+          ...(urlQuery.span === undefined ? {} : { span: urlQuery.span }),
         };
   const { query, gone } = dropUnknownFields(wanted, kind, start);
   // If a saved view is unmodified, the URL holds only its ID. Clearing everything leaves the view.
   const change = (next: RecordQuery) => {
-    const of = views.find((one) => one.id === next.saved);
-    if (of !== undefined && isSameQuery(next, of.query)) onQuery({ ...resetQuery(next, start), saved: of.id });
-    else if (isUnmodifiedQuery(next, start) && (of !== undefined || usual !== undefined))
+    const savedView = views.find((one) => one.id === next.saved);
+    if (savedView !== undefined && isSameQuery(next, savedView.query))
+      onQuery({ ...resetQuery(next, start), saved: savedView.id });
+    else if (isUnmodifiedQuery(next, start) && (savedView !== undefined || defaultView !== undefined))
       onQuery({ ...resetQuery(next, start), saved: noView });
     else onQuery(next);
   };

@@ -45,9 +45,9 @@ export function Rows(props: RowsProps) {
   const { first, sort } = props;
   const { template, minWidth } = useMemo(() => computeGridLayout(columns, first, sort), [columns, first, sort]);
   const allChosen = all || (loaded.length > 0 && loaded.every((row) => selected.has(row.id)));
-  const acts = useRef<RowHandlers>(props);
+  const handlers = useRef<RowHandlers>(props);
   useEffect(() => {
-    acts.current = props;
+    handlers.current = props;
   });
 
   return (
@@ -81,7 +81,7 @@ export function Rows(props: RowsProps) {
               columns={columns}
               cursor={item.index === cursor}
               selected={all || selected.has(row.id)}
-              acts={acts}
+              acts={handlers}
             />
           );
         })}
@@ -121,6 +121,7 @@ const rowStyle = ({ template, minWidth, size, start }: RowLayout) => ({
   transform: `translateY(${String(start)}px)`,
 });
 
+/** A placeholder for a row whose page is still loading. */
 function SkeletonRow(place: RowLayout) {
   return (
     <div className={classes.row} style={rowStyle(place)} role="row" aria-rowindex={place.index + 2} aria-busy>
@@ -141,6 +142,7 @@ interface TableRowProps extends RowLayout {
   acts: RefObject<RowHandlers>;
 }
 
+/** One memoised table row. A click opens the record, a middle or Ctrl+click opens a tab, and Shift+click selects a range. */
 const ListedRow = memo(function ListedRow(props: TableRowProps) {
   const { row: data, columns, index, cursor, selected, acts } = props;
   const t = useText();
@@ -191,6 +193,7 @@ const ListedRow = memo(function ListedRow(props: TableRowProps) {
   );
 });
 
+/** A column header, which is a sort button unless the server cannot sort by the column. */
 function HeadCell({
   column: { id, label, unsorted = false },
   sort,

@@ -77,8 +77,8 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
     { label: t.records.view.site, members: views.filter((view) => view.for === 'site') },
   ].filter(({ members }) => members.length > 0);
   const save = async (view: SavedView) => {
-    const now = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
-    if (await edits.change(view.id, now)) {
+    const updated = { ...view, query: { ...query, ...(view.query.columns === undefined ? {} : { columns }) } };
+    if (await edits.change(view.id, updated)) {
       toast({ tone: 'good', sentence: t.records.view.saved(view.title) });
       onView({ ...resetQuery(query, start), saved: view.id });
     }
@@ -201,6 +201,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
 
 type ViewSettings = Pick<SavedView, 'title' | 'for' | 'team' | 'usual'>;
 
+/** Asks for a saved view's name, audience and whether it is the default. Sharing requires the ticket.edit permission. */
 function ViewForm({
   view,
   submit,
@@ -214,14 +215,14 @@ function ViewForm({
   const [audience, setAudience] = useState<Audience>(view?.for ?? 'person');
   const [team, setTeam] = useState<string | null>(view?.team ?? null);
   const [teamName, setTeamName] = useState(view?.teamName ?? '');
-  const [usual, setUsual] = useState(view?.usual ?? false);
+  const [isDefault, setIsDefault] = useState(view?.usual ?? false);
   const [busy, setBusy] = useState(false);
   const isComplete = title.trim() !== '' && (audience !== 'team' || team !== null);
   const send = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (!isComplete || busy) return;
     setBusy(true);
-    await submit({ title: title.trim(), for: audience, team, usual });
+    await submit({ title: title.trim(), for: audience, team, usual: isDefault });
     setBusy(false);
   };
   return (
@@ -263,9 +264,9 @@ function ViewForm({
         )}
         <Checkbox
           label={t.records.view.usual}
-          checked={usual}
+          checked={isDefault}
           onChange={(e) => {
-            setUsual(e.currentTarget.checked);
+            setIsDefault(e.currentTarget.checked);
           }}
         />
         <Group>

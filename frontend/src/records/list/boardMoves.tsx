@@ -16,10 +16,10 @@ const emptyColumnKey = '-';
 
 /** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
 export function checkMove(t: Catalogue, record: RecordDetail, field: string, key: string): MoveCheck {
-  const state = record.fields.find((one) => one.name === field);
+  const state = record.fields.find((candidate) => candidate.name === field);
   if (state === undefined) return { allowed: false, why: t.records.boardNoWay };
   if (state.rule === 'state') {
-    const step = record.next.find((one) => one.to === key);
+    const step = record.next.find((transition) => transition.to === key);
     if (step === undefined) return { allowed: false, why: t.records.boardNoWay };
     return step.allowed ? { allowed: true, step } : { allowed: false, why: t.errors.said('', step.reason ?? '') };
   }
@@ -39,6 +39,7 @@ export interface BoardMoves {
   form: React.ReactNode;
 }
 
+/** Returns the function that saves a card's move between the columns of `field`, and the transition dialog that a move may open. */
 export function useBoardMoves(field: string): BoardMoves {
   const t = useText();
   const client = useQueryClient();
@@ -46,7 +47,7 @@ export function useBoardMoves(field: string): BoardMoves {
   return {
     put: async (record, { key, label }) => {
       const check = checkMove(t, record, field, key);
-      const state = record.fields.find((one) => one.name === field);
+      const state = record.fields.find((candidate) => candidate.name === field);
       if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
       if (!check.allowed) {
         toast({ tone: 'bad', sentence: t.records.boardRefused(t.common.word(label), check.why) });
@@ -92,6 +93,6 @@ export const isMovable = (kind: KindDetail | undefined, date: string): boolean =
 /** Sets a date field, using a freshly fetched copy of the record as the baseline. */
 export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
   const record = await fetchRecordToMove(id);
-  const now = record?.fields.find((one) => one.name === field);
-  if (now !== undefined) await saveEdit(client, id, 'edit', mutationsFor(now, now, value));
+  const current = record?.fields.find((candidate) => candidate.name === field);
+  if (current !== undefined) await saveEdit(client, id, 'edit', mutationsFor(current, current, value));
 }

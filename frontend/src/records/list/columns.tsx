@@ -112,6 +112,7 @@ export function DueDate({ at }: { at: string | null }) {
   );
 }
 
+/** The title cell: a link to the record, markers for inactive, tentative, conflicting and parked edits, and up to three tags. */
 function Title({ row }: { row: RecordRow }) {
   const t = useText();
   const Face = useKindConfig(row.kind)?.face;
@@ -157,8 +158,8 @@ function widestTimeText(language: Language, at: unknown): string {
   const instant = typeof at === 'string' ? parseInstant(at) : null;
   if (instant === null) return '';
   const now = new Date();
-  const [words = '', later = ''] = [instant, new Date(now.getTime() - almostHourMs)].map((one) =>
-    relativeTime(one, now, language),
+  const [words = '', later = ''] = [instant, new Date(now.getTime() - almostHourMs)].map((time) =>
+    relativeTime(time, now, language),
   );
   return words.length > later.length ? words : later;
 }
@@ -167,6 +168,7 @@ function widestTimeText(language: Language, at: unknown): string {
 const isRelativeTime = (field: FieldMeta): boolean =>
   field.type === 'instant' && field.day !== true && !['start', 'end'].includes(field.name);
 
+/** Formats a row's value of a field as text; '' if it is empty. */
 function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
   const value = row.values[field.name] ?? null;
   return formatFieldValue(
@@ -177,6 +179,7 @@ function cellText(t: Catalogue, language: Language, row: RecordRow, field: Field
   );
 }
 
+/** The cell of any field: a relative time or the formatted value, with an icon if the choice has one. */
 function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
   const language = useLanguage();
@@ -205,8 +208,8 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     room: iconWidth + 4,
     shown: true,
     cell: (r) => {
-      const one = of(r);
-      return one === null ? <span className="faint">{t.tickets.unassignedCell}</span> : <PersonName name={one.title} />;
+      const ref = of(r);
+      return ref === null ? <span className="faint">{t.tickets.unassignedCell}</span> : <PersonName name={ref.title} />;
     },
   });
   const status: Omit<RecordColumn, 'id' | 'label'> = {

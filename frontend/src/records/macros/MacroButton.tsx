@@ -12,7 +12,7 @@ import { Dialog } from '@/ui/Dialog';
 import { toastWithUndo, useUndo } from '@/records/useUndo';
 import { MacroList } from './MacroList';
 
-/** Opens the list of macros for a record. A macro applies several edits and a text at once, and a digit runs it. */
+/** A button (shortcut m) that opens a record's macros and runs the chosen one. Hidden for archived records and kinds without macros. */
 export function MacroButton({ record }: { record: { id: string; kind: string; archived: boolean } }) {
   const t = useText();
   const client = useQueryClient();

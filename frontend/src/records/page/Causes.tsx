@@ -18,15 +18,15 @@ export function SuggestedCauses({ id, as, proposed }: CausesProps) {
   const link = useLinking(id);
   return (
     <ul className={classes.causes}>
-      {proposed.map((one) => (
-        <li key={one.id}>
-          <span className="num muted">{numberOf(one)}</span>
-          <RecordLink record={one} className="ellipsis" />
+      {proposed.map((candidate) => (
+        <li key={candidate.id}>
+          <span className="num muted">{numberOf(candidate)}</span>
+          <RecordLink record={candidate} className="ellipsis" />
           <Button
             size="compact-xs"
             variant="default"
-            aria-label={`${t.changes.causedIt}: ${one.title}`}
-            onClick={() => void link({ as, to: one.id })}
+            aria-label={`${t.changes.causedIt}: ${candidate.title}`}
+            onClick={() => void link({ as, to: candidate.id })}
           >
             {t.changes.causedIt}
           </Button>

@@ -25,6 +25,7 @@ const openMax = 6;
 /** Append-only fields. */
 const appendOnlyFields = new Set(['replies', 'notes', 'work']);
 
+/** Returns the server's display text for a value, or else converts the raw value to text. */
 function displayText(display: string | undefined, value: unknown): string {
   if (display !== undefined && display !== '') return display;
   if (typeof value === 'string') return value;
@@ -94,9 +95,9 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
   const isCreation = first.action === 'create' || first.action === 'starter' || first.action === 'import';
   const listed = withRecord && isCreation ? [] : parts.slice(0, withRecord ? partsMax : parts.length);
   const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
-  const removal = first.action === 'redact'; // the value of an erasure is its reason
+  const isErasure = first.action === 'redact'; // the value of an erasure is its reason
   const nameOf = (row: HistoryEntry) =>
-    removal ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
+    isErasure ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
   const lines = listed.map((row) => (
     <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
   ));
@@ -109,7 +110,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
           <span className={classes.what}>
             {only === undefined
               ? pastActionLabel(t, first.action)
-              : removal
+              : isErasure
                 ? t.removal.did(fieldLabel(t, only.field ?? '', only.label ?? ''))
                 : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
                     fieldLabel(t, only.field ?? '', only.label ?? ''),
@@ -142,6 +143,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly HistoryE
   );
 }
 
+/** Returns the distinct records that the history rows belong to. */
 function recordsOf(rows: readonly (HistoryEntry & Partial<Pick<ActivityEntry, 'record'>>)[]): Ref[] {
   return [
     ...new Map(
@@ -155,6 +157,7 @@ const freeTextFields = new Set(['title', 'description', 'body', 'location', 'tag
 /** Markdown fields, which are shown as plain text. */
 const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
+/** Shows a field's old and new value from one history row, shortened to where they first differ. */
 function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   const t = useText();
   const language = useLanguage();
@@ -184,6 +187,7 @@ function FieldChange({ row, name }: { row: HistoryEntry; name: string }) {
   );
 }
 
+/** Shows a pending dot for a tentative edit, or the result of a committed edit that was not simply applied. */
 function ResultNote({ row }: { row: HistoryEntry }) {
   const t = useText();
   if (row.commit === null) return <PendingDot />;

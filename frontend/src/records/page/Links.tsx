@@ -33,11 +33,11 @@ interface LinkAction {
 /** Returns a function that adds or removes a link and refreshes both records. The function reports whether it succeeded. */
 export function useLinking(id: string) {
   const client = useQueryClient();
-  return async (act: LinkAction, unlink = false): Promise<boolean> => {
+  return async (action: LinkAction, unlink = false): Promise<boolean> => {
     try {
-      const now = await (unlink ? api.unlink(id, act) : api.link(id, act));
-      client.setQueryData<LinkList>(keys.links(id), now);
-      for (const one of [id, act.to]) void client.invalidateQueries({ queryKey: keys.record(one) });
+      const links = await (unlink ? api.unlink(id, action) : api.link(id, action));
+      client.setQueryData<LinkList>(keys.links(id), links);
+      for (const recordId of [id, action.to]) void client.invalidateQueries({ queryKey: keys.record(recordId) });
       return true;
     } catch (error) {
       toastError(error);
@@ -46,13 +46,13 @@ export function useLinking(id: string) {
   };
 }
 
-/** Lists a record's links, grouped by link type. */
+/** Lists a record's links by link type, with controls to add and remove them. Renders nothing if there are none and none may be added. */
 export function Links({ record, may }: { record: RecordView; /** the user may edit the links */ may: boolean }) {
   const t = useText();
   const kind = useKind(record.kind);
   const { data } = useQuery(queries.links(record.id));
   const [adding, setAdding] = useState(false);
-  const act = useLinking(record.id);
+  const editLink = useLinking(record.id);
   const changeable = may && !record.archived && kind.detail?.traits.includes(linked) === true;
   useShortcuts(
     changeable
@@ -71,15 +71,15 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
   const all = data?.links ?? [];
   if (data === undefined || (all.length === 0 && !changeable)) return null;
   const remove = async (as: string, other: RecordSummary) => {
-    if (!(await act({ as, to: other.id }, true))) return;
+    if (!(await editLink({ as, to: other.id }, true))) return;
     toast({
       tone: 'idle',
       sentence: t.links.removed(numberOf(other) || other.title),
-      action: { label: t.common.undo, run: () => void act({ as, to: other.id }) },
+      action: { label: t.common.undo, run: () => void editLink({ as, to: other.id }) },
     });
   };
   // The server may return incoming links after outgoing ones, so sort by type before grouping.
-  const order = data.meanings.map((one) => one.as);
+  const order = data.meanings.map((meaning) => meaning.as);
   const byMeaning = groupRuns(
     [...all].sort((a, b) => order.indexOf(a.as) - order.indexOf(b.as)),
     (link) => link.as,
@@ -132,7 +132,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
         <LinkForm
           record={record}
           meanings={data.meanings}
-          link={act}
+          link={editLink}
           close={() => {
             setAdding(false);
           }}
@@ -142,6 +142,7 @@ export function Links({ record, may }: { record: RecordView; /** the user may ed
   );
 }
 
+/** Links to the other record with its icon, number and status, or shows a placeholder if that record is unknown. */
 function LinkedRecord({ other }: { other: RecordSummary }) {
   const t = useText();
   if (other.title === '' && other.kind === '') return <span className="faint">{t.links.unknown}</span>;
@@ -172,13 +173,16 @@ interface LinkFormProps {
   close: () => void;
 }
 
+/** An inline form that picks a record and a link type and links them. The type defaults to the usual one for the picked record's kind. */
 function LinkForm({ record, meanings, link, close }: LinkFormProps) {
   const t = useText();
   const kinds = useAllKinds();
   const [chosen, setChosen] = useState<string | null>(null);
   const [other, setOther] = useState<{ id: string; name: string } | null>(null);
   const found = useQuery({ ...queries.basicRecord(other?.id ?? ''), enabled: other !== null });
-  const usual = meanings.find((one) => found.data !== undefined && one.usualWith?.includes(found.data.kind) === true);
+  const usual = meanings.find(
+    (meaning) => found.data !== undefined && meaning.usualWith?.includes(found.data.kind) === true,
+  );
   const as = chosen ?? (usual ?? meanings[0])?.as ?? '';
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
@@ -215,7 +219,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
         label={t.links.record}
         placeholder={t.links.find}
         // Only offer kinds that support links.
-        target={kinds.flatMap((one) => (one.detail?.traits.includes(linked) === true ? [one.kind] : []))}
+        target={kinds.flatMap((kind) => (kind.detail?.traits.includes(linked) === true ? [kind.kind] : []))}
         except={record.id}
         open
         required
@@ -228,7 +232,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
       />
       <Select
         label={t.links.meaning}
-        data={meanings.map((one) => ({ value: one.as, label: linkTypeLabel(t, one) }))}
+        data={meanings.map((meaning) => ({ value: meaning.as, label: linkTypeLabel(t, meaning) }))}
         value={as}
         onChange={(next) => {
           if (next !== null) setChosen(next);

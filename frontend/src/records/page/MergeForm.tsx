@@ -31,7 +31,10 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
   });
   const oldest = known
     .flatMap(({ data }) => (data === undefined ? [] : [data]))
-    .reduce<RecordView | null>((first, one) => (first === null || one.createdAt < first.createdAt ? one : first), null);
+    .reduce<RecordView | null>(
+      (first, ticket) => (first === null || ticket.createdAt < first.createdAt ? ticket : first),
+      null,
+    );
   const into = (chosen === undefined ? oldest?.id : chosen) ?? '';
   const { data: target } = useQuery({ ...queries.basicRecord(into), enabled: into !== '' });
   const records = ids.filter((id) => id !== into);

@@ -45,7 +45,10 @@ export function fieldNamed(record: RecordView, name: string): FieldView | undefi
   return record.fields.find((field) => field.name === name);
 }
 
-/** The layout of a record page: title and texts on the left, properties on the right, history below. */
+/**
+ * The layout of a record page: title and texts on the left, properties and links on the right, history below. It also sets the window title
+ * and adds the record to the recent list.
+ */
 export function RecordPage({
   record,
   back,
@@ -62,7 +65,7 @@ export function RecordPage({
   const number = numberOf(record);
   const { detail } = useKind(record.kind);
   const title = fieldNamed(record, detail?.title ?? 'title');
-  const may = detail?.may.edit !== false;
+  const mayEdit = detail?.may.edit !== false;
   const lastListUrl = lastAddressOf(back.to);
   const goBack = () =>
     void navigate(lastListUrl === undefined ? { to: back.to, search: back.search ?? {} } : { href: lastListUrl });
@@ -84,7 +87,7 @@ export function RecordPage({
           <span className="faint">
             <RelativeTime at={record.changedAt} />
           </span>
-          {may && (
+          {mayEdit && (
             <Button
               variant="subtle"
               color="gray"
@@ -100,7 +103,7 @@ export function RecordPage({
               {record.archived ? t.common.restore : t.common.archive}
             </Button>
           )}
-          {may && <MacroButton record={record} />}
+          {mayEdit && <MacroButton record={record} />}
           <PdfMenu record={record} />
           <RecordPager
             record={record}
@@ -141,7 +144,7 @@ export function RecordPage({
               })}
             </div>
           )}
-          <Links record={record} may={may} />
+          <Links record={record} may={mayEdit} />
         </aside>
       </div>
     </div>

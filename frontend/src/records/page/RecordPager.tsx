@@ -13,7 +13,7 @@ interface RecordPagerProps {
   words: { previous: string; next: string };
 }
 
-/** Shows a record's position in its list, with buttons for the previous and next record. */
+/** Shows a record's position in its list, with buttons and the shortcuts k and j for the previous and next record. */
 export function RecordPager({ record, usual, words }: RecordPagerProps) {
   const navigate = useNavigate();
   const pathOf = useRecordPath();

@@ -52,12 +52,16 @@ export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
 }
 
 /** Marks all fields as read-only unless the user may edit the record. */
-function applyEditPermission(record: RecordDetail, may: boolean): RecordDetail {
-  return may ? record : { ...record, fields: record.fields.map((field) => ({ ...field, readOnly: true })) };
+function applyEditPermission(record: RecordDetail, mayEdit: boolean): RecordDetail {
+  return mayEdit ? record : { ...record, fields: record.fields.map((field) => ({ ...field, readOnly: true })) };
 }
 
+/**
+ * Lays out a loaded record from its kind's definition: parked edits, approval, texts, feature sections, tasks, attachments and
+ * conversation. It registers the reply, note and status shortcuts and marks the user's mention as read.
+ */
 function LoadedRecordScreen({
-  record: read,
+  record: loaded,
   kind,
   detail,
 }: {
@@ -66,11 +70,11 @@ function LoadedRecordScreen({
   detail: KindDetail;
 }) {
   const t = useText();
-  const may = detail.may.edit;
+  const mayEdit = detail.may.edit;
   const apart = kind.apart ?? [];
-  const record = applyEditPermission(read, may);
+  const record = applyEditPermission(loaded, mayEdit);
   const edits = useRecordEdits(record.id);
-  const [begun, setBegun] = useState<readonly string[]>([]);
+  const [openedTexts, setOpenedTexts] = useState<readonly string[]>([]);
   const [writing, setWriting] = useState({ kind: 'note' as ComposerKind, round: 0, signal: 0 });
   const [statusOpen, setStatusOpen] = useState(false);
   const { texts, unwritten, people, facts, more } = groupFields(
@@ -83,28 +87,32 @@ function LoadedRecordScreen({
   // Replies need a requester to receive them.
   const canReply = has('replies') && has('caller');
   const write = (next: ComposerKind) => {
-    setWriting((now) => ({ ...now, kind: next, signal: now.signal + 1 }));
+    setWriting((previous) => ({ ...previous, kind: next, signal: previous.signal + 1 }));
   };
-  const keepInNote = (text: string) => {
+  const prefillNote = (text: string) => {
     writeDraft(`${record.id}/note`, { item: newId(), text });
-    setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
+    setWriting((previous) => ({ kind: 'note', round: previous.round + 1, signal: previous.signal + 1 }));
   };
   useMarkMentionRead(record);
-  const saveEntry = (entryKind: ComposerKind, { item, ...value }: NewEntry, along: readonly MutationRequest[]) =>
+  const saveEntry = (
+    entryKind: ComposerKind,
+    { item, ...value }: NewEntry,
+    extraMutations: readonly MutationRequest[],
+  ) =>
     api.edit(record.id, {
       action: entryKind,
-      changes: [{ op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value }, ...along],
+      changes: [{ op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value }, ...extraMutations],
     });
   const shortcut = (keys: string, label: string, run: () => void) => ({ keys, label, group: 'ticket' as const, run });
   useShortcuts([
-    ...(canReply && may
+    ...(canReply && mayEdit
       ? [
           shortcut('r', t.shortcuts.reply, () => {
             write('reply');
           }),
         ]
       : []),
-    ...(hasNotes && may
+    ...(hasNotes && mayEdit
       ? [
           shortcut('n', t.shortcuts.note, () => {
             write('note');
@@ -121,8 +129,8 @@ function LoadedRecordScreen({
   ]);
   const checklist = record.fields.some(({ name, value }) => name === 'status' && value === kind.checklistIn);
   const sections = kind.sections ?? [];
-  const opened = unwritten.filter((field) => begun.includes(field.name));
-  const offered = unwritten.filter((field) => !begun.includes(field.name) && field.readOnly !== true);
+  const opened = unwritten.filter((field) => openedTexts.includes(field.name));
+  const offered = unwritten.filter((field) => !openedTexts.includes(field.name) && field.readOnly !== true);
   return (
     <RecordPage
       record={record}
@@ -150,7 +158,7 @@ function LoadedRecordScreen({
               key={parked.edit}
               parked={parked}
               dismiss={() => void edits.dismiss(parked.edit)}
-              useText={keepInNote}
+              useText={prefillNote}
               here
             />
           ))}
@@ -158,7 +166,7 @@ function LoadedRecordScreen({
           {(kind.foremost ?? []).map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
-          {checklist && <Tasks record={record} may={may} checklist />}
+          {checklist && <Tasks record={record} may={mayEdit} checklist />}
           {record.approval !== undefined && <ApprovalCard id={record.id} approval={record.approval} />}
           {[...texts, ...opened].map((field) => (
             <LongText
@@ -168,7 +176,7 @@ function LoadedRecordScreen({
               edits={edits}
               html={record.html[field.name]}
               placeholder={t.record.add(fieldLabel(t, field.name, field.label))}
-              openSignal={begun.includes(field.name) ? 1 : 0}
+              openSignal={openedTexts.includes(field.name) ? 1 : 0}
             />
           ))}
           {offered.length > 0 && (
@@ -180,7 +188,7 @@ function LoadedRecordScreen({
                   variant="default"
                   size="compact-xs"
                   onClick={() => {
-                    setBegun([...begun, field.name]);
+                    setOpenedTexts([...openedTexts, field.name]);
                   }}
                 >
                   {fieldLabel(t, field.name, field.label)}
@@ -193,7 +201,7 @@ function LoadedRecordScreen({
             <Section key={i} record={record} edits={edits} />
           ))}
           {detail.traits.includes('discussed') && record.kind !== 'task' && !checklist && (
-            <Tasks record={record} may={may} />
+            <Tasks record={record} may={mayEdit} />
           )}
           {record.kind === 'task' && <OnSite record={record} />}
           {has('attachments') && <Attachments id={record.id} />}
@@ -211,7 +219,7 @@ function LoadedRecordScreen({
                   <History id={record.id} />
                 </Tabs.Panel>
               </Tabs>
-              {may && (
+              {mayEdit && (
                 <Composer
                   key={`${writing.kind}-${String(writing.round)}`}
                   id={record.id}
@@ -239,9 +247,9 @@ function CreationInfo({ record }: { record: RecordDetail }) {
     <div className={classes.opened}>
       <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>
       <RelativeTime at={record.createdAt} />
-      {record.duplicateOf.map((one) => (
-        <span key={one.id}>
-          {t.ticket.duplicate} <RecordLink record={one}>{one.number ?? one.title}</RecordLink>
+      {record.duplicateOf.map((original) => (
+        <span key={original.id}>
+          {t.ticket.duplicate} <RecordLink record={original}>{original.number ?? original.title}</RecordLink>
         </span>
       ))}
     </div>

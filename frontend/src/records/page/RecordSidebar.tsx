@@ -46,7 +46,7 @@ export function RecordSidebar({
   const [expanded, setExpanded] = useState(false);
   const mayOverride = useMay(`${kind.name}.override`);
   const state = record.fields.find((field) => field.rule === 'state');
-  const phase = kind.states.find((one) => one.key === state?.value)?.phase ?? '';
+  const phase = kind.states.find((definition) => definition.key === state?.value)?.phase ?? '';
   const property = (field: FieldView) => (
     <AnyProperty key={field.name} record={record} kind={kind} field={field} edits={edits} />
   );
@@ -107,6 +107,7 @@ interface StateProps {
   setOpen: (open: boolean) => void;
 }
 
+/** Shows the record's status with its transition menu, and any conflict on the status field. */
 function State({ record, field, phase, edits, open, setOpen }: StateProps) {
   const t = useText();
   const key = rawText(field.value);
@@ -147,9 +148,10 @@ interface AnyPropertyProps {
   edits: RecordEdits;
 }
 
+/** Shows an editable field of any type, with a button that opens the record that it names or refers to, except for person references. */
 function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
   const t = useText();
-  const target = kind.fields.find((one) => one.name === field.name)?.target ?? '';
+  const target = kind.fields.find((definition) => definition.name === field.name)?.target ?? '';
   const refers = field.type === 'ref' && !isEmpty(field);
   const person = target === 'person';
   return (

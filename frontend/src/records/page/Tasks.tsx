@@ -29,12 +29,12 @@ export const isTaskFinished = ({ statusPhase }: TaskView): boolean =>
   statusPhase === 'closed' || statusPhase === 'resolved';
 
 /** Completes or reopens a task. The task is fetched first, so that undo knows its previous state. */
-export async function toggleTask(client: QueryClient, one: Pick<TaskView, 'id' | 'status'>): Promise<void> {
+export async function toggleTask(client: QueryClient, taskView: Pick<TaskView, 'id' | 'status'>): Promise<void> {
   try {
-    await client.fetchQuery(queries.detail(one.id));
-    const from = one.status ?? '';
+    await client.fetchQuery(queries.detail(taskView.id));
+    const from = taskView.status ?? '';
     const to = from === 'open' || from === failed ? 'done' : 'open';
-    await saveEdit(client, one.id, 'transition', [{ op: 'transition', to, from, with: {} }]);
+    await saveEdit(client, taskView.id, 'transition', [{ op: 'transition', to, from, with: {} }]);
   } catch (error) {
     toastError(error);
   }
@@ -76,15 +76,15 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
     >
       {tasks.length > 0 && (
         <ul className={classes.lines} aria-label={t.tasks.title}>
-          {tasks.map((one, i) => (
-            <Fragment key={one.id}>
-              {one.part !== '' && one.part !== tasks[i - 1]?.part && <li className={classes.part}>{one.part}</li>}
+          {tasks.map((item, i) => (
+            <Fragment key={item.id}>
+              {item.part !== '' && item.part !== tasks[i - 1]?.part && <li className={classes.part}>{item.part}</li>}
               <TaskRow
-                task={one}
+                task={item}
                 may={changeable}
                 checklist={checklist}
-                up={sibling(one, i - 1) === undefined ? undefined : () => void move(one.id, sibling(one, i - 1))}
-                down={sibling(one, i + 1) === undefined ? undefined : () => void move(one.id, sibling(one, i + 2))}
+                up={sibling(item, i - 1) === undefined ? undefined : () => void move(item.id, sibling(item, i - 1))}
+                down={sibling(item, i + 1) === undefined ? undefined : () => void move(item.id, sibling(item, i + 2))}
               />
             </Fragment>
           ))}
@@ -103,52 +103,53 @@ interface TaskRowProps {
   down: (() => void) | undefined;
 }
 
-function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
+/** One task with its completion checkbox, assignee and due date. Editors also get buttons to reorder it and expand its details. */
+function TaskRow({ task: item, may, checklist, up, down }: TaskRowProps) {
   const t = useText();
   const now = useNow();
   const language = useLanguage();
   const client = useQueryClient();
   const [open, setOpen] = useState(false);
-  const due = parseInstant(one.dueOn);
-  const finished = isTaskFinished(one);
-  const who = [one.assignee?.title, one.team?.title].filter(Boolean).join(' · ');
+  const due = parseInstant(item.dueOn);
+  const finished = isTaskFinished(item);
+  const assignedTo = [item.assignee?.title, item.team?.title].filter(Boolean).join(' · ');
   return (
-    <li className={finished ? classes.over : one.status === 'waiting' ? classes.waiting : undefined}>
+    <li className={finished ? classes.over : item.status === 'waiting' ? classes.waiting : undefined}>
       <div className={classes.line}>
         <Checkbox
           size="xs"
           checked={finished}
-          disabled={!may || one.status === 'waiting'}
-          aria-label={t.tasks.done(one.title)}
-          onChange={() => void toggleTask(client, one)}
+          disabled={!may || item.status === 'waiting'}
+          aria-label={t.tasks.done(item.title)}
+          onChange={() => void toggleTask(client, item)}
         />
-        <RecordLink record={one} className={classes.title ?? ''} />
-        {one.on !== undefined && <span className="muted">{one.on.number ?? one.on.title}</span>}
-        {one.pending && <PendingDot />}
-        {one.status === failed && <span className={classes.late}>{t.tasks.failedMark}</span>}
-        {one.compulsory && !finished && (
+        <RecordLink record={item} className={classes.title ?? ''} />
+        {item.on !== undefined && <span className="muted">{item.on.number ?? item.on.title}</span>}
+        {item.pending && <PendingDot />}
+        {item.status === failed && <span className={classes.late}>{t.tasks.failedMark}</span>}
+        {item.compulsory && !finished && (
           <span className={classes.compulsory} title={t.tasks.compulsoryHint}>
             {t.tasks.compulsory}
           </span>
         )}
-        {!finished && one.after.length > 0 && <span className={classes.after}>{t.tasks.after(one.after)}</span>}
-        {who !== '' && !finished && <span className="muted">{who}</span>}
-        {finished && one.steppedAt !== null && (
+        {!finished && item.after.length > 0 && <span className={classes.after}>{t.tasks.after(item.after)}</span>}
+        {assignedTo !== '' && !finished && <span className="muted">{assignedTo}</span>}
+        {finished && item.steppedAt !== null && (
           <span className="muted">
-            {t.tasks.by(formatDateOrTime(new Date(one.steppedAt), language), one.steppedBy)}
+            {t.tasks.by(formatDateOrTime(new Date(item.steppedAt), language), item.steppedBy)}
           </span>
         )}
         {due !== null && !finished && (
           <span className={due < now ? classes.late : 'muted'}>
-            <RelativeTime at={one.dueOn} />
+            <RelativeTime at={item.dueOn} />
           </span>
         )}
         {may && (
           <>
-            {checklist && one.status === 'open' && <FailTaskButton id={one.id} />}
+            {checklist && item.status === 'open' && <FailTaskButton id={item.id} />}
             <ActionIcon
               size={22}
-              aria-label={t.tasks.details(one.title)}
+              aria-label={t.tasks.details(item.title)}
               aria-expanded={open}
               onClick={() => {
                 setOpen(!open);
@@ -156,16 +157,16 @@ function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
             >
               <IconClock size={14} stroke={1.5} />
             </ActionIcon>
-            <ActionIcon size={22} aria-label={t.tasks.earlier(one.title)} disabled={up === undefined} onClick={up}>
+            <ActionIcon size={22} aria-label={t.tasks.earlier(item.title)} disabled={up === undefined} onClick={up}>
               <IconArrowUp size={14} stroke={1.5} />
             </ActionIcon>
-            <ActionIcon size={22} aria-label={t.tasks.later(one.title)} disabled={down === undefined} onClick={down}>
+            <ActionIcon size={22} aria-label={t.tasks.later(item.title)} disabled={down === undefined} onClick={down}>
               <IconArrowDown size={14} stroke={1.5} />
             </ActionIcon>
           </>
         )}
       </div>
-      {open && <TaskDetails id={one.id} />}
+      {open && <TaskDetails id={item.id} />}
     </li>
   );
 }
@@ -189,6 +190,7 @@ function TaskDetails({ id }: { id: string }) {
   );
 }
 
+/** A button that moves an open task to the failed state. */
 function FailTaskButton({ id }: { id: string }) {
   const t = useText();
   const edits = useRecordEdits(id);

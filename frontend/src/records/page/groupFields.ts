@@ -15,6 +15,7 @@ export interface GroupedFields {
   more: FieldView[];
 }
 
+/** Reports whether a field is null, empty text, zero or an empty set. */
 export function isEmpty({ value }: Pick<FieldView, 'value'>): boolean {
   return value === null || value === '' || value === 0 || (Array.isArray(value) && value.length === 0);
 }
@@ -46,9 +47,9 @@ export function groupFields(
   const values: Values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const groups: GroupedFields = { texts: [], unwritten: [], people: [], facts: [], more: [] };
   for (const field of fields) {
-    const defined = kind.fields.find((one) => one.name === field.name);
-    const fixed = field.readOnly === true || defined?.readOnly === true;
-    if (hasDedicatedControl(field, kind) || (fixed && isEmpty(field))) continue;
+    const defined = kind.fields.find((definition) => definition.name === field.name);
+    const readOnly = field.readOnly === true || defined?.readOnly === true;
+    if (hasDedicatedControl(field, kind) || (readOnly && isEmpty(field))) continue;
     if (isEmpty(field) && field.conflicts.length === 0 && !isFieldApplicable(defined?.shownWhen, values)) continue;
     if (field.type === 'markdown') {
       const first = groups.texts.length + groups.unwritten.length === 0;

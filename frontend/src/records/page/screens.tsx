@@ -79,6 +79,7 @@ interface GenericKindRouteProps {
   children: (kind: string) => ReactNode;
 }
 
+/** Renders its children for a kind that no feature registers, and redirects any other kind to the route that `elsewhere` returns. */
 function GenericKindRoute({ kind: name = '', elsewhere, children }: GenericKindRouteProps) {
   const kind = useKind(name);
   if (kind.plain) return children(name);
@@ -86,7 +87,7 @@ function GenericKindRoute({ kind: name = '', elsewhere, children }: GenericKindR
   return <Navigate to={to} search={search} replace />;
 }
 
-/** Renders its children once the kind's definition has loaded. */
+/** Renders its children once the kind's definition has loaded, or an empty state if the kind is unknown. */
 function WithKindDefinition({
   kind: name,
   children,
@@ -121,6 +122,7 @@ export function KindList({ kind: name, ...address }: ListProps & { kind: string 
   );
 }
 
+/** The list screen of a loaded kind. Its query is kept in the URL, and the create button requires permission. */
 function LoadedKindList({
   kind,
   detail,
@@ -168,6 +170,7 @@ function buildListDefinition(kind: ResolvedKind, detail: KindDetail, language: L
   };
 }
 
+/** The generic creation screen of a kind. It opens the new record afterwards, and shows a notice if the user may not create one. */
 function NewRecordScreen({ kind: name }: { kind: string }) {
   const t = useText();
   const language = useLanguage();
@@ -178,10 +181,10 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
       {(kind, detail) => {
         const { apart = [], asks, initial = {}, paired = [] } = kind;
         const asked = { ...detail, fields: detail.fields.filter(({ name }) => !apart.includes(name)) };
-        const { required, ...usual } = formFields(asked);
-        const all = [...usual.first, ...usual.more];
+        const { required, ...defaults } = formFields(asked);
+        const all = [...defaults.first, ...defaults.more];
         const counters = detail.fields.filter(({ rule }) => rule === 'counter').map(({ name }) => name);
-        const first = asks?.filter((name) => all.includes(name) || counters.includes(name)) ?? usual.first;
+        const first = asks?.filter((name) => all.includes(name) || counters.includes(name)) ?? defaults.first;
         const more = all.filter((name) => !first.includes(name));
         return (
           <Page title={newRecordLabel(t, language, kind)} narrow>

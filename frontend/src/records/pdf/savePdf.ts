@@ -5,7 +5,7 @@ import { toast, toastError } from '@/state/toasts';
 /** Characters that are not portable in file names. */
 const invalidFileNameChars = /[<>:"/\\|?*~]/g;
 
-/** Saves a document that the server generates, a PDF by default. */
+/** Downloads a document, a PDF by default, under a sanitised file name. The saved path or the error is shown as a toast. */
 export async function savePdf(
   t: Catalogue,
   name: string,
@@ -14,11 +14,11 @@ export async function savePdf(
 ): Promise<void> {
   const file = `${name.replace(invalidFileNameChars, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {
-    const where = await saveDownloads(
+    const path = await saveDownloads(
       { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },
       [address],
     );
-    if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+    if (path !== null) toast({ tone: 'good', sentence: t.exchange.exported(path) });
   } catch (error) {
     toastError(error);
   }

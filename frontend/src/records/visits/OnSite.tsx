@@ -25,7 +25,7 @@ export function OnSite({ record }: { record: RecordView }) {
   return (
     <Section
       title={t.visits.onSiteTitle}
-      hint={[...new Set(data.visits.map((one) => one.technician?.title ?? ''))].filter(Boolean).join(', ')}
+      hint={[...new Set(data.visits.map((visit) => visit.technician?.title ?? ''))].filter(Boolean).join(', ')}
       action={
         <Button
           component={Link}

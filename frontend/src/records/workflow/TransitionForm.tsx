@@ -19,11 +19,11 @@ function isValues(value: unknown): value is Values {
 }
 
 /** Returns the form's initial values: the record's current value, or else the field's default. A switch defaults to false. */
-function initialValues(record: RecordView, asked: readonly FormField[]): Values {
+function initialValues(record: RecordView, formFields: readonly FormField[]): Values {
   return Object.fromEntries(
-    asked.map(({ name, type, default: usual = type === 'flag' ? false : null }) => {
+    formFields.map(({ name, type, default: fallback = type === 'flag' ? false : null }) => {
       const current = record.fields.find((field) => field.name === name)?.value ?? null;
-      return [name, current === null || current === '' ? usual : current];
+      return [name, current === null || current === '' ? fallback : current];
     }),
   );
 }
@@ -72,8 +72,8 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
     }
     submitted.current = true;
     setBusy(true);
-    const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
-    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: given }]);
+    const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
+    const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: filledValues }]);
     setBusy(false);
     if (!stored) {
       submitted.current = false;
