@@ -100,6 +100,7 @@ export function BookValuesScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
+/** Shows a fiscal year's prices, book values and depreciation in two tables: by class with a total, and per asset. */
 function FiscalYearTables({ list }: { list: BookValueReport }) {
   const t = useText();
   const language = useLanguage();

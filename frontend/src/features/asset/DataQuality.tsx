@@ -69,6 +69,7 @@ export function DataQualityScreen() {
   );
 }
 
+/** Shows an issue's purchase and warranty dates, or nothing if it lacks either. */
 function InconsistentDates({ one: { bought, warranty } }: { one: DataQualityIssue }) {
   const t = useText();
   const language = useLanguage();
@@ -82,6 +83,10 @@ const fixes: Record<'retired' | 'warranty', Mutation[]> = {
   warranty: [{ op: 'set', field: 'warranty_until', value: null, seen: [] }],
 };
 
+/**
+ * The button that fixes an issue: it merges a duplicate, checks in a leaver's device, returns a retired asset to stock, or clears the
+ * warranty date.
+ */
 function FixButton({ one: { what, asset, other } }: { one: DataQualityIssue }) {
   const t = useText();
   const client = useQueryClient();

@@ -39,6 +39,7 @@ export function PrintLabelsButton({ meant, count }: BulkActionProps) {
   );
 }
 
+/** Asks for the sheet format and the first free label, then saves the selected assets' labels as a PDF. */
 function LabelSheetForm({ meant, close }: { meant: BulkActionProps['meant']; close: () => void }) {
   const t = useText();
   const language = useLanguage();

@@ -138,6 +138,7 @@ interface RuleSectionProps {
   change: UpdateValue;
 }
 
+/** Edits a rule's `if` or `unless` section: the values that each chosen field is tested for. */
 function Conditions({
   detail,
   title,

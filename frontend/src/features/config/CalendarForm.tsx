@@ -85,6 +85,7 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
   );
 }
 
+/** Edits the dates that are closed or have special hours, and offers to import holidays. */
 function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
   const t = useText();
   const list = getMappings(value, 'exceptions');
@@ -145,6 +146,7 @@ function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
 
 const byDate = (a: Mapping, b: Mapping) => getString(a, 'date').localeCompare(getString(b, 'date'));
 
+/** A button that removes the item at index `at` from the file's list under `name`. */
 function RemoveItemButton({ what, name, at, change }: { what: string; name: string; at: number; change: UpdateValue }) {
   const t = useText();
   return (
@@ -158,7 +160,7 @@ function RemoveItemButton({ what, name, at, change }: { what: string; name: stri
           withValue(
             current,
             name,
-            getMappings(current, name).filter((_one, i) => i !== at),
+            getMappings(current, name).filter((_item, i) => i !== at),
           ),
         );
       }}
@@ -196,6 +198,7 @@ function NewExceptionRow({ add }: { add: (date: string, name: string) => void })
   );
 }
 
+/** Edits the closures that recur every year, as named MM-DD ranges. */
 function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
   const t = useText();
   const list = getMappings(value, 'closures');

@@ -112,6 +112,7 @@ interface FieldValueProps {
   commit: (text: string) => void;
 }
 
+/** The input for a field value that a response sets: a dropdown if the field has choices, or else a text input. */
 function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   const t = useText();
   const field = kind?.fields.find((candidate) => candidate.name === name || candidate.name === `own_${name}`);

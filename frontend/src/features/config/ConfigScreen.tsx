@@ -120,6 +120,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   );
 }
 
+/** Shows who published the current configuration and when, how many files the draft changes, and whether a publication is pending. */
 function PublicationStatus({ state }: { state: ConfigStatus }) {
   const t = useText();
   const by = state.by ?? '';

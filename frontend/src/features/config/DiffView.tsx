@@ -51,6 +51,7 @@ export function DiffView({ from, to }: { from: string; to: string }) {
   );
 }
 
+/** Shows one file's diff with its status and line counts. Long unchanged runs are collapsed. */
 function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
   const { added, removed } = countDiffLines(file.lines);
@@ -66,11 +67,11 @@ function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
       <div className={classes.diffScroll}>
         <table aria-label={file.path} data-mode={mode}>
           <tbody>
-            {splitIntoHunks(file.lines).map((stretch, i) =>
-              stretch.folded ? (
-                <CollapsedLines key={i} lines={stretch.lines} mode={mode} />
+            {splitIntoHunks(file.lines).map((hunk, i) =>
+              hunk.folded ? (
+                <CollapsedLines key={i} lines={hunk.lines} mode={mode} />
               ) : (
-                <DiffLines key={i} lines={stretch.lines} mode={mode} />
+                <DiffLines key={i} lines={hunk.lines} mode={mode} />
               ),
             )}
           </tbody>
@@ -80,6 +81,7 @@ function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   );
 }
 
+/** A row that stands for unchanged lines and expands to them when clicked. */
 function CollapsedLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   const t = useText();
   const [open, setOpen] = useState(false);
@@ -100,6 +102,7 @@ function CollapsedLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }
   );
 }
 
+/** Renders diff lines as table rows, inline or side by side. */
 function DiffLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   if (mode === 'inline') {
     return lines.map((line, i) => (
@@ -119,6 +122,7 @@ function DiffLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   ));
 }
 
+/** The line number and text cells of one side of a side-by-side diff. */
 function DiffCells({ line, side }: { line: ConfigDiffLine | null; side: 'old' | 'new' }) {
   return (
     <Fragment>

@@ -65,6 +65,10 @@ export function DraftChanges({ state, outcome, setOutcome, open, openFiles }: Dr
   );
 }
 
+/**
+ * Publishes the draft with a required message, or discards it after confirmation. Publishing needs the permission and a draft without
+ * problems.
+ */
 function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 'setOutcome'>) {
   const t = useText();
   const client = useQueryClient();

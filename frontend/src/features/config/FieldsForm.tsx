@@ -92,6 +92,7 @@ interface CustomFieldEditorProps {
   change: (next: (field: Mapping) => Mapping) => void;
 }
 
+/** Edits one custom field: its label, its type, the settings of that type, and whether it is required or unique. */
 function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
   const t = useText();
   const fieldName = getString(field, 'label');

@@ -59,6 +59,9 @@ export function FileEditor(props: FileEditorProps) {
   );
 }
 
+/**
+ * Returns a mutation that saves a file to the configuration draft and updates the cached text and problems. Empty text deletes the file.
+ */
 function useSaveFile(path: string, onSaved: () => void) {
   const t = useText();
   const client = useQueryClient();
@@ -105,6 +108,10 @@ interface EditorProps extends FileEditorProps {
   begin: string;
 }
 
+/**
+ * Edits a loaded file as text, beside its form if it has one. It keeps unsaved text as a local draft, warns if the file has changed
+ * meanwhile, and can save or delete the file.
+ */
 function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, open }: EditorProps) {
   const t = useText();
   const keysId = useId();

@@ -37,17 +37,17 @@ export function Files({ state, file, open, jump }: FilesProps) {
       return after;
     });
   }, []);
-  const [fresh, setFresh] = useState<string | null>(null);
+  const [newPath, setNewPath] = useState<string | null>(null);
   const problems = state.problems;
   return (
     <div className={classes.files}>
-      <FileTree state={state} file={file} open={open} unsaved={unsaved} fresh={fresh} setFresh={setFresh} />
+      <FileTree state={state} file={file} open={open} unsaved={unsaved} fresh={newPath} setFresh={setNewPath} />
       <div className={classes.editorPane}>
         {file === '' || isFolder(file) ? (
           <div className={classes.choose}>
             <p>{t.config.choose}</p>
             <StarterUpdates />
-            <Topics files={state.files} only={file} begin={setFresh} />
+            <Topics files={state.files} only={file} begin={setNewPath} />
           </div>
         ) : (
           <FileEditor
@@ -88,6 +88,7 @@ interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
   setFresh: (path: string | null) => void;
 }
 
+/** Lists the configuration files by folder and the file types that are not used yet, with controls to create a file. */
 function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps) {
   const t = useText();
   const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;
@@ -153,12 +154,13 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
   );
 }
 
+/** A button that opens a file, marked if the file has problems, unsaved text or changes in the draft. */
 function FileTreeItem({
-  one,
+  one: info,
   folder,
   active,
   unsaved,
-  wrong,
+  wrong: problemCount,
   open,
 }: {
   one: ConfigFileInfo;
@@ -176,23 +178,23 @@ function FileTreeItem({
       className={classes.file}
       aria-current={active}
       onClick={() => {
-        open(one.path);
+        open(info.path);
       }}
     >
-      <span className="ellipsis" title={one.path}>
-        {one.path.slice(folder === '' ? 0 : folder.length + 1)}
+      <span className="ellipsis" title={info.path}>
+        {info.path.slice(folder === '' ? 0 : folder.length + 1)}
       </span>
       <span className={classes.marks}>
-        {wrong > 0 && (
+        {problemCount > 0 && (
           <span className={classes.wrong}>
             <IconAlertTriangle size={13} stroke={2} aria-hidden />
-            <span className="srOnly">{t.config.problems(wrong)}</span>
+            <span className="srOnly">{t.config.problems(problemCount)}</span>
           </span>
         )}
         {unsaved ? (
           <span className={classes.unsaved}>{t.config.unsaved}</span>
         ) : (
-          one.changed && <span className={classes.changed}>{t.config.changed}</span>
+          info.changed && <span className={classes.changed}>{t.config.changed}</span>
         )}
       </span>
     </button>
@@ -207,6 +209,7 @@ interface NewFileProps extends Pick<FilesProps, 'state' | 'open'> {
   setPath: (path: string | null) => void;
 }
 
+/** A button that expands to ask for a new file's path. A valid, unused path opens the editor; the file is not created until it is saved. */
 function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
   const t = useText();
   const [submitted, setSubmitted] = useState(false);

@@ -68,6 +68,10 @@ interface VersionProps {
   reverted: () => void;
 }
 
+/**
+ * One configuration version. Clicking it shows its diff against the previous version and offers to revert it; the first version is not
+ * clickable.
+ */
 function Version({ commit, before, shown, compare, reverted }: VersionProps) {
   const t = useText();
   const client = useQueryClient();
@@ -125,6 +129,7 @@ interface VersionPickerProps {
   choose: (what: VersionRange) => void;
 }
 
+/** Two dropdowns that choose the versions to compare. The second can also be the draft. */
 function VersionPicker({ state, commits, compared, choose }: VersionPickerProps) {
   const t = useText();
   const language = useLanguage();

@@ -128,6 +128,7 @@ export function withHolidays(calendar: Mapping, days: readonly Holiday[]): Mappi
 const closureIncludes = (from: string, to: string, day: string): boolean =>
   from <= to ? from <= day && day <= to : day >= from || day <= to;
 
+/** Returns every date of a holiday as YYYY-MM-DD, including the last. */
 function datesOf({ from, to }: Holiday): string[] {
   const dates: string[] = [];
   for (const at = new Date(`${from}T00:00:00Z`); at <= new Date(`${to}T00:00:00Z`); at.setUTCDate(at.getUTCDate() + 1))

@@ -48,6 +48,7 @@ export function AddField({
   );
 }
 
+/** An icon button labelled for removing `what`. */
 export function RemoveButton({ what, onClick }: { what: string; onClick: () => void }) {
   const t = useText();
   return (

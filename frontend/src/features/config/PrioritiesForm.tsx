@@ -52,6 +52,7 @@ export function PrioritiesForm({ value, change }: { value: Mapping; change: Upda
   );
 }
 
+/** A table with a priority dropdown for each combination of impact and urgency. */
 function PriorityMatrix({ value, change }: { value: Mapping; change: UpdateValue }) {
   const t = useText();
   const impacts = getMappings(value, 'impacts');

@@ -44,6 +44,7 @@ interface FindingsProps {
   open: OpenAtLine;
 }
 
+/** Lists validation problems or notices, each with a button that opens its file at the line. Renders nothing if there are none. */
 function Findings({ found, tone, icon: Picture, title, hint, open }: FindingsProps) {
   const t = useText();
   if (found.length === 0) return null;

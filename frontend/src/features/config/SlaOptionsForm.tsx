@@ -79,6 +79,7 @@ export function SlaOptionsForm({ value, change }: SlaOptionsFormProps) {
   );
 }
 
+/** Edits the escalation steps of each SLA timer as text, such as "75%, 30 minutes before". */
 function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
@@ -113,6 +114,7 @@ function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   );
 }
 
+/** Edits the agreements (OLAs) with teams: each one's time limit, calendar and priorities. */
 function Agreements({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
@@ -184,7 +186,7 @@ function Agreements({ value, change }: SlaOptionsFormProps) {
                   withValue(
                     current,
                     'agreements',
-                    getMappings(current, 'agreements').filter((_one, at) => at !== i),
+                    getMappings(current, 'agreements').filter((_agreement, at) => at !== i),
                   ),
                 );
               }}

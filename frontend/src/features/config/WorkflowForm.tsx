@@ -60,6 +60,7 @@ export function WorkflowForm({ kind, value, change }: WorkflowFormProps) {
   );
 }
 
+/** Draws the states as a column of buttons and the transitions as arcs, highlighting those that leave the selected state. */
 function WorkflowGraph({ value, chosen, choose }: { value: Mapping; chosen: string; choose: (key: string) => void }) {
   const t = useText();
   const states = getMappings(value, 'states');
@@ -126,6 +127,7 @@ interface StateEditorProps {
   change: UpdateValue;
 }
 
+/** Edits one state: its label, phase, required fields, automatic closing and transitions. The initial state cannot be removed. */
 function StateEditor({ state, value, detail, change }: StateEditorProps) {
   const t = useText();
   const key = getString(state, 'key');
@@ -231,6 +233,7 @@ function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSe
   );
 }
 
+/** Adds, removes and edits the transitions out of a state, with their labels, required fields and permitted roles. */
 function TransitionsEditor({ from, value, detail, change }: { from: string } & Omit<StateEditorProps, 'state'>) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');

@@ -25,6 +25,7 @@ const typesBySetting: Readonly<Record<string, readonly CustomFieldType[]>> = {
   unique: ['text', 'number'],
 };
 
+/** Changes a custom field's type and drops the settings that do not apply to the new type. */
 export function withType(field: Mapping, type: CustomFieldType): Mapping {
   const settings = Object.fromEntries(
     Object.entries(field).filter(([name]) => typesBySetting[name] === undefined || typesBySetting[name].includes(type)),

@@ -27,6 +27,7 @@ export const config: Feature = {
   screens: [{ path: '/configuration', show: Configuration }],
 };
 
+/** Connects the configuration screen's open file and tab to the URL. */
 function Configuration({ search, setSearch }: ScreenProps) {
   return (
     <ConfigScreen

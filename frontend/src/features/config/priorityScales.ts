@@ -15,6 +15,7 @@ const transformMatrix = (value: Mapping, scale: Scale, transform: <T>(all: reado
   return scale === 'urgencies' ? rows.map(transform) : rows;
 };
 
+/** Moves a level within its scale. The matrix row of an impact, or the column of an urgency, moves with it. */
 export function withLevelMoved(value: Mapping, scale: Scale, from: number, to: number): Mapping {
   const move = <T>(all: readonly T[]) => moveItem(all, from, to);
   return { ...value, [scale]: move(getMappings(value, scale)), matrix: transformMatrix(value, scale, move) };
@@ -46,6 +47,7 @@ export function withLevelRemoved(value: Mapping, scale: Scale, at: number): Mapp
   return { ...next, matrix: getMatrix(value).map((row) => row.map((key) => (key === removedKey ? neighbour : key))) };
 }
 
+/** Sets the priority for one impact (row) and urgency (column). */
 export function withMatrixCell(value: Mapping, row: number, column: number, priority: string): Mapping {
   return {
     ...value,

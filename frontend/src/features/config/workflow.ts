@@ -43,6 +43,7 @@ export function layOutArcs(value: Mapping, width: number): Arc[] {
   });
 }
 
+/** Returns a copy in which `next` is applied to the matching items of the list under `name`. */
 const updateMatching = (
   value: Mapping,
   name: string,
@@ -53,6 +54,7 @@ const updateMatching = (
   [name]: getMappings(value, name).map((item) => (matches(item) ? next(item) : item)),
 });
 
+/** Returns the workflow with one setting of a state replaced; an empty value removes the setting. */
 export const withState = (value: Mapping, key: string, name: string, next: unknown): Mapping =>
   updateMatching(
     value,
@@ -67,6 +69,7 @@ export const withInitial = (value: Mapping, key: string): Mapping => ({
   states: getMappings(value, 'states').map((state) => withValue(state, 'initial', getString(state, 'key') === key)),
 });
 
+/** Appends a state in the open phase, and returns the new workflow and the key that was derived from the label. */
 export function withNewState(value: Mapping, label: string): { value: Mapping; key: string } {
   const states = getMappings(value, 'states');
   const key = uniqueKey(

@@ -24,6 +24,10 @@ export function EmergencyPackScreen() {
   );
 }
 
+/**
+ * Edits the emergency pack's site, role, encryption and folder, and exports it as PDF or HTML. The HTML export is disabled while encryption
+ * settings are unsaved.
+ */
 function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: PackSettings }) {
   const t = useText();
   const messages = t.emergencyPack;

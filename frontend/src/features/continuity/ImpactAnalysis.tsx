@@ -16,7 +16,7 @@ import { ImpactGrid } from './ImpactGrid';
 export function ImpactAnalysis({ record, edits }: SectionProps) {
   const t = useText();
   const { needs = [], contradictions = [] } = useQuery(continuityQueries.analysis(record.id)).data ?? {};
-  const part = useShowMore(needs, 15);
+  const paging = useShowMore(needs, 15);
   return (
     <div>
       <ImpactGrid record={record} edits={edits} />
@@ -28,7 +28,7 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
           <MetricTable
             label={t.continuity.needs}
             columns={[{ label: t.common.name }, { label: 'RTO', figure: true }, { label: 'RPO', figure: true }]}
-            rows={part.shown.map(({ record: needed, rto, rpo }) => ({
+            rows={paging.shown.map(({ record: needed, rto, rpo }) => ({
               key: needed.id,
               cells: [
                 <RecordLink key="needed" record={needed} />,
@@ -38,20 +38,21 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
             }))}
           />
         )}
-        <ShowMore part={part} />
+        <ShowMore part={paging} />
       </Section>
     </div>
   );
 }
 
+/** Lists the impact analyses whose RTO or RPO conflicts with what a dependency or plan provides. Renders nothing if there are none. */
 export function Contradictions({ found }: { found: readonly ObjectiveConflict[] }) {
   const t = useText();
-  const part = useShowMore(found, 10);
+  const paging = useShowMore(found, 10);
   if (found.length === 0) return null;
   return (
     <Section title={t.continuity.contradictions} hint={found.length}>
       <ul className={shared.lines}>
-        {part.shown.map(({ kind, analysis, on, wanted, promised }) => (
+        {paging.shown.map(({ kind, analysis, on, wanted, promised }) => (
           <li key={[kind, analysis.id, on?.id].join()}>
             <IconAlertTriangle size={16} stroke={1.5} color="var(--hf-risk)" aria-hidden />
             <span className={shared.wide}>
@@ -65,7 +66,7 @@ export function Contradictions({ found }: { found: readonly ObjectiveConflict[] 
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

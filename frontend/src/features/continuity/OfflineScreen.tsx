@@ -33,6 +33,10 @@ export function OfflineScreen() {
   );
 }
 
+/**
+ * Shows which peers are reachable, since when the device has been offline and how many edits are not synced. When cut off, it links to the
+ * recovery guide.
+ */
 function ConnectivityStatus({ status }: { status: SyncStatus }) {
   const t = useText();
   const language = useLanguage();
@@ -84,6 +88,7 @@ function ConnectivityStatus({ status }: { status: SyncStatus }) {
   );
 }
 
+/** Names who keeps the paper ticket numbers, exports them as a PDF, and opens a form that enters a paper slip as an incident. */
 function PaperTicketNumbers() {
   const t = useText();
   const language = useLanguage();

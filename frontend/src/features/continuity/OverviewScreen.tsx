@@ -48,6 +48,7 @@ export function OverviewScreen() {
   );
 }
 
+/** Lists the running emergencies, exercises and major incidents. Renders nothing if there are none. */
 function ActiveEvents() {
   const t = useText();
   const language = useLanguage();
@@ -75,14 +76,15 @@ function ActiveEvents() {
   );
 }
 
+/** Lists the incidents that may be major, with the reasons and a button to propose each. Renders nothing if there are none. */
 function MajorIncidentCandidates() {
   const t = useText();
-  const part = useShowMore(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
-  if (part.all === 0) return null;
+  const paging = useShowMore(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
+  if (paging.all === 0) return null;
   return (
     <Section title={t.majors.candidates}>
       <ul className={shared.lines}>
-        {part.shown.map(({ incident, reasons }) => (
+        {paging.shown.map(({ incident, reasons }) => (
           <li key={incident.id}>
             <span className="num muted">{numberOf(incident)}</span>
             <RecordLink record={incident} className={shared.wide ?? ''} />
@@ -91,15 +93,16 @@ function MajorIncidentCandidates() {
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }
 
+/** Lists the services whose recovery is untested, with their RTO and whether they have a plan. Renders nothing if there are none. */
 function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
   const t = useText();
-  const part = useShowMore(services, 20);
-  if (part.all === 0) return null;
+  const paging = useShowMore(services, 20);
+  if (paging.all === 0) return null;
   return (
     <Section title={t.continuity.never} hint={t.continuity.unprovenHint}>
       <MetricTable
@@ -109,7 +112,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
           { label: t.continuity.ways.plans },
           { label: t.continuity.objective, figure: true },
         ]}
-        rows={part.shown.map(({ service, planned, rto }) => ({
+        rows={paging.shown.map(({ service, planned, rto }) => ({
           key: service.id,
           cells: [
             <RecordLink key="service" record={service} />,
@@ -118,7 +121,7 @@ function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
           ],
         }))}
       />
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

@@ -7,6 +7,7 @@ export interface Onsets {
   unbearable: number;
 }
 
+/** Returns the grade that an impact has reached after an outage of `minutes`. */
 export function gradeAt({ serious, unbearable }: Onsets, minutes: number): Grade {
   if (minutes >= unbearable) return 'unbearable';
   return minutes >= serious ? 'serious' : 'slight';

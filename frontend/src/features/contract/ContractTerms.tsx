@@ -106,6 +106,7 @@ export function ContractTerms({ record, edits }: SectionProps) {
   );
 }
 
+/** Returns a contract's summary metrics: the notice date or deadline, the end date, what happens without notice, and the yearly cost. */
 function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: boolean): MetricSummaryItem[] {
   const metrics: MetricSummaryItem[] = [];
   if (terms.noticeGiven !== undefined)

@@ -77,6 +77,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
+/** Shows the total cost for each type of expiry, then a row for each expiring record with its deadlines, owner and cost. */
 function RenewalsTable({ list }: { list: ExpiryList }) {
   const t = useText();
   const language = useLanguage();

@@ -81,6 +81,7 @@ export function SupplierScorecard({ record }: SectionProps) {
   );
 }
 
+/** Returns a supplier's summary metrics for tickets, SLA compliance, deliveries and assets. Ratios without measurements are left out. */
 function scorecardMetrics(t: Catalogue, language: Language, score: SupplierScorecardData): MetricSummaryItem[] {
   const formatCount = (n: number) => n.toLocaleString(language);
   const metrics: MetricSummaryItem[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];

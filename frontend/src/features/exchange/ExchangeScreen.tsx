@@ -38,6 +38,7 @@ export function ExchangeScreen() {
   );
 }
 
+/** Shows the upload in progress, or else the current import, or else the form that starts one. */
 function ImportSection() {
   const job = useStore(currentImport);
   const upload = useStore(importUpload);
@@ -55,26 +56,30 @@ function ImportSection() {
   );
 }
 
-export function UploadProgress({ now }: { now: ImportUpload }) {
+/** Shows the progress of an import file's upload, with a button that aborts it. */
+export function UploadProgress({ now: upload }: { now: ImportUpload }) {
   const t = useText();
   const language = useLanguage();
-  const figures = t.exchange.share(...formatFileProgress(now.sent, now.total, language));
+  const progressText = t.exchange.share(...formatFileProgress(upload.sent, upload.total, language));
   return (
     <ProgressLine
-      label={`${t.exchange.sending}: ${now.name}`}
-      done={now.sent}
-      total={now.total}
-      figures={figures}
-      rate={now.rate}
+      label={`${t.exchange.sending}: ${upload.name}`}
+      done={upload.sent}
+      total={upload.total}
+      figures={progressText}
+      rate={upload.rate}
       rateText={(bytes) => t.exchange.rateSize(formatFileSize(bytes, language))}
       hint={t.exchange.leaveStops}
       cancel={() => {
-        now.stop.abort();
+        upload.stop.abort();
       }}
     />
   );
 }
 
+/**
+ * Asks for a file, its format and, for CSV, the kind of record, then starts the upload and dry run. Requires the ticket.import permission.
+ */
 function ImportFileForm() {
   const t = useText();
   const language = useLanguage();
@@ -157,13 +162,14 @@ function ImportFileForm() {
   );
 }
 
+/** A button that exports all records to a JSON Lines file. Attachments are left out, with a notice, if they exceed `maxAttachmentBytes`. */
 function ExportSection() {
   const t = useText();
   const run = useMutation({
     mutationFn: async () => {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
-      const { figures } = await api.filePolicy();
-      const includeFiles = figures.bytes <= maxAttachmentBytes;
+      const { figures: usage } = await api.filePolicy();
+      const includeFiles = usage.bytes <= maxAttachmentBytes;
       if (!includeFiles) toast({ tone: 'idle', sentence: t.exchange.filesTooLarge });
       return saveText(
         { title: t.exchange.exportTitle, name, kind: t.exchange.exportKind, extensions: ['jsonl'] },

@@ -45,7 +45,7 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
     retry: false,
     refetchInterval: (q) => (isBusy(q.state.data) ? pollMs : false),
   });
-  const act = useMutation({
+  const jobAction = useMutation({
     mutationFn: (request: () => Promise<Import>) => request(),
     onSuccess: (job) => {
       client.setQueryData(keys.importJob(id), job);
@@ -66,7 +66,7 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
           job={job}
           again={again}
           run={(request) => {
-            act.mutate(request);
+            jobAction.mutate(request);
           }}
         />
       )}
@@ -143,6 +143,7 @@ export function ImportStage({ job, again, run }: ImportStageProps) {
   }
 }
 
+/** Summarises a finished import, with buttons to list the imported records and to start another import. */
 function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
   const t = useText();
   const navigate = useNavigate();
@@ -178,6 +179,10 @@ function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
   );
 }
 
+/**
+ * Shows an import's dry run and mappings, with buttons to run or cancel it. It cannot run while corrections are unchecked or there is
+ * nothing to import.
+ */
 function ImportPreview({ job, again, run }: ImportStageProps) {
   const t = useText();
   const plan = job.plan ?? emptyPlan;
@@ -317,6 +322,7 @@ function MappingEditor({
   );
 }
 
+/** Lists names in code style after a label. Renders nothing if there are none. */
 function NameList({ label, names }: { label: string; names: readonly string[] }) {
   if (names.length === 0) return null;
   return (

@@ -137,6 +137,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   );
 }
 
+/** Lists the lines that an import rejects with their reasons, up to `maxErrorsShown`. Renders nothing if there are none. */
 function LineErrors({ errors }: { errors: ImportPlan['errors'] }) {
   const t = useText();
   if (errors.length === 0) return null;

@@ -116,6 +116,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
   );
 }
 
+/** Renders the importer's questions about a table, each as a dropdown, or as a text input if it has no choices. */
 function Questions({
   table,
   answers,
@@ -164,6 +165,7 @@ function Questions({
   });
 }
 
+/** Maps each column of an imported table to a field, to the source system's record number, or to nothing, and shows sample values. */
 function ColumnMappings({
   table,
   chosen,
@@ -231,6 +233,7 @@ function ColumnMappings({
   );
 }
 
+/** Maps the values found in an imported table to the choices of their fields or to ticket kinds, and shows how often each occurs. */
 function ValueMappings({
   table,
   chosen,

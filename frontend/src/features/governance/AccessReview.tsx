@@ -37,8 +37,8 @@ export function AccessReview({ record }: SectionProps) {
   const lines = savedLines.map((line) => ({ ...line, answer: localAnswers[line.record.id] ?? line.answer }));
   const nextIndex = lines.findIndex(({ may, answer }) => may && answer === undefined);
   const next = lines[nextIndex]?.record.id;
-  const part = useShowMore(lines, 50);
-  const shown = lines.filter((_, i) => i < part.shown.length || Math.abs(i - nextIndex) < 5);
+  const paging = useShowMore(lines, 50);
+  const shown = lines.filter((_, i) => i < paging.shown.length || Math.abs(i - nextIndex) < 5);
   const current = useRef<HTMLLIElement>(null);
   useEffect(() => {
     current.current?.scrollIntoView({ block: 'nearest' });
@@ -120,7 +120,7 @@ export function AccessReview({ record }: SectionProps) {
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

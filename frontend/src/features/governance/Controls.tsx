@@ -27,10 +27,11 @@ export function ControlStatusLight({ is }: { is: Control['light'] }) {
   return <StatusLight is={is} label={t.governance.lights[is]} />;
 }
 
+/** Lists controls with their owner, maturity, evidence and effectiveness, 50 at a time. */
 function ControlList({ controls }: { controls: readonly Control[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = useShowMore(controls, 50);
+  const paging = useShowMore(controls, 50);
   const describe = ({ owner, level, aim, lastHeld, light }: Control) => [
     owner,
     level + aim !== '' && t.governance.level(level || '–', aim || '–'),
@@ -41,7 +42,7 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
   return (
     <>
       <ul className={shared.lines}>
-        {part.shown.map((control) => (
+        {paging.shown.map((control) => (
           <li key={control.record.id}>
             <div className={shared.wide}>
               <NumberedRecordLink record={control.record} />
@@ -53,7 +54,7 @@ function ControlList({ controls }: { controls: readonly Control[] }) {
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </>
   );
 }

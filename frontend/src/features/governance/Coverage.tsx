@@ -17,6 +17,7 @@ import classes from './governance.module.css';
 import { NumberedRecordLink } from './RecordLines';
 import { GovernanceNav } from './GovernanceNav';
 
+/** Links to a kind's list, labelled with the kind's plural name. */
 function KindLink({ of }: { of: string }) {
   const language = useLanguage();
   const { list, many } = useKind(of);
@@ -27,6 +28,7 @@ function KindLink({ of }: { of: string }) {
   );
 }
 
+/** Shows one requirement of a framework with its evidence, controls and status, and a button that adds a control for it. */
 function CoverageRow({ entry, tier }: { entry: RequirementCoverage; tier: string }) {
   const t = useText();
   const { number, title, indicator, proof, controls, kinds, light } = entry;

@@ -9,6 +9,7 @@ export const paths = {
   privacy: '/governance/privacy',
 };
 
+/** Navigates between the governance screens, from risks and controls to privacy. */
 export function GovernanceNav() {
   const t = useText();
   const language = useLanguage();

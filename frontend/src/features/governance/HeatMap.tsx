@@ -31,7 +31,7 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const cell = firstParam(search['cell']);
   const risksInCell = (key: string) =>
     (query.data?.risks ?? []).filter((risk) => key === '' || cellKey(risk[when]) === key);
-  const part = useShowMore(risksInCell(cell), 30);
+  const paging = useShowMore(risksInCell(cell), 30);
   return (
     <AreaPage
       title={kind.many[language]}
@@ -108,9 +108,9 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
               <span className={classes.across}>{t.fields.risk_impact} →</span>
             </div>
             <div>
-              {part.all === 0 && <p className="muted">{t.governance.noRisks}</p>}
+              {paging.all === 0 && <p className="muted">{t.governance.noRisks}</p>}
               <ul className={shared.lines}>
-                {part.shown.map((risk) => (
+                {paging.shown.map((risk) => (
                   <li key={risk.record.id}>
                     <div className={shared.wide}>
                       <NumberedRecordLink record={risk.record} />
@@ -122,7 +122,7 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
                   </li>
                 ))}
               </ul>
-              <ShowMore part={part} />
+              <ShowMore part={paging} />
             </div>
           </div>
         )}

@@ -19,7 +19,7 @@ export function PolicyVersions({ record }: SectionProps) {
   const language = useLanguage();
   const mayPublish = mayCreate(useKind('policy'));
   const policy = useQuery(governanceQueries.policy(record.id)).data;
-  const part = useShowMore(policy?.readers ?? [], 50);
+  const paging = useShowMore(policy?.readers ?? [], 50);
   if (policy === undefined) return null;
   const [current, ...earlier] = policy.versions;
   const versionLabel = ({ number, at, by }: PolicyVersion) =>
@@ -41,16 +41,18 @@ export function PolicyVersions({ record }: SectionProps) {
       </Group>
       {current !== undefined && (
         <details className={classes.folded}>
-          <summary>{t.governance.readBy(policy.readers.filter(({ at }) => at !== undefined).length, part.all)}</summary>
+          <summary>
+            {t.governance.readBy(policy.readers.filter(({ at }) => at !== undefined).length, paging.all)}
+          </summary>
           <ul className={shared.lines}>
-            {part.shown.map(({ id, name, at }) => (
+            {paging.shown.map(({ id, name, at }) => (
               <li key={id}>
                 <span className={shared.wide}>{name}</span>
                 {at === undefined ? t.governance.notRead : formatDateTime(new Date(at), language)}
               </li>
             ))}
           </ul>
-          <ShowMore part={part} />
+          <ShowMore part={paging} />
         </details>
       )}
       {earlier.map((version) => (

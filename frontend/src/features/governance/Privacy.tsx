@@ -41,16 +41,16 @@ function OccurrenceText({ place: { record, field, item, text } }: { place: Occur
 function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
   const t = useText();
   const [selected, setSelected] = useState<readonly Occurrence[]>([]);
-  const part = useShowMore(found.places, 50);
-  const removable = found.places.filter((place) => place.removable);
+  const paging = useShowMore(found.places, 50);
+  const removable = found.places.filter((occurrence) => occurrence.removable);
   // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
-  const certain = removable.filter((place) => place.how !== 'unread');
+  const certain = removable.filter((occurrence) => occurrence.how !== 'unread');
   // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
   const { mutate: remove, isPending } = useMutation({
     mutationFn: () =>
       governanceApi.erase(
         removable
-          .filter((place) => selected.includes(place))
+          .filter((occurrence) => selected.includes(occurrence))
           .reverse()
           .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
         t.governance.why,
@@ -69,7 +69,7 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
           label={t.governance.markAll}
-          checked={certain.length > 0 && certain.every((place) => selected.includes(place))}
+          checked={certain.length > 0 && certain.every((occurrence) => selected.includes(occurrence))}
           onChange={(event) => {
             setSelected(event.currentTarget.checked ? certain : []);
           }}
@@ -84,33 +84,35 @@ function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: 
         />
       </Group>
       <ul className={shared.lines}>
-        {part.shown.map((place, i) => (
+        {paging.shown.map((occurrence, i) => (
           <li key={i}>
             <Checkbox
-              aria-label={`${place.record.title}: ${fieldLabel(t, place.field, place.label)}`}
-              disabled={!place.removable}
-              checked={selected.includes(place)}
+              aria-label={`${occurrence.record.title}: ${fieldLabel(t, occurrence.field, occurrence.label)}`}
+              disabled={!occurrence.removable}
+              checked={selected.includes(occurrence)}
               onChange={(event) => {
                 setSelected(
-                  event.currentTarget.checked ? [...selected, place] : selected.filter((other) => other !== place),
+                  event.currentTarget.checked
+                    ? [...selected, occurrence]
+                    : selected.filter((other) => other !== occurrence),
                 );
               }}
             />
             <div className={shared.wide}>
-              <NumberedRecordLink record={place.record} />
+              <NumberedRecordLink record={occurrence.record} />
               <div className={classes.passage}>
-                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span>{' '}
-                <OccurrenceText place={place} />
+                <span className="muted">{fieldLabel(t, occurrence.field, occurrence.label)}:</span>{' '}
+                <OccurrenceText place={occurrence} />
               </div>
             </div>
             <span className="muted">
-              {t.governance.hows[place.how]}
-              {place.shared === true && ` · ${t.governance.sharedFile}`}
+              {t.governance.hows[occurrence.how]}
+              {occurrence.shared === true && ` · ${t.governance.sharedFile}`}
             </span>
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </>
   );
 }

@@ -14,13 +14,14 @@ export function NumberedRecordLink({ record }: { record: Linked }) {
   );
 }
 
+/** Lists links to records with their status, ten at a time. */
 export function RecordLines({ records }: { records: readonly Linked[] }) {
   const t = useText();
-  const part = useShowMore(records, 10);
+  const paging = useShowMore(records, 10);
   return (
     <>
       <ul className={shared.lines}>
-        {part.shown.map((record) => (
+        {paging.shown.map((record) => (
           <li key={record.id}>
             <div className={shared.wide}>
               <NumberedRecordLink record={record} />
@@ -29,7 +30,7 @@ export function RecordLines({ records }: { records: readonly Linked[] }) {
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </>
   );
 }

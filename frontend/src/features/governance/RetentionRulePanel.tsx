@@ -18,6 +18,10 @@ export function RetentionRulePanel({ record }: SectionProps) {
   return <RetentionRun key={JSON.stringify([record.id, ruleValues])} rule={record.id} />;
 }
 
+/**
+ * Offers a dry run of a retention rule, then erases the records that it found in batches after confirmation. Stopping or unmounting ends
+ * the erasure after the current batch.
+ */
 function RetentionRun({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();

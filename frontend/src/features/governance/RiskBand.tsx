@@ -2,6 +2,7 @@ import type { Exposure } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './governance.module.css';
 
+/** Shows a risk's score and band, coloured by the band. */
 export function RiskBand({ of: { score, band } }: { of: Exposure }) {
   const t = useText();
   return (

@@ -14,6 +14,7 @@ interface RetentionRunOptions {
 
 const pollMs = 500;
 
+/** Polls until this device has no tentative edits, or the signal is aborted. */
 async function waitUntilCommitted(signal: AbortSignal): Promise<void> {
   while (!signal.aborted && (await api.sync()).waiting > 0) await new Promise((resume) => setTimeout(resume, pollMs));
 }

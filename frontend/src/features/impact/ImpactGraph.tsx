@@ -89,6 +89,7 @@ export function ImpactGraph({ graph, label, opened, open, drawing }: ImpactGraph
   );
 }
 
+/** The outline of a box: coloured for open work, filled for the starting record, and dashed for a loose dependency. */
 function BoxFrame({ node, height }: { node: ImpactNode; height: number }) {
   const stroke =
     node.workCount > 0
@@ -128,6 +129,7 @@ function NodeTypeIcon({ node }: { node: ImpactNode }) {
   return <RecordIcon name={icon} kind={kind} x={10} y={26} size={14} color="var(--hf-muted)" stroke={1.75} />;
 }
 
+/** The box of one record in the dependency map. It links to the record and to its first open work item, and counts hidden dependants. */
 function RecordBox({ box }: { box: GraphBox }) {
   const t = useText();
   const typeLabel = useNodeTypeLabel();

@@ -45,6 +45,7 @@ export function ImpactList({ graph, label }: { graph: ImpactView; label: string 
   );
 }
 
+/** Renders tree nodes and their descendants as nested lists. */
 function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: string }) {
   return (
     <ul {...(label === undefined ? {} : { 'aria-label': label })}>
@@ -58,6 +59,9 @@ function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: stri
   );
 }
 
+/**
+ * One record of the dependency tree with its relationship, type and open work. A repeated record is marked as a cycle or as listed above.
+ */
 function TreeRow({ leaf: { node, as, again } }: { leaf: TreeNode }) {
   const t = useText();
   const typeLabel = useNodeTypeLabel();

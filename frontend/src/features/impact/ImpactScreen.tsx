@@ -168,6 +168,7 @@ function Summary({ graph }: { graph: ImpactView }) {
   );
 }
 
+/** Links to the affected users, in parentheses, and counts those who are not listed. */
 function AffectedUsers({ graph: { people, peopleCount } }: { graph: ImpactView }) {
   const t = useText();
   return (

@@ -172,6 +172,7 @@ function minimiseCrossings(columns: Vertex[][]): void {
   for (const [i, column] of best.entries()) columns[i] = column;
 }
 
+/** Counts the pairs of line segments that cross between adjacent columns. */
 function countCrossings(columns: readonly Vertex[][], positionOf: (vertex: Vertex) => number): number {
   let crossed = 0;
   for (const column of columns) {
@@ -223,6 +224,7 @@ function alignVertically(columns: readonly Vertex[][], between: number): void {
 
 const formatCoordinates = (...numbers: number[]) => numbers.map((item) => String(Math.round(item * 10) / 10)).join(' ');
 
+/** Returns a route's SVG path: curves from column to column, or for a back edge a detour along `lane`, a y coordinate below the boxes. */
 function svgPath(route: readonly Vertex[], leftOf: (column: number) => number, boxWidth: number, lane: number): string {
   const [first, last] = [route[0], route.at(-1)];
   if (first === undefined || last === undefined) return '';

@@ -33,6 +33,9 @@ export function SignDialog({ visits, opened, close }: SignDialogProps) {
   );
 }
 
+/**
+ * Shows a snapshot of the work and attaches the signature to the job as a PNG. If nothing was drawn, the typed name is rendered instead.
+ */
 function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -94,6 +97,7 @@ function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close
   );
 }
 
+/** Lists each visit's technician, times and work done, then the parts used. */
 function WorkSummary({ visits }: { visits: JobVisits }) {
   const language = useLanguage();
   const now = useNow();

@@ -14,7 +14,7 @@ import classes from './jobs.module.css';
 import { ContactActions, formatLocation } from './ContactActions';
 import { isLate, formatVisitProgress, formatJobTime } from './jobTime';
 
-/** Lists a technician's jobs for today by time and location, laid out for a small touch screen. */
+/** Lists a technician's jobs for today, followed by their other jobs, laid out for a small touch screen. */
 export function DayScreen() {
   const t = useText();
   const query = useQuery(queries.jobs());
@@ -49,6 +49,7 @@ export function DayScreen() {
   );
 }
 
+/** A labelled list of jobs in the given order. */
 function JobList({ jobs, label }: { jobs: readonly JobView[]; label: string }) {
   return (
     <ol className={classes.jobs} aria-label={label}>
@@ -59,6 +60,7 @@ function JobList({ jobs, label }: { jobs: readonly JobView[]; label: string }) {
   );
 }
 
+/** Links to a job, showing its time, location and visit progress, with buttons to call the contact and open a map. */
 function JobRow({ job }: { job: JobView }) {
   const t = useText();
   const language = useLanguage();

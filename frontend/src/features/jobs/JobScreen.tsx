@@ -38,6 +38,7 @@ export function JobScreen({ id }: { id: string }) {
   );
 }
 
+/** Lays out a loaded job and records visit steps. Asking for a signature first ends a visit that is still on site. */
 function JobPage({ visits }: { visits: JobVisits }) {
   const t = useText();
   const language = useLanguage();
@@ -145,12 +146,12 @@ function JobPage({ visits }: { visits: JobVisits }) {
 }
 
 /** The main button that records the next step of a visit: start travel, arrive or finish. */
-function VisitStepButtons({ visits, take }: { visits: JobVisits; take: ReturnType<typeof useVisitStep> }) {
+function VisitStepButtons({ visits, take: recordStep }: { visits: JobVisits; take: ReturnType<typeof useVisitStep> }) {
   const t = useText();
   const { job } = visits;
   const next = nextStep(job.visit);
   const begun = isVisitInProgress(job.visit);
-  useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void take(next) }]);
+  useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void recordStep(next) }]);
   return (
     <div className={classes.steps}>
       <Button
@@ -158,12 +159,12 @@ function VisitStepButtons({ visits, take }: { visits: JobVisits; take: ReturnTyp
         fullWidth
         variant={job.visit !== null && !begun ? 'default' : 'filled'}
         leftSection={<IconPlayerPlay size={22} stroke={1.5} aria-hidden />}
-        onClick={() => void take(next)}
+        onClick={() => void recordStep(next)}
       >
         {job.visit !== null && !begun ? t.visits.again : t.visits[next]}
       </Button>
       {!begun && (
-        <Button size="md" variant="subtle" fullWidth onClick={() => void take('arrived_at')}>
+        <Button size="md" variant="subtle" fullWidth onClick={() => void recordStep('arrived_at')}>
           {t.visits.thereAlready}
         </Button>
       )}
@@ -172,22 +173,22 @@ function VisitStepButtons({ visits, take }: { visits: JobVisits; take: ReturnTyp
 }
 
 /** Shows a device with its previous ticket and that ticket's resolution. */
-function Device({ one }: { one: DeviceAtJob }) {
+function Device({ one: deviceAtJob }: { one: DeviceAtJob }) {
   const t = useText();
   return (
     <Section title={t.visits.device}>
       <div className={classes.ways}>
-        <RecordLink record={one.device} className={classes.touch ?? ''} />
-        {one.last === null ? (
+        <RecordLink record={deviceAtJob.device} className={classes.touch ?? ''} />
+        {deviceAtJob.last === null ? (
           <span className="faint">{t.visits.neverBefore}</span>
         ) : (
           <div>
             <span className="muted">
-              {t.visits.lastTime} (<RelativeTime at={one.at} />
+              {t.visits.lastTime} (<RelativeTime at={deviceAtJob.at} />
               ):{' '}
             </span>
-            <RecordLink record={one.last} />
-            {one.resolution !== '' && <div className={classes.resolution}>{one.resolution}</div>}
+            <RecordLink record={deviceAtJob.last} />
+            {deviceAtJob.resolution !== '' && <div className={classes.resolution}>{deviceAtJob.resolution}</div>}
           </div>
         )}
       </div>

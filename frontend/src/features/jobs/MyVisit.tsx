@@ -27,6 +27,7 @@ export function MyVisit({ visit }: { visit: VisitView | null }) {
   return data === undefined ? null : <VisitNotes record={data} />;
 }
 
+/** Edits a loaded visit's description of the work done and its list of parts. */
 function VisitNotes({ record }: { record: RecordDetail }) {
   const t = useText();
   const edits = useRecordEdits(record.id);
@@ -70,11 +71,16 @@ interface PartsProps {
 const quantityDecimals = 3;
 const onePiece = 10 ** quantityDecimals;
 
+/** Parses a quantity into thousandths. Returns null unless it is above zero and below one billion. */
 function parseQuantity(typed: string, language: string): number | null {
   const quantity = parseNumber(typed, language, quantityDecimals);
   return quantity !== null && quantity > 0 && quantity < 1e9 * onePiece ? quantity : null;
 }
 
+/**
+ * Edits the parts used on a visit. A whole quantity of a known supply is booked out of stock, and back in when it is removed; anything else
+ * is stored as text.
+ */
 function Parts({ visit, field, taken, save }: PartsProps) {
   const t = useText();
   const client = useQueryClient();

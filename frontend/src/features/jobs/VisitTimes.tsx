@@ -35,6 +35,7 @@ export function VisitTimes({ visits }: { visits: JobVisits }) {
   );
 }
 
+/** Shows one visit's technician and times, warns if the times are out of order, and expands to correct them. */
 function VisitRow({ visit }: { visit: VisitView }) {
   const t = useText();
   const language = useLanguage();
@@ -44,12 +45,12 @@ function VisitRow({ visit }: { visit: VisitView }) {
     const instant = parseInstant(at);
     return instant === null ? '–' : formatClockTime(instant, now, language);
   };
-  const who = visit.technician?.title ?? '';
+  const technicianName = visit.technician?.title ?? '';
   return (
     <li>
       <div className={classes.line}>
         <span className={classes.who}>
-          <b>{who}</b>
+          <b>{technicianName}</b>
           {visit.pending && <PendingDot />}
         </span>
         <span className="num">
@@ -60,7 +61,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
         </span>
         <ActionIcon
           size={44}
-          aria-label={t.visits.correct(who)}
+          aria-label={t.visits.correct(technicianName)}
           aria-expanded={open}
           onClick={() => {
             setOpen(!open);
@@ -81,6 +82,7 @@ function VisitRow({ visit }: { visit: VisitView }) {
 
 const correctableFields = ['set_off_at', 'arrived_at', 'left_at', 'technician'];
 
+/** Inline editors for a visit's times and technician. */
 function CorrectionFields({ id }: { id: string }) {
   const { data } = useQuery(queries.detail(id));
   const edits = useRecordEdits(id);

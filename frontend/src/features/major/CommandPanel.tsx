@@ -25,7 +25,7 @@ const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean 
 export function CommandPanel({ record, edits }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.major(record.id));
-  const part = useShowMore(data?.reports ?? [], 10);
+  const paging = useShowMore(data?.reports ?? [], 10);
   const status = fieldNamed(record, 'status');
   if (data === undefined || status === undefined) return null;
   const active = status.value === 'active';
@@ -54,7 +54,7 @@ export function CommandPanel({ record, edits }: SectionProps) {
       )}
       <Section title={t.majors.reports} hint={t.majors.resolveThere}>
         <ul className={shared.lines}>
-          {part.shown.map((incident) => (
+          {paging.shown.map((incident) => (
             <li key={incident.id}>
               <span className="num muted">{numberOf(incident)}</span>
               <RecordLink record={incident} className={shared.wide ?? ''} />
@@ -62,9 +62,9 @@ export function CommandPanel({ record, edits }: SectionProps) {
             </li>
           ))}
         </ul>
-        <ShowMore part={part} />
+        <ShowMore part={paging} />
         <RefInput
-          key={part.all}
+          key={paging.all}
           label={t.majors.addReport}
           placeholder={t.links.find}
           target="incident"

@@ -67,17 +67,18 @@ interface AgendaSectionProps {
   inSession: boolean;
 }
 
+/** Lists the items of one part of the agenda, a page at a time. Renders nothing if there are none. */
 function AgendaSection({ title, items, ...meetingProps }: AgendaSectionProps) {
-  const part = useShowMore(items, itemsPerPage);
+  const paging = useShowMore(items, itemsPerPage);
   if (items.length === 0) return null;
   return (
     <Section title={title} hint={items.length}>
       <ul className={classes.topics}>
-        {part.shown.map((item) => (
+        {paging.shown.map((item) => (
           <AgendaEntry key={item.change.id} item={item} {...meetingProps} />
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

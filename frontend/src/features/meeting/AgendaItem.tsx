@@ -14,7 +14,7 @@ import classes from './meeting.module.css';
 export const joinNames = (people: readonly Ref[]): string =>
   [...new Set(people.map((person) => person.title))].join(', ');
 
-/** A change on the agenda, with its minutes and its approval status. */
+/** A change on the agenda with its minutes and approval status. During the meeting it also takes minutes and votes. */
 export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
   const t = useText();
   const language = useLanguage();
@@ -57,6 +57,7 @@ export function AgendaEntry({ item, meeting, inSession }: { item: AgendaItem; me
   );
 }
 
+/** An input that adds a minute about a change to the meeting on Enter or blur. Unsent text is kept as a draft. */
 function MinuteInput({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
   const t = useText();
   const draft = useDraftText(`${meeting}/minute-${about.id}`, '');

@@ -25,7 +25,7 @@ export function ChecksScreen() {
   const language = useLanguage();
   const kind = useKind('check');
   const query = useQuery(monitoringQueries.checks());
-  const part = useShowMore(query.data?.checks ?? [], 50);
+  const paging = useShowMore(query.data?.checks ?? [], 50);
   const actions = mayCreate(kind) && (
     <Button component={Link} to="/monitoring/checks/new">
       {t.monitoring.newCheck}
@@ -35,12 +35,12 @@ export function ChecksScreen() {
     <AreaPage title={kind.many[language]} actions={actions} ways={<MonitoringNav />}>
       <Loaded query={query}>
         {() =>
-          part.all === 0 ? (
+          paging.all === 0 ? (
             <Empty icon={kind.icon} title={t.monitoring.noChecks} hint={t.monitoring.noChecksHint} />
           ) : (
             <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
               <ul className={shared.lines}>
-                {part.shown.map(({ check, target, sites }) => (
+                {paging.shown.map(({ check, target, sites }) => (
                   <li key={check.id}>
                     <div className={shared.wide}>
                       <RecordLink record={check} />
@@ -52,7 +52,7 @@ export function ChecksScreen() {
                   </li>
                 ))}
               </ul>
-              <ShowMore part={part} />
+              <ShowMore part={paging} />
             </Section>
           )
         }
@@ -80,6 +80,7 @@ const outcomeBadges = {
   stale: { tone: 'idle', icon: IconClock },
 } as const;
 
+/** Shows a check's latest result at each site: outcome, response time chart, failure reason and certificate expiry. */
 function SiteResults({ sites }: { sites: readonly SiteCheckResult[] }) {
   const t = useText();
   const language = useLanguage();

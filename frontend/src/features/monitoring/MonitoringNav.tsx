@@ -2,6 +2,7 @@ import { useLanguage, useText } from '@/state/language';
 import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
+/** Navigates between alerts, checks, alert sources, alert rules, rotas and covers. */
 export function MonitoringNav() {
   const t = useText();
   const language = useLanguage();

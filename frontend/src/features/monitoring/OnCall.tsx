@@ -66,6 +66,7 @@ export function OnCallScreen() {
   );
 }
 
+/** Shows one rota's shifts, with a warning if they are computed in another time zone than the one that the rota names. */
 export function RotaShifts({ record }: SectionProps) {
   const messages = useText().notifications;
   const schedule = useQuery(connectionQueries.onCall()).data?.rotas.find(({ rota }) => rota.id === record.id);
@@ -80,10 +81,11 @@ export function RotaShifts({ record }: SectionProps) {
 
 const hourMs = 3_600_000;
 
+/** Lists shifts with their start, end, person and length in hours, seven at a time. */
 function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = useShowMore(shifts, 7);
+  const paging = useShowMore(shifts, 7);
   return (
     <>
       <MetricTable
@@ -94,7 +96,7 @@ function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }
           { label: t.fields.person },
           { label: t.notifications.hours, figure: true },
         ]}
-        rows={part.shown.map(({ person, start, end }) => ({
+        rows={paging.shown.map(({ person, start, end }) => ({
           key: start + end,
           cells: [
             formatDateTime(new Date(start), language),
@@ -104,7 +106,7 @@ function ShiftTable({ of, shifts }: { of: string; shifts: readonly ShiftView[] }
           ],
         }))}
       />
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </>
   );
 }

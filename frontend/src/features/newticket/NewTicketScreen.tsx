@@ -106,6 +106,7 @@ interface FormProps extends NewTicketProps {
   again: () => void;
 }
 
+/** Returns the default values of the fields that have one, by field name. */
 function defaultValues(fields: readonly FormField[]): Values {
   return Object.fromEntries(
     fields
@@ -140,6 +141,10 @@ function StashedDraftLink({ kind, takeUp: take }: { kind: TicketKind; takeUp: (k
   );
 }
 
+/**
+ * Edits the draft of a new ticket. Submitting creates a new requester if needed, creates the ticket, links the chosen known error and
+ * uploads the files, then opens the ticket or starts another.
+ */
 function TicketForm({ kind, onKind, title, service = '', caller = '', fields, templates, again }: FormProps) {
   const t = useText();
   const meta = useMeta();

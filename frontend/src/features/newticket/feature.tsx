@@ -4,6 +4,7 @@ import { NewTicketScreen } from './NewTicketScreen';
 
 export const newTicket: Feature = { screens: [{ path: '/tickets/new', show: NewTicket }] };
 
+/** Opens the new ticket screen with the kind, title, service and requester from the URL. */
 function NewTicket({ search, setSearch }: ScreenProps) {
   return (
     <NewTicketScreen

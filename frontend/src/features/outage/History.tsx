@@ -38,10 +38,11 @@ export function Availability({ services }: { services: readonly ServiceStatus[] 
   );
 }
 
+/** Lists past outages with their services, extent, start and duration. Renders nothing if there are none. */
 export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
   const t = useText();
   const language = useLanguage();
-  const part = useShowMore(outages, 20);
+  const paging = useShowMore(outages, 20);
   if (outages.length === 0) return null;
   return (
     <Section title={t.serviceStatus.past}>
@@ -54,7 +55,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
           { label: t.fields.start },
           { label: t.serviceStatus.lasted, figure: true },
         ]}
-        rows={part.shown.map(({ outage, services, extent, start, end = start }) => ({
+        rows={paging.shown.map(({ outage, services, extent, start, end = start }) => ({
           key: outage.id + outage.title,
           cells: [
             <RecordLink key="outage" record={outage} />,
@@ -65,7 +66,7 @@ export function PastOutages({ outages }: { outages: readonly OutageView[] }) {
           ],
         }))}
       />
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

@@ -117,13 +117,14 @@ export function StatusScreen() {
   );
 }
 
-function OutageItem({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boolean }) {
+/** Shows a current or planned outage with its message and times. If the user may edit it, a button ends it now. */
+function OutageItem({ one: view, lasts: ongoing, may: mayEnd }: { one: OutageView; lasts: boolean; may: boolean }) {
   const t = useText();
   const messages = t.serviceStatus;
   const language = useLanguage();
   const now = useNow();
-  const edits = useRecordEdits(one.outage.id);
-  const record = useQuery({ ...queries.basicRecord(one.outage.id), enabled: may }).data;
+  const edits = useRecordEdits(view.outage.id);
+  const record = useQuery({ ...queries.basicRecord(view.outage.id), enabled: mayEnd }).data;
   const end = record && fieldNamed(record, 'end');
   const timeMetric = (label: string, at: string | undefined) => ({
     label,
@@ -134,20 +135,20 @@ function OutageItem({ one, lasts, may }: { one: OutageView; lasts: boolean; may:
     <li>
       <Stack gap={4} className={shared.wide}>
         <Group gap="xs">
-          <ExtentBadge extent={one.extent} />
-          <RecordLink record={one.outage} />
+          <ExtentBadge extent={view.extent} />
+          <RecordLink record={view.outage} />
         </Group>
-        <span className="muted">{one.services.map(({ title }) => title).join(', ')}</span>
-        <Html html={one.html} />
+        <span className="muted">{view.services.map(({ title }) => title).join(', ')}</span>
+        <Html html={view.html} />
         <MetricSummary
           figures={[
-            { ...timeMetric(lasts ? messages.since : t.fields.start, one.start), bad: false },
-            timeMetric(messages.until, one.expected),
-            timeMetric(messages.next, one.nextUpdate),
+            { ...timeMetric(ongoing ? messages.since : t.fields.start, view.start), bad: false },
+            timeMetric(messages.until, view.expected),
+            timeMetric(messages.next, view.nextUpdate),
           ]}
         />
       </Stack>
-      {may && end !== undefined && (
+      {mayEnd && end !== undefined && (
         <Button variant="default" onClick={() => void edits.setField(end, end, new Date().toISOString())}>
           {messages.over}
         </Button>

@@ -69,6 +69,7 @@ export function EventClock({ event }: { event: EventView }) {
   );
 }
 
+/** Shows the time since `since` (epoch milliseconds) as h:mm:ss, updated every second. */
 function Elapsed({ since }: { since: number }) {
   const [now, setNow] = useState(Date.now);
   useEffect(() => {

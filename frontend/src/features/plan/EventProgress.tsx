@@ -70,6 +70,10 @@ export function EventProgress({ record }: SectionProps) {
 
 const maxCards = 3;
 
+/**
+ * Shows up to three steps for the user to act on: disputed ones, then their own or unassigned ones that are begun or ready. Once no step is
+ * open, it offers to validate the event.
+ */
 function MySteps({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();

@@ -41,6 +41,7 @@ export function EventReview({ id, event }: { id: string; event: EventView }) {
   );
 }
 
+/** Shows how late a step was and its notes, with a button that creates an improvement task or a link to the existing one. */
 function LateStep({ id, event, step }: { id: string; event: EventView; step: RecoveryStep }) {
   const t = useText();
   const title = t.plans.improvement(step.title);

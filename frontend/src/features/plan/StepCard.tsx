@@ -40,7 +40,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const client = useQueryClient();
   const note = useDraftText(`${event}/tick-${step.key.replace(/.*\//, '')}`, '');
   const [backdatedTo, setBackdatedTo] = useState<string | null>(null);
-  const [who, setWho] = useState<{ id: string; title: string } | undefined>(step.people[0]);
+  const [performer, setPerformer] = useState<{ id: string; title: string } | undefined>(step.people[0]);
   const recordProgress = useMutation({
     mutationFn: (tick: StepUpdateRequest) => continuityApi.recordStep(event, tick),
     onSuccess: (view) => {
@@ -52,7 +52,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   });
   const submitProgress = (what: StepUpdateRequest['what'], answer = '') => {
     const backdated = fromLocalInput(backdatedTo ?? '');
-    const at = backdated === null ? {} : { at: backdated.toISOString(), ...(who && { by: who.id }) };
+    const at = backdated === null ? {} : { at: backdated.toISOString(), ...(performer && { by: performer.id }) };
     if (!recordProgress.isPending)
       recordProgress.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
@@ -123,10 +123,10 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
         <RefInput
           target="person"
           label={t.plans.who}
-          value={who?.id ?? null}
-          display={who?.title ?? ''}
+          value={performer?.id ?? null}
+          display={performer?.title ?? ''}
           onChange={(id, title) => {
-            setWho(id === null ? undefined : { id, title });
+            setPerformer(id === null ? undefined : { id, title });
           }}
         />
       )}
@@ -155,6 +155,7 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   );
 }
 
+/** Shows a step's description, its runbook, and the contact details of its roles and their deputies. */
 function Instructions({ step }: { step: RecoveryStep }) {
   const t = useText();
   const runbooks = useQuery({ ...continuityQueries.runbooks(), enabled: step.runbook !== '' }).data?.runbooks;

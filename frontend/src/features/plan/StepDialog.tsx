@@ -49,6 +49,7 @@ export function StepDialog({ step, ...props }: StepProps & { step: string | unde
   );
 }
 
+/** The form that saves or archives a plan step, keeping unsaved values as a draft. A new step follows the plan's last step by default. */
 function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | undefined }) {
   const t = useText();
   const meta = useMeta();

@@ -13,7 +13,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const part = useShowMore([...(event.timeline ?? [])].reverse(), 30);
+  const paging = useShowMore([...(event.timeline ?? [])].reverse(), 30);
   return (
     <Section title={t.plans.timeline}>
       {event.records.length > 1 && (
@@ -27,7 +27,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
         </Group>
       )}
       <ol className={shared.lines}>
-        {part.shown.map((line) => (
+        {paging.shown.map((line) => (
           <li key={line.id}>
             <time className="num muted" dateTime={line.at}>
               {formatClockTime(new Date(line.at), now, language)}
@@ -45,7 +45,7 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
           </li>
         ))}
       </ol>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

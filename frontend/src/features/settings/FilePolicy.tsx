@@ -28,6 +28,10 @@ export function FilePolicy() {
   );
 }
 
+/**
+ * Edits which attachments this device keeps, unless the policy is fixed, and shows their count and size. Each choice is saved at once and
+ * rolled back on failure.
+ */
 function FilePolicyForm({ policy }: { policy: Policy }) {
   const t = useText();
   const language = useLanguage();

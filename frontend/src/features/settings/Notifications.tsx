@@ -12,6 +12,7 @@ import { Section } from '@/ui/page';
 const channels = ['window', 'system', 'mail'] as const;
 const eventTypes = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts'] as const;
 
+/** Edits which events notify the user on which channel, and their quiet hours. Every choice is saved at once. */
 export function Notifications() {
   const messages = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());

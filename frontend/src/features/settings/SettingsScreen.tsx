@@ -34,6 +34,7 @@ export function SettingsScreen() {
   );
 }
 
+/** Lays out a control beside its label. Screen readers skip the label, so the control needs its own. */
 function SettingRow({ label, children }: { label: string; children: ReactNode }) {
   return (
     <div className={classes.line}>
@@ -45,6 +46,7 @@ function SettingRow({ label, children }: { label: string; children: ReactNode })
   );
 }
 
+/** Sets this device's theme, density and language, saving each at once. */
 function Appearance() {
   const t = useText();
   const prefs = usePrefs();
@@ -101,6 +103,7 @@ function Appearance() {
   );
 }
 
+/** A switch that turns the discovery of nearby devices on or off for this device. */
 function NearbyDiscovery() {
   const t = useText();
   const prefs = usePrefs();
@@ -118,6 +121,7 @@ function NearbyDiscovery() {
   );
 }
 
+/** Links to the configuration, people, import and sync screens, and opens the shortcut overview. */
 function RelatedLinks() {
   const t = useText();
   const links: [to: string, name: string, hint: string][] = [
@@ -162,6 +166,7 @@ function RelatedLinks() {
   );
 }
 
+/** Runs the program's self-checks on request and lists their results. */
 function HealthCheck() {
   const t = useText();
   const check = useMutation({ mutationFn: () => api.doctor() });
@@ -211,6 +216,7 @@ function HealthCheck() {
   );
 }
 
+/** Shows the version, data folder, user, site, device and cluster. */
 function About() {
   const t = useText();
   const { data: setup } = useQuery(queries.setup());

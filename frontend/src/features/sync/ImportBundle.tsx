@@ -29,6 +29,7 @@ interface UploadProgress {
   total: number;
 }
 
+/** Picks bundle files, uploads and imports them, then shows the result and asks for missing parts. Unmounting cancels the import. */
 function ImportSteps({ close }: { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -95,6 +96,7 @@ function ImportSteps({ close }: { close: () => void }) {
   );
 }
 
+/** Shows the upload's progress, then an indeterminate bar while the bundle is read. */
 function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => void }) {
   const t = useText();
   const sent = busy.total === 0 || busy.sent >= busy.total;
@@ -133,6 +135,7 @@ export function BundleImportResult({ read }: { read: BundleReadResult }) {
   );
 }
 
+/** Shows one imported bundle: its author, what was new, why anything was skipped, and which parts are missing. */
 function BundleSummary({ info }: { info: BundleInfo }) {
   const t = useText();
   const outcome = summariseImport(t, info);

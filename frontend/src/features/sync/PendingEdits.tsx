@@ -104,6 +104,7 @@ function describeFields(t: Catalogue, edit: PendingEdit): string {
     : `: ${names.slice(0, maxFieldNames).join(', ')}${names.length > maxFieldNames ? '…' : ''}`;
 }
 
+/** Explains why edits are still tentative: sync is paused, the device is offline, or they are being committed. */
 function pendingReason(t: Catalogue, status: SyncStatus): string {
   if (status.state === 'paused') return t.peerMap.why.paused;
   return status.state === 'cut_off' ? t.peerMap.why.cutOff : t.peerMap.why.agreeing;

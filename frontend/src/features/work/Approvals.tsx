@@ -16,15 +16,16 @@ export function Approvals() {
   return approvals.length === 0 ? null : <ApprovalList asked={approvals} />;
 }
 
-function ApprovalList({ asked }: { asked: readonly PendingApproval[] }) {
+/** Lists pending approvals with voting buttons. The shortcuts apply to the row that last had the focus, initially the first. */
+function ApprovalList({ asked: approvals }: { asked: readonly PendingApproval[] }) {
   const t = useText();
   const language = useLanguage();
   // The focus does not advance by itself, so that a second y cannot approve something unread.
-  const [focused, setFocused] = useState(asked[0]?.record.id);
+  const [focused, setFocused] = useState(approvals[0]?.record.id);
   return (
-    <Section title={t.requests.waits} hint={asked.length}>
+    <Section title={t.requests.waits} hint={approvals.length}>
       <ul className={classes.lines} aria-label={t.requests.waits}>
-        {asked.map(({ record, approval, change }) => (
+        {approvals.map(({ record, approval, change }) => (
           // The handler only tracks which row contains the focus.
           // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
           <li

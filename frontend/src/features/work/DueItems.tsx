@@ -11,12 +11,12 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 export function DueItems() {
   const t = useText();
   const language = useLanguage();
-  const part = useShowMore(useQuery(reportQueries.due()).data?.due ?? [], 8);
-  if (part.all === 0) return null;
+  const paging = useShowMore(useQuery(reportQueries.due()).data?.due ?? [], 8);
+  if (paging.all === 0) return null;
   return (
     <Section title={t.figures.due}>
       <ul className={shared.lines}>
-        {part.shown.map(({ record, what, on }) => (
+        {paging.shown.map(({ record, what, on }) => (
           <li key={record.id + what}>
             <div className={shared.wide}>
               <RecordLink record={record} />
@@ -28,7 +28,7 @@ export function DueItems() {
           </li>
         ))}
       </ul>
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     </Section>
   );
 }

@@ -61,6 +61,7 @@ function OpenTasks({ view, free = false, title, hint }: OpenTasksProps) {
   );
 }
 
+/** One open task with a checkbox that completes it, its parent record and its due time. */
 function TaskRow({ row }: { row: RecordRow }) {
   const t = useText();
   const now = useNow();

@@ -36,6 +36,7 @@ export function ShiftHandover() {
   );
 }
 
+/** Creates a handover note for one team or for everyone. Until it is edited, the text lists the tickets that need attention. */
 function NoteForm({ close }: { close: () => void }) {
   const t = useText();
   const language = useLanguage();

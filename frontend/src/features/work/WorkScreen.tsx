@@ -114,6 +114,7 @@ export function WorkScreen() {
   );
 }
 
+/** Links to a view of the ticket list with its total. Renders nothing for zero. */
 function SeeAll({ view, total }: { view: BuiltInView; total: number }) {
   const t = useText();
   return total === 0 ? null : (
@@ -123,6 +124,7 @@ function SeeAll({ view, total }: { view: BuiltInView; total: number }) {
   );
 }
 
+/** Shows a notice for each unsent draft of a new ticket, with a button that opens the form for its kind. */
 function TicketDrafts() {
   const t = useText();
   const navigate = useNavigate();
@@ -188,6 +190,7 @@ function SyncConflicts() {
   );
 }
 
+/** Lists the latest edits to all records, leaving out the starter records. */
 function RecentActivity() {
   const t = useText();
   const recent = useQuery(queries.recentActivity());

@@ -12,6 +12,7 @@ export const work: Feature = {
   screens: [{ path: '/my-work', show: WorkScreen }],
 };
 
+/** The navigation badge: the sum of the user's tickets, unread mentions and pending approvals. */
 function MyWorkCount() {
   const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
