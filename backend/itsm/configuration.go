@@ -16,6 +16,8 @@ func ConfigSchema() *config.Schema { return configSchema() }
 
 var configSchema = sync.OnceValue(buildConfigSchema)
 
+// buildConfigSchema assembles the configuration schema from the kinds, workflows, metrics, default approval policies and sections of
+// all areas.
 func buildConfigSchema() *config.Schema {
 	kinds := slices.DeleteFunc(slices.Clone(Kinds()), func(kind record.Kind) bool { return kind.Name == desk.Repository })
 	schema := &config.Schema{

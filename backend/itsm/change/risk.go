@@ -70,6 +70,8 @@ type Facts struct {
 	LeadHours int                 // the lead time in hours from creation to start; negative if unknown
 }
 
+// matches reports whether a change has an accepted value in every field that the condition names and, if it sets Notice, a shorter lead
+// time.
 func (c *Condition) matches(facts Facts) bool {
 	if c.Notice > 0 && (facts.LeadHours < 0 || facts.LeadHours >= c.Notice) {
 		return false
@@ -135,8 +137,8 @@ func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 func ParseAnswers(value record.Value) map[string]int {
 	answers := map[string]int{}
 	for key, answer := range value.AsNamed() {
-		if place, err := strconv.Atoi(answer.AsText()); err == nil {
-			answers[key] = place
+		if index, err := strconv.Atoi(answer.AsText()); err == nil {
+			answers[key] = index
 		}
 	}
 	return answers

@@ -142,6 +142,7 @@ func TermsOf(value func(field string) record.Value, zone *time.Location) Terms {
 	}
 }
 
+// dateFromValue decodes a stored date in zone. An empty value yields the zero date.
 func dateFromValue(value record.Value, zone *time.Location) sla.Date {
 	if len(value) == 0 {
 		return sla.Date{}
@@ -149,6 +150,7 @@ func dateFromValue(value record.Value, zone *time.Location) sla.Date {
 	return sla.DateFromStored(value.AsInstant().Time(), zone)
 }
 
+// dateValue encodes a date in zone for storage. The zero date yields an empty value.
 func dateValue(day sla.Date, zone *time.Location) record.Value {
 	if day.IsZero() {
 		return nil

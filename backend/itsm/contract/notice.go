@@ -17,7 +17,7 @@ type Notice struct {
 
 // End returns the end of the first term for which notice given on that day was in time. It returns false if somebody set the end
 // manually after notice was given, as with a termination agreement; that end is kept.
-func (n Notice) End(given record.Value, history []record.Change) (end record.Value, follows bool) {
+func (n Notice) End(noticeDate record.Value, history []record.Change) (end record.Value, follows bool) {
 	notices := map[record.EditID]record.Value{}
 	for i := range history {
 		if row := &history[i]; row.Field == FieldNoticeGiven {
@@ -42,14 +42,14 @@ func (n Notice) End(given record.Value, history []record.Change) (end record.Val
 	if negotiated || agreed.IsZero() {
 		return nil, false
 	}
-	return dateValue(n.endAfter(agreed, given), n.Zone), true
+	return dateValue(n.endAfter(agreed, noticeDate), n.Zone), true
 }
 
 // endAfter returns when a contract with the agreed end terminates if notice is given on the given day.
-func (n Notice) endAfter(agreed sla.Date, given record.Value) sla.Date {
+func (n Notice) endAfter(agreed sla.Date, noticeDate record.Value) sla.Date {
 	terms := n.Terms
 	terms.End = agreed
-	return terms.AsOf(dateFromValue(given, n.Zone)).End
+	return terms.AsOf(dateFromValue(noticeDate, n.Zone)).End
 }
 
 // IsReactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today

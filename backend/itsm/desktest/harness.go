@@ -235,6 +235,7 @@ func New(t *testing.T) *Harness {
 	return h
 }
 
+// choicesOf returns a function that looks up a field's configured choices, in the form that a desk.Rulebook needs.
 func choicesOf(loaded *config.Configuration) func(kind, field string) []record.Choice {
 	return func(kind, field string) []record.Choice {
 		var choices []record.Choice

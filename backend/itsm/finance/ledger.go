@@ -70,6 +70,7 @@ func Allocate(cents int64, weights []int64) []int64 {
 	return parts
 }
 
+// allocateEvenly divides an amount into parts that differ by at most a cent. Their number is clamped to between 1 and MaxMonths.
 func allocateEvenly(cents int64, parts int) []int64 {
 	return Allocate(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MaxMonths)))
 }

@@ -49,6 +49,7 @@ const (
 	HolderLeft = "left"
 )
 
+// accessKinds returns the record kinds for access rights, grants and access review campaigns.
 func accessKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
@@ -99,6 +100,7 @@ func DefaultApproval() *approval.Policy {
 	return &approval.Policy{Groups: []approval.GroupRule{{Label: "Owner of the right", Owner: true, Quorum: approval.Any}}}
 }
 
+// accessWorkflows returns the workflows of an access grant and of an access review campaign.
 func accessWorkflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindGrant,

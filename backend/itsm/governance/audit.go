@@ -28,6 +28,7 @@ const (
 	FieldRemediation = "remedy"
 )
 
+// auditKinds returns the record kinds for audits and their findings.
 func auditKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindAudit, Label: "Audit", Prefix: "AUD", Fields: []record.Definition{
@@ -56,6 +57,7 @@ func auditKinds() []record.Kind {
 	}
 }
 
+// auditWorkflows returns the workflows of an audit and of a finding.
 func auditWorkflows() []workflow.Definition {
 	const open = "open"
 	return []workflow.Definition{{

@@ -39,6 +39,7 @@ const (
 	Failed = "failed"
 )
 
+// controlKinds returns the record kinds for controls and their test evidence.
 func controlKinds() []record.Kind {
 	var levels, checks []record.Choice
 	for level, label := range []string{"0 Absent", "1 Ad hoc", "2 Practised", "3 Defined", "4 Measured", "5 Improving"} {

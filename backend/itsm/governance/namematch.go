@@ -43,6 +43,8 @@ func NewNameMatcher(person *record.State, more ...string) (names NameMatcher) {
 	return names
 }
 
+// add registers a name with its search patterns: the trailing digits of a phone number, or every rotation of the name's words. It
+// ignores names shorter than minNameLength.
 func (n *NameMatcher) add(name string) {
 	folded := string(bytes.TrimSpace(foldText(name)))
 	if len(folded) < minNameLength {

@@ -27,6 +27,7 @@ const (
 	FieldPolicies         = "policies"
 )
 
+// policyKinds returns the record kinds for internal policies and external obligations.
 func policyKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindPolicy, Label: "Policy", Prefix: "POL", Fields: []record.Definition{

@@ -41,6 +41,7 @@ const (
 // Assessing is the state in which the 72 hours of a data breach are running.
 const Assessing = "assessing"
 
+// privacyKinds returns the record kinds for processing activities, data breaches and retention rules.
 func privacyKinds() []record.Kind {
 	return []record.Kind{
 		ownedKind(record.Kind{Name: KindProcessing, Label: "Processing activity", Fields: []record.Definition{
@@ -104,6 +105,7 @@ func privacyKinds() []record.Kind {
 
 const reported, notReportable = "reported", "not_reportable"
 
+// privacyWorkflows returns the workflow of a data breach.
 func privacyWorkflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindBreach,

@@ -43,6 +43,7 @@ const (
 	Accepted   = "accepted"
 )
 
+// riskKinds returns the record kinds for risks and their treatment alternatives.
 func riskKinds() []record.Kind {
 	estimate := []record.Definition{
 		{
@@ -125,6 +126,7 @@ func RiskTransitionRefusal(to string, value func(field string) record.Value, now
 	return ""
 }
 
+// riskWorkflows returns the workflow of a risk. Only approverRoles may accept or close one.
 func riskWorkflows() []workflow.Definition {
 	decided := []string{FieldLikelihood, FieldImpact, trait.FieldOwner, trait.FieldReviewOn, FieldDecision}
 	return []workflow.Definition{{

@@ -34,20 +34,20 @@ func (r *Feedback) AnswerText() string {
 // FeedbackOf returns the readers' feedback on an article, oldest first.
 func FeedbackOf(state *record.State) []Feedback {
 	items := state.Fields[FieldFeedback].Items
-	var remarks []Feedback
+	var all []Feedback
 	for _, item := range items {
 		named := item.Value.AsNamed()
 		if len(named) == 0 || len(named[itemAnswers]) > 0 { // an erased item is empty
 			continue
 		}
-		remark := Feedback{Item: item, Text: named[trait.ItemText].AsText(), Helped: named[itemHelped].AsFlag()}
+		feedback := Feedback{Item: item, Text: named[trait.ItemText].AsText(), Helped: named[itemHelped].AsFlag()}
 		answers := func(other record.Item) bool { return other.Value.AsNamed()[itemAnswers].AsText() == item.ID.String() }
 		if at := slices.IndexFunc(items, answers); at >= 0 {
-			remark.Answer = &items[at]
+			feedback.Answer = &items[at]
 		}
-		remarks = append(remarks, remark)
+		all = append(all, feedback)
 	}
-	return remarks
+	return all
 }
 
 // IsReviewDue reports whether a published article has reached its review date. now must be in the site's time zone.

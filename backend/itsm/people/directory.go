@@ -34,6 +34,7 @@ type Some struct {
 
 const maxSampleNames = 20
 
+// add counts a person and keeps their name if it is among the first maxSampleNames.
 func (s *Some) add(name string) {
 	if s.Count++; s.Count <= maxSampleNames {
 		s.Names = append(s.Names, name)

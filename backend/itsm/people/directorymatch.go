@@ -30,7 +30,8 @@ func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts
 
 func loginClaim(e *Entry) string { return "login " + strings.ToLower(e.Texts[identity.FieldLogin]) }
 
-// match finds people by their account's id, and those who are not linked to a directory yet by address or login.
+// match pairs directory accounts with people: by the stored account id or, for people who are not linked to a directory yet, by email
+// address and then login. Ambiguous accounts are skipped and reported as conflicts.
 func match(directory record.ID, entries []Entry, persons []*record.State) *matching {
 	m := &matching{
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
@@ -92,8 +93,9 @@ func claimKeys(entry *Entry, found candidates) (keys []string) {
 	return keys
 }
 
-// rivals returns the accounts behind the first claim that an account shares with others, itself included; otherwise itself alone.
-func (m *matching) rivals(entry *Entry, found candidates) []*Entry {
+// competingAccounts returns all enabled accounts that share the first of an account's claims (address, login or person) that is not
+// unique. Without a shared claim, it returns only the account itself.
+func (m *matching) competingAccounts(entry *Entry, found candidates) []*Entry {
 	for _, key := range claimKeys(entry, found) {
 		if len(m.claims[key]) > 1 {
 			return m.claims[key]
@@ -102,7 +104,8 @@ func (m *matching) rivals(entry *Entry, found candidates) []*Entry {
 	return []*Entry{entry}
 }
 
-// link matches an account to a person, and describes its conflict if it has one.
+// link pairs an account with the unlinked person who has its email address, or else its login, and records that in m.people. If the
+// match is ambiguous, it marks the account as skipped and its candidates as contested. It returns a description of any conflict, or "".
 func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
 	if entry.Disabled { // an old account may still carry the address of a new one, which then comes first
@@ -111,8 +114,8 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 		}
 		return ""
 	}
-	rivals := m.rivals(entry, found)
-	shared := len(rivals) > 1
+	competitors := m.competingAccounts(entry, found)
+	shared := len(competitors) > 1
 	free := person == nil || len(all) == 1 && !isLinked(person)
 	// Address and login together leave no doubt, as for somebody whose administrator account has the same address.
 	certain := free && person != nil && found.byAddress == found.byLogin && len(m.claims[loginClaim(entry)]) == 1
@@ -133,7 +136,7 @@ func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 			m.contested[candidate.ID] = true
 		}
 	}
-	return describeConflict(rivals, all)
+	return describeConflict(competitors, all)
 }
 
 // describeConflict names accounts as "Eva Kern (ekern, eva@example.org)", joined by a sign that reads the same in every language. The

@@ -201,6 +201,7 @@ func (g *cluster) canMerge(other *cluster) bool {
 	return true
 }
 
+// merge adds another cluster's members and distinct keyword lists to this one, and widens its period to cover both.
 func (g *cluster) merge(other *cluster) {
 	g.members = append(g.members, other.members...)
 	for _, words := range other.words {

@@ -79,7 +79,7 @@ func TargetField() record.Definition {
 	return record.Definition{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText}
 }
 
-// Kinds returns the record kinds of this package.
+// Kinds returns the record kinds for service targets, improvements, scheduled reports and measurements.
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{

@@ -66,6 +66,7 @@ type historyGenerator struct {
 
 func pick[T any](c *historyGenerator, from ...T) T { return from[c.random.IntN(len(from))] }
 
+// fieldsOf builds an ordered list of fields from alternating names and values.
 func fieldsOf(pairs ...any) (fields yaml.MapSlice) {
 	for pair := range slices.Chunk(pairs, 2) {
 		fields = append(fields, yaml.MapItem{Key: pair[0], Value: pair[1]})
@@ -77,6 +78,7 @@ func personKey(n int) string { return "person-" + strconv.Itoa(n) }
 
 func computerKey(n int) string { return "computer-" + strconv.Itoa(n) }
 
+// agentKey returns the sample key of the agent who works for a team at the site with the given index.
 func agentKey(team string, site int) string {
 	return personKey(slices.Index(pastTeams, team)*pastSites + site)
 }
@@ -85,18 +87,20 @@ func (c *historyGenerator) ago(at time.Time) string { return c.now.Sub(at).Strin
 
 func (c *historyGenerator) daysAgo(days int) string { return c.ago(c.now.AddDate(0, 0, -days)) }
 
-func (c *historyGenerator) branches() (made []sampleRecord) {
+// branches returns the records of the additional sites, and fills c.sites with the codes of all sites.
+func (c *historyGenerator) branches() (records []sampleRecord) {
 	c.sites = []string{c.actor.Site}
 	for _, branch := range c.words.Branches {
 		if branch.Code != c.actor.Site && len(c.sites) < pastSites {
 			c.sites = append(c.sites, branch.Code)
 			fields := fieldsOf("title", branch.Title, "code", branch.Code, "zone", branch.Zone)
-			made = append(made, sampleRecord{Key: branch.Code, Kind: identity.Site, Fields: fields})
+			records = append(records, sampleRecord{Key: branch.Code, Kind: identity.Site, Fields: fields})
 		}
 	}
-	return made
+	return records
 }
 
+// department returns the department of the person with the given index. Agents are in IT.
 func (c *historyGenerator) department(person int) any {
 	if person < pastAgents {
 		return "IT"
@@ -104,7 +108,9 @@ func (c *historyGenerator) department(person int) any {
 	return c.localise(c.words.Departments[person%len(c.words.Departments)])
 }
 
-func (c *historyGenerator) staff() (made []sampleRecord) {
+// staff returns pastPeople person records with random names, spread over the sites. The first pastAgents are technicians and the others
+// requesters.
+func (c *historyGenerator) staff() (records []sampleRecord) {
 	givens := len(c.words.Given)
 	for n, name := range c.random.Perm(givens * len(c.words.Family))[:pastPeople] {
 		given, family := c.words.Given[name%givens], c.words.Family[name/givens]
@@ -113,7 +119,7 @@ func (c *historyGenerator) staff() (made []sampleRecord) {
 		if n < pastAgents {
 			work = fieldsOf("roles", []any{"technician"}, "team", pastTeams[n/pastSites])
 		}
-		made = append(made, sampleRecord{
+		records = append(records, sampleRecord{
 			Key: personKey(n), Kind: identity.Person, Site: c.sites[n%pastSites], Ago: c.daysAgo(pastDays + 1),
 			Fields: append(fieldsOf(
 				"title", given+" "+family, "login", login, "email", login+"@example.org", "phone", fmt.Sprint("+49 30 5550 ", 200+n),
@@ -121,17 +127,18 @@ func (c *historyGenerator) staff() (made []sampleRecord) {
 			), work...),
 		})
 	}
-	return made
+	return records
 }
 
-func (c *historyGenerator) budgets() (made []sampleRecord) {
+// budgets returns a twelve-month budget for each service that the vocabulary names, starting about 200 days ago.
+func (c *historyGenerator) budgets() (records []sampleRecord) {
 	firstOfMonth := -200 - c.now.AddDate(0, 0, -200).Day() + 1
 	for _, budget := range c.words.Budgets {
-		made = append(made, sampleRecord{Key: "budget-" + budget.Service, Kind: "budget", Fields: fieldsOf(
+		records = append(records, sampleRecord{Key: "budget-" + budget.Service, Kind: "budget", Fields: fieldsOf(
 			"title", budget.Title, "service", budget.Service, "amount", budget.Amount, "valid_from", firstOfMonth, "for_months", 12,
 		)})
 	}
-	return made
+	return records
 }
 
 func (c *historyGenerator) computerCount() int { return max(pastPeople, c.tickets/10) }
@@ -140,6 +147,7 @@ func (c *historyGenerator) computerName(n int) string {
 	return fmt.Sprintf("%s-nb-%d", strings.ToLower(c.sites[n%pastPeople%pastSites]), 100+n)
 }
 
+// computer returns the nth laptop, with a random age and model, in use by a person at that person's site.
 func (c *historyGenerator) computer(n int) sampleRecord {
 	user, age, inches := n%pastPeople, pastDays+c.random.IntN(365), pick(c, 13, 14, 14, 16)
 	return sampleRecord{Key: computerKey(n), Kind: "asset", Site: c.sites[user%pastSites], Ago: c.daysAgo(age), Fields: fieldsOf(
@@ -179,6 +187,7 @@ func (c *historyGenerator) randomTimeAfter(at time.Time, usually time.Duration) 
 	}
 }
 
+// change returns the nth of pastChanges closed standard changes, from a random template. About one in ten is backed out.
 func (c *historyGenerator) change(n int) sampleRecord {
 	template, at := pick(c, c.words.Changes...), c.workingTimeAt(float64(n)/pastChanges)
 	agent, daysAgo := agentKey(template.Team, 0), int(c.now.Sub(at).Hours()/24)-5
@@ -195,6 +204,8 @@ func (c *historyGenerator) change(n int) sampleRecord {
 		}}}
 }
 
+// ticket returns the nth historical incident or request, from a random template, with its assignment, note, resolution, closure and
+// sometimes a rating. Steps that would lie in the future are left out.
 func (c *historyGenerator) ticket(n int) sampleRecord {
 	// The first templates are the common ones.
 	template := c.words.Matters[min(c.random.IntN(len(c.words.Matters)), c.random.IntN(len(c.words.Matters)))]
@@ -246,6 +257,7 @@ func (c *historyGenerator) ticket(n int) sampleRecord {
 	return r
 }
 
+// rating returns a random, mostly good, satisfaction rating with a matching comment.
 func (c *historyGenerator) rating() *ticket.Rating {
 	rating := &ticket.Rating{
 		Mark: pick[int64](c, 5, 5, 5, 5, 5, 5, 4, 4, 4, 4, 3, 2), Text: fmt.Sprint(c.localise(pick(c, c.words.Praise...))),

@@ -36,9 +36,9 @@ func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, save func([]record.
 	c := &historyGenerator{
 		sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, random: rand.New(rand.NewPCG(past.Seed, 0)),
 	}
-	story, noStory := readRecords("sample/*.yaml")
-	events, noEvents := readRecords("sample/past/*.yaml")
-	if err := errors.Join(noStory, noEvents, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {
+	story, storyErr := readRecords("sample/*.yaml")
+	events, eventsErr := readRecords("sample/past/*.yaml")
+	if err := errors.Join(storyErr, eventsErr, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {
 		return err
 	}
 	// People come before the records that refer to them, and the recent days after the earlier years, so that numbers rise with time.

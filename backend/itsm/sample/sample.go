@@ -68,6 +68,8 @@ func (s *starter) addSample(language string, now time.Time) error {
 	return samples.addRecords(records)
 }
 
+// sampler returns a sampler that knows the starter pack's records by key, and the actor as "me". Any language other than German means
+// English.
 func (s *starter) sampler(language string, now time.Time) *sampler {
 	if language != "de" {
 		language = "en"
@@ -121,6 +123,7 @@ func (s *sampler) assignIDs(records []sampleRecord) (err error) {
 	return nil
 }
 
+// addRecords adds a draft for each sample record. It stops at the first error, which names the record.
 func (s *sampler) addRecords(records []sampleRecord) error {
 	for i := range records {
 		if err := s.addRecord(&records[i]); err != nil {
@@ -255,13 +258,16 @@ func (t *recordBuilder) setOrigin(ago, by string) error {
 	return err
 }
 
+// add appends a mutation on the record, with the author and time from setOrigin.
 func (t *recordBuilder) add(m record.Mutation) {
 	m.Record, m.By, m.On = t.id, t.by, t.on
 	t.mutations = append(t.mutations, m)
 }
 
-func (t *recordBuilder) setFields(given yaml.MapSlice) error {
-	for _, item := range given {
+// setFields adds the mutations that set sample values, choosing the operation by each field's merge rule. A state field becomes a
+// transition. It fails for an unknown field.
+func (t *recordBuilder) setFields(fields yaml.MapSlice) error {
+	for _, item := range fields {
 		field, known := t.kind.Field(fmt.Sprint(item.Key))
 		if !known {
 			return fault.New(fault.Internal, "desk.sample", t.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
@@ -298,8 +304,9 @@ func (t *recordBuilder) setFields(given yaml.MapSlice) error {
 	return nil
 }
 
-func (t *recordBuilder) set(op record.Op, field record.Definition, given any) error {
-	value, err := t.parseValue(field, strings.TrimSpace(fmt.Sprint(given)))
+// set parses a sample value by its field's type and adds a mutation with op for it.
+func (t *recordBuilder) set(op record.Op, field record.Definition, raw any) error {
+	value, err := t.parseValue(field, strings.TrimSpace(fmt.Sprint(raw)))
 	if err != nil {
 		return fmt.Errorf("%s: %w", field.Name, err)
 	}
@@ -329,9 +336,10 @@ func (t *recordBuilder) parseValue(field record.Definition, word string) (record
 	return record.Text(word), nil
 }
 
-func (t *recordBuilder) addLinks(given map[string][]string) error {
-	for _, as := range slices.Sorted(maps.Keys(given)) {
-		for _, key := range given[as] {
+// addLinks adds the record's links, given as keys of sample records by link type.
+func (t *recordBuilder) addLinks(links map[string][]string) error {
+	for _, as := range slices.Sorted(maps.Keys(links)) {
+		for _, key := range links[as] {
 			to, err := t.sampler.lookupID(key)
 			if err != nil {
 				return err

@@ -81,6 +81,7 @@ func AddStarterPack(
 	return d.Store().Append(ctx, s.drafts...)
 }
 
+// starterPack builds the drafts of the starter teams, services and articles in a language, without saving them.
 func starterPack(d *desk.Desk, actor desk.Actor, language string) (*starter, error) {
 	s := &starter{desk: d, folder: starterFolder(language), actor: actor, teams: map[string]record.ID{}, services: map[string]record.ID{},
 		articles: map[string]record.ID{}, kinds: map[record.ID]string{}}
@@ -95,6 +96,7 @@ func starterPack(d *desk.Desk, actor desk.Actor, language string) (*starter, err
 // actionStarter is the action of the starter pack's edits, which tells them apart from a person's own work.
 const actionStarter = "starter"
 
+// add appends the draft that creates a record, without saving it, and returns the record's id.
 func (s *starter) add(c desk.Creation) (record.ID, error) {
 	c.Action = actionStarter
 	draft, id, err := s.desk.CreationDraft(s.actor, c)
@@ -106,17 +108,18 @@ func (s *starter) add(c desk.Creation) (record.ID, error) {
 	return id, nil
 }
 
+// addTeams adds the drafts of the translated starter teams and records their ids in s.teams.
 func (s *starter) addTeams() error {
 	teams, err := readStarter[starterTeam]("starter/teams.yaml")
 	if err != nil {
 		return err
 	}
-	own, err := s.translations("teams.yaml")
+	translations, err := s.translations("teams.yaml")
 	if err != nil {
 		return err
 	}
 	for _, team := range teams {
-		translated := own[team.Key]
+		translated := translations[team.Key]
 		s.teams[team.Key], err = s.add(desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{
 			identity.FieldTitle: record.Text(cmp.Or(translated.Title, team.Title)),
 			"description":       record.Text(cmp.Or(translated.Description, team.Description)),
@@ -129,12 +132,13 @@ func (s *starter) addTeams() error {
 	return nil
 }
 
+// addServices adds the drafts of the translated starter services and records their ids in s.services. The teams must be added first.
 func (s *starter) addServices() error {
 	services, err := readStarter[starterService]("starter/services.yaml")
 	if err != nil {
 		return err
 	}
-	own, err := s.translations("services.yaml")
+	translations, err := s.translations("services.yaml")
 	if err != nil {
 		return err
 	}
@@ -144,7 +148,7 @@ func (s *starter) addServices() error {
 		}
 	}
 	for _, service := range services {
-		translated := own[service.Key]
+		translated := translations[service.Key]
 		_, err := s.add(desk.Creation{ID: s.services[service.Key], Kind: catalog.Service, Fields: map[string]record.Value{
 			catalog.FieldTitle: record.Text(cmp.Or(translated.Title, service.Title)),
 			"category":         record.Text(cmp.Or(translated.Category, service.Category)),
@@ -162,6 +166,8 @@ func (s *starter) addServices() error {
 	return nil
 }
 
+// addArticles adds a draft for each starter article of the language and records their ids in s.articles. The services must be added
+// first.
 func (s *starter) addArticles() error {
 	folder := path.Join(s.folder, "articles")
 	entries, err := starterFiles.ReadDir(folder)
@@ -177,7 +183,7 @@ func (s *starter) addArticles() error {
 			Fields: map[string]record.Value{
 				knowledge.FieldTitle: record.Text(article.Title), knowledge.FieldBody: record.Text(article.Body),
 				"category": record.Text(article.Category), "owner": record.Ref(s.actor.Person),
-			}, Elements: map[string][]record.Value{"services": s.serviceRefs(article.Services), "tags": texts(article.Tags)}})
+			}, Elements: map[string][]record.Value{"services": s.serviceRefs(article.Services), "tags": textValues(article.Tags)}})
 		if err != nil {
 			return err
 		}
@@ -193,7 +199,7 @@ func (s *starter) serviceRefs(keys []string) []record.Value {
 	return values
 }
 
-func texts(words []string) []record.Value {
+func textValues(words []string) []record.Value {
 	var values []record.Value
 	for _, word := range words {
 		values = append(values, record.Text(word))
@@ -210,17 +216,18 @@ func starterFolder(language string) string {
 
 // translations returns the translated texts of a file, by key. It returns none for English, the language of the files themselves.
 func (s *starter) translations(name string) (map[string]starterTexts, error) {
-	own := map[string]starterTexts{}
+	translations := map[string]starterTexts{}
 	if s.folder == "starter" {
-		return own, nil
+		return translations, nil
 	}
 	raw, err := starterFiles.ReadFile(path.Join(s.folder, name))
 	if err != nil {
 		return nil, err
 	}
-	return own, yaml.UnmarshalWithOptions(raw, &own, yaml.Strict())
+	return translations, yaml.UnmarshalWithOptions(raw, &translations, yaml.Strict())
 }
 
+// readStarter decodes an embedded YAML list, rejecting unknown keys.
 func readStarter[T any](name string) ([]T, error) {
 	raw, err := starterFiles.ReadFile(name)
 	if err != nil {

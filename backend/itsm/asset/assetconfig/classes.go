@@ -64,6 +64,7 @@ func classChoices(c *config.Configuration, _ string) []config.Choice {
 	return choices
 }
 
+// classShape describes the structure of an asset class's configuration file.
 func classShape() config.Shape {
 	return config.Object(
 		"",

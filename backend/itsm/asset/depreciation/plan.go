@@ -82,16 +82,16 @@ type Entry struct {
 // EntryFor returns the schedule entry of a fiscal year. It returns false if the plan is invalid or the asset was not owned in that
 // year.
 func (p Plan) EntryFor(year FiscalYear) (Entry, bool) {
-	gone := !p.Disposed.IsZero() && p.Disposed.Before(year.First)
-	if !p.IsValid() || gone || year.Last.Before(p.Bought) {
+	disposedEarlier := !p.Disposed.IsZero() && p.Disposed.Before(year.First)
+	if !p.IsValid() || disposedEarlier || year.Last.Before(p.Bought) {
 		return Entry{}, false
 	}
-	written := p.AccumulatedDepreciation(year.Last)
-	before := p.Price
+	accumulated := p.AccumulatedDepreciation(year.Last)
+	opening := p.Price
 	if p.Bought.Before(year.First) {
-		before = p.BookValue(year.First.Add(-1))
+		opening = p.BookValue(year.First.Add(-1))
 	}
-	entry := Entry{Year: year, OpeningValue: before, ClosingValue: p.Price - written}
+	entry := Entry{Year: year, OpeningValue: opening, ClosingValue: p.Price - accumulated}
 	entry.Depreciation = entry.OpeningValue - entry.ClosingValue
 	if !p.Disposed.IsZero() && !year.Last.Before(p.Disposed) {
 		entry.DisposalValue, entry.ClosingValue = entry.ClosingValue, 0

@@ -48,8 +48,8 @@ var germanToUSLayout = strings.NewReplacer(
 	"=",
 )
 
-// CodeCandidates returns what a scanned code may originally have been, most likely first. Unconfigured hand scanners emulate a US
-// keyboard.
+// CodeCandidates returns a scanned code and, if that differs, its correction for a scanner that emulates a US keyboard on a computer
+// with a German layout.
 func CodeCandidates(code string) []string {
 	if other := germanToUSLayout.Replace(code); other != code {
 		return []string{code, other}

@@ -25,7 +25,7 @@ type Affiliation struct {
 	Department, Email string
 }
 
-// CustomersOf calls Assign with the current values of customer and person records.
+// CustomersOf maps person ids to customer ids by the rules of Assign, using the current values of customer and person records.
 func CustomersOf(customers, persons []*record.State) map[string]string {
 	memberships, affiliations := make([]Membership, len(customers)), make([]Affiliation, len(persons))
 	for i, state := range customers {

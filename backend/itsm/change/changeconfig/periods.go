@@ -13,6 +13,7 @@ import (
 	"time"
 )
 
+// periodShape describes the structure of the configuration file of a maintenance window or blackout.
 func periodShape() config.Shape {
 	return config.Object("",
 		config.Required("label", config.Text("what people call it")),

@@ -78,6 +78,7 @@ func procedureChoices(c *config.Configuration, _ string) []config.Choice {
 
 var changeRisks = []string{string(change.Low), string(change.Moderate), string(change.High), string(change.VeryHigh)}
 
+// rulesShape describes the structure of the configuration file with the risk questions and conditions.
 func rulesShape() config.Shape {
 	return config.Object("",
 		config.Optional("questions", config.List("whose answers make up the risk; left out: seven usual ones", config.Object("",

@@ -31,6 +31,7 @@ func MajorIncidentRules(c *config.Configuration) *major.Rules {
 	return config.SectionValue[*major.Rules](c, sectionName)
 }
 
+// rulesShape describes the structure of the configuration file with the major incident rules.
 func rulesShape() config.Shape {
 	return config.Object("",
 		config.Optional(

@@ -80,6 +80,7 @@ func (a Availability) MeanTimes() (mttr, mtbf time.Duration) {
 	return a.Down / time.Duration(a.Failures), (a.Agreed - a.Down) / time.Duration(a.Failures)
 }
 
+// clip limits a span to bounds. If they do not overlap, the result does not end after it begins.
 func clip(span, bounds sla.Span) sla.Span {
 	if span.From.Before(bounds.From) {
 		span.From = bounds.From

@@ -49,6 +49,8 @@ func (t *TimelineEntry) Value() record.Value {
 	return entryValue(named)
 }
 
+// decodeTimelineEntry decodes an item of FieldTimeline. An entry made on behalf of somebody else is attributed to them, and a stated
+// time counts only if it precedes the time of saving.
 func decodeTimelineEntry(item record.Item) TimelineEntry {
 	named := item.Value.AsNamed()
 	decoded := TimelineEntry{
@@ -85,7 +87,7 @@ func EncodeSteps(steps []Step) []record.Value {
 
 // decodeSteps returns the steps that an event record stores, in their original order.
 func decodeSteps(event *record.State) (steps []Step) {
-	places := map[string]int64{}
+	positions := map[string]int64{}
 	for _, item := range event.Fields[FieldStepSnapshot].Items {
 		named := item.Value.AsNamed()
 		step := Step{
@@ -98,10 +100,10 @@ func decodeSteps(event *record.State) (steps []Step) {
 			decision, answer, _ := strings.Cut(line, " ")
 			step.OnlyIf = append(step.OnlyIf, Condition{Decision: decision, Answer: answer})
 		}
-		places[step.Key] = named["place"].AsInteger()
+		positions[step.Key] = named["place"].AsInteger()
 		steps = append(steps, step)
 	}
-	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(places[a.Key], places[b.Key]) })
+	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(positions[a.Key], positions[b.Key]) })
 	return steps
 }
 
@@ -135,6 +137,7 @@ func decodeLines(value record.Value) []string {
 
 func encodeIDs(ids ...record.ID) record.Value { return encodeLines(uuid.UUIDs(ids).Strings()) }
 
+// decodeIDs decodes one id per line, skipping malformed ones.
 func decodeIDs(value record.Value) (ids []record.ID) {
 	for _, line := range decodeLines(value) {
 		if id, err := uuid.Parse(line); err == nil {

@@ -59,8 +59,8 @@ func (f *Forecast) RecoveryMinutes() int {
 		return Minutes(f.End.Sub(f.Start))
 	}
 	last := f.Start
-	for _, back := range f.RestoredAt {
-		last = maxTime(last, back)
+	for _, restoredAt := range f.RestoredAt {
+		last = maxTime(last, restoredAt)
 	}
 	return Minutes(last.Sub(f.Start))
 }
@@ -124,8 +124,8 @@ func (f *Forecast) clampTo(ended time.Time) {
 		return at
 	}
 	f.End = cut(f.End)
-	for service, back := range f.RestoredAt {
-		f.RestoredAt[service] = cut(back)
+	for service, restoredAt := range f.RestoredAt {
+		f.RestoredAt[service] = cut(restoredAt)
 	}
 	for i := range f.Steps {
 		if p := &f.Steps[i]; p.IsOpen() {
@@ -193,6 +193,7 @@ func (p *Progress) deriveStatus(earlier map[string]*Progress, start time.Time) {
 	}
 }
 
+// readyAt returns when the last of a step's predecessors ends, but no earlier than start.
 func (p *Progress) readyAt(start time.Time) time.Time {
 	for _, before := range p.predecessors {
 		start = maxTime(start, before.End)
@@ -241,6 +242,8 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 
 func (p *Progress) isNotStarted() bool { return p.Status == Waiting || p.Status == Ready }
 
+// earliestStart returns when a step can begin: once it is ready and its person is free, and not before now. It is zero for a step that
+// has begun or ended, so that these are scheduled first.
 func (p *Progress) earliestStart(now time.Time) time.Time {
 	if !p.isNotStarted() {
 		return time.Time{}
@@ -251,7 +254,8 @@ func (p *Progress) earliestStart(now time.Time) time.Time {
 // startGracePeriod is how long a step may be ready and not started before it counts as delayed.
 const startGracePeriod = 5 * time.Minute
 
-// assignTimes sets the times and delay of a step whose predecessors are all scheduled.
+// assignTimes sets the times and delay of a step whose predecessors are all scheduled. It also reserves the step's person, and extends
+// the forecast's end and the restore times of the step's services.
 func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 	p.scheduled = true
 	switch {

@@ -17,17 +17,17 @@ func RoleOf(records Records, id record.ID) (Role, bool) {
 	if state == nil || state.Archived || state.Kind != KindRole {
 		return Role{}, false
 	}
-	working := func(field string) record.ID {
+	activePerson := func(field string) record.ID {
 		if person := records.Get(state.Shown(field).AsRef()); person != nil && identity.IsActive(person) {
 			return person.ID
 		}
 		return record.ID{}
 	}
 	role := Role{
-		ID: id, Holder: working(FieldHolder), CalledBy: state.Shown(FieldCalledBy).AsRef(), Title: titleOf(state),
+		ID: id, Holder: activePerson(FieldHolder), CalledBy: state.Shown(FieldCalledBy).AsRef(), Title: titleOf(state),
 		Hotline: state.Shown(FieldHotline).AsText(),
 	}
-	if deputy := working(FieldDeputy); deputy != role.Holder {
+	if deputy := activePerson(FieldDeputy); deputy != role.Holder {
 		role.Deputy = deputy
 	}
 	return role, true

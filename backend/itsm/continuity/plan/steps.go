@@ -71,17 +71,17 @@ type expander struct {
 
 // expandPlan adds the steps of a plan in place of the step that includes it, and returns the keys of its final steps. ancestors are the
 // plans that include it.
-func (x *expander) expandPlan(plan *record.State, place Step, ancestors []*record.State) []string {
+func (x *expander) expandPlan(plan *record.State, including Step, ancestors []*record.State) []string {
 	if at := slices.IndexFunc(ancestors, func(s *record.State) bool { return s.ID == plan.ID }); at >= 0 {
 		x.findings = append(x.findings, planCycleFinding(ancestors[at:]))
-		return place.After
+		return including.After
 	}
 	ancestors = append(slices.Clip(ancestors), plan)
-	place.Role = cmp.Or(plan.Shown(FieldLeadRole).AsRef(), place.Role)
+	including.Role = cmp.Or(plan.Shown(FieldLeadRole).AsRef(), including.Role)
 	first := len(x.steps)
 	ends := map[record.ID][]string{}
 	for _, state := range x.sortedSteps(plan.ID) {
-		step := x.readStep(state, &place, ends)
+		step := x.readStep(state, &including, ends)
 		if state.Archived { // its dependants inherit its prerequisites
 			ends[state.ID] = step.After
 			continue
@@ -92,9 +92,9 @@ func (x *expander) expandPlan(plan *record.State, place Step, ancestors []*recor
 		ends[state.ID] = x.add(state, step, ancestors)
 	}
 	if len(x.steps) == first {
-		return place.After
+		return including.After
 	}
-	return finalSteps(x.steps[first:], slices.Concat(place.Restores, plan.Refs(FieldRestores)))
+	return finalSteps(x.steps[first:], slices.Concat(including.Restores, plan.Refs(FieldRestores)))
 }
 
 // add appends a step, or expands the plan that it includes, and returns the keys that its dependants must wait for.
@@ -129,22 +129,22 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 	return last
 }
 
-// readStep builds a step from its record. place is the including step, and ends maps earlier step records to the keys to wait for.
-func (x *expander) readStep(state *record.State, place *Step, ends map[record.ID][]string) Step {
+// readStep builds a step from its record and the step that includes its plan. ends maps earlier step records to the keys to wait for.
+func (x *expander) readStep(state *record.State, including *Step, ends map[record.ID][]string) Step {
 	step := Step{
-		Key: place.Key + state.ID.String(), Title: titleOf(state), From: place.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
-		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
-		OnlyIf: slices.Clip(place.OnlyIf),
+		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
+		Role: cmp.Or(state.Shown(FieldRole).AsRef(), including.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
+		OnlyIf: slices.Clip(including.OnlyIf),
 	}
 	for _, id := range prerequisites(state) {
 		step.After = append(step.After, ends[id]...)
 	}
 	slices.Sort(step.After)
 	if step.After = slices.Compact(step.After); len(step.After) == 0 {
-		step.After = place.After
+		step.After = including.After
 	}
 	if decision := x.records.Get(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
-		condition := Condition{Decision: place.Key + decision.ID.String(), Answer: state.Shown(FieldAnswer).AsText()}
+		condition := Condition{Decision: including.Key + decision.ID.String(), Answer: state.Shown(FieldAnswer).AsText()}
 		if slices.Contains(step.After, condition.Decision) && slices.Contains(DecisionAnswers(decision), condition.Answer) {
 			step.OnlyIf = append(step.OnlyIf, condition)
 		} else {

@@ -132,6 +132,7 @@ func formatCycle(cycle []*record.State) string {
 	return strings.Join(append(titles, titles[0]), " → ")
 }
 
+// stepCycleFinding returns the blocking finding for steps that wait for each other. It points to the last step of the cycle.
 func stepCycleFinding(cycle []*record.State) Finding {
 	last := cycle[len(cycle)-1]
 	return Finding{Blocking: true, About: last.ID, Sentence: fmt.Sprintf(

@@ -155,6 +155,7 @@ func compareVersions(installed, bought string) int {
 	return 0
 }
 
+// versionNumbers returns the runs of digits in a version as numbers: "16.0.2b" yields 16, 0 and 2.
 func versionNumbers(version string) []int {
 	fields := strings.FieldsFunc(version, func(r rune) bool { return r < '0' || r > '9' })
 	numbers := make([]int, 0, len(fields))

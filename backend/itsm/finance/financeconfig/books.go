@@ -56,6 +56,7 @@ func (b Books) DepreciationMonths(class string) int {
 	return 0
 }
 
+// booksShape describes the structure of the configuration file with the accounting settings.
 func booksShape() config.Shape {
 	return config.Object("",
 		config.Optional("year_begins", config.Integer("the month in which the fiscal year begins, 1 to 12; left out: 1")),

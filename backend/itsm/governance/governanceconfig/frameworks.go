@@ -47,6 +47,7 @@ func Frameworks(c *config.Configuration) (all []governance.Framework, err error)
 	return all, nil
 }
 
+// frameworkShape describes the structure of a framework's configuration file.
 func frameworkShape() config.Shape {
 	return config.Object("",
 		config.Required("label", config.Text("what people look for")),

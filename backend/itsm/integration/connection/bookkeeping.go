@@ -55,6 +55,7 @@ const (
 	SetAside = "set_aside"
 )
 
+// bookkeepingKinds returns the internal record kinds for connections' secrets, job progress, outgoing deliveries and received mail.
 func bookkeepingKinds() []record.Kind {
 	define := func(name, label string, shared bool, fields []record.Definition) record.Kind {
 		fields = append([]record.Definition{
@@ -137,15 +138,15 @@ func MailID(messageID string) record.ID {
 
 // Backoff returns the delay after the given number of failed attempts, counted from 1. It returns false after ten attempts, which span
 // three days.
-func Backoff(tries int64) (time.Duration, bool) {
+func Backoff(attempts int64) (time.Duration, bool) {
 	pauses := []time.Duration{
 		5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour,
 		24 * time.Hour,
 	}
-	if tries > int64(len(pauses)) {
+	if attempts > int64(len(pauses)) {
 		return 0, false
 	}
-	return pauses[max(tries, 1)-1], true
+	return pauses[max(attempts, 1)-1], true
 }
 
 // EncodePosition encodes a job's cursor for FieldPosition. The cursor must be encodable as JSON.

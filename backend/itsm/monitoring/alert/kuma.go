@@ -17,6 +17,8 @@ const (
 // kumaCertificateNotice matches a message about a certificate and captures the monitor's name, its address and the text.
 var kumaCertificateNotice = regexp.MustCompile(`^\[(.+?)\]\[(.*?)\] (.+)`)
 
+// parseKuma converts an Uptime Kuma webhook to at most one signal. Down raises a critical alert, up clears it, and other states yield
+// none. A message without a heartbeat is a certificate warning or a test.
 func parseKuma(body []byte) ([]Signal, error) {
 	var payload struct {
 		Msg       string

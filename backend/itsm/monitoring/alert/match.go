@@ -38,18 +38,20 @@ func RuleOf(state *record.State) Rule {
 	return rule
 }
 
+// matches reports whether a signal from the named source meets all of the rule's conditions. A condition tests the title, the host, the
+// source or a label.
 func (r *Rule) matches(s *Signal, source string) bool {
-	own := map[string]string{"title": s.Title, "host": s.Host, "source": source}
+	builtIn := map[string]string{"title": s.Title, "host": s.Host, "source": source}
 	return len(r.when) > 0 && !slices.ContainsFunc(r.when, func(c condition) bool {
 		lower := strings.ToLower(c.label)
-		return !c.pattern.MatchString(cmp.Or(own[lower], s.Labels[c.label], s.Labels[lower]))
+		return !c.pattern.MatchString(cmp.Or(builtIn[lower], s.Labels[c.label], s.Labels[lower]))
 	})
 }
 
 // NameIndex finds records by name, ignoring case. An ambiguous name maps to the zero id.
 type NameIndex map[string]record.ID
 
-// Add indexes a record under a name.
+// Add indexes a record under a name. Adding the same name again makes it ambiguous.
 func (n NameIndex) Add(name string, id record.ID) {
 	name = strings.ToLower(name)
 	if _, taken := n[name]; taken {

@@ -41,6 +41,8 @@ func Parse(body []byte) ([]Signal, error) {
 	return signals, nil
 }
 
+// detectAndParse chooses the parser by the body's content: Alertmanager for JSON with "alerts", Uptime Kuma for JSON with "heartbeat",
+// and the plain format for any other JSON object or form.
 func detectAndParse(body []byte) ([]Signal, error) {
 	fields := map[string]string{}
 	if !bytes.HasPrefix(body, []byte("{")) {

@@ -81,6 +81,7 @@ var severityWords = map[string]string{
 	"info": Info, "information": Info, "informational": Info, "none": Info, "not classified": Info,
 }
 
+// severityOf maps a monitoring tool's severity word to one of Severities. An unknown word means Warning.
 func severityOf(word string) string {
 	return cmp.Or(severityWords[strings.ToLower(strings.TrimSpace(word))], Warning)
 }

@@ -49,7 +49,7 @@ func (h *History) HoursUntil(now time.Time) (hours [24]int) {
 	return hours
 }
 
-// Add records a result.
+// Add makes r the latest result and updates its hour: a failure marks the hour as failed, and otherwise the slowest response counts.
 func (h *History) Add(r Result) {
 	h.Hours = h.HoursUntil(r.At)
 	h.Last = r

@@ -27,8 +27,9 @@ func (w *Watch) IsDue(now time.Time) bool {
 	return w.reported.At.IsZero() && w.failures == 0 || now.Sub(w.Last.At).Abs() >= w.Interval
 }
 
-// Observe records a result. If the outcome has changed or the last report is old, it returns true and the signals to raise. Call
-// MarkReported once they are saved.
+// Observe records a result and reports whether to save it, with the signals that raise or clear the check's alerts, including a warning
+// about an expiring certificate. It reports when the outcome has changed or the last report is older than ReportInterval, but raises
+// nothing for fewer than Failures failures in a row. Call MarkReported after saving.
 func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 	w.Add(r)
 	if r.Outcome != Failed {

@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-// probePing tries an unprivileged ping first, which Windows does not offer, and then a raw socket.
+// probePing passes on the first ICMP echo reply before ctx ends. It tries an unprivileged ping first, which Windows does not offer, and
+// then a raw socket. The result is unknown if neither is permitted.
 func probePing(ctx context.Context, c check.Check) check.Result {
 	if strings.ContainsAny(c.Target, ":/ ") && net.ParseIP(c.Target) == nil {
 		return unknown("Write the name alone, such as portal.example.org.")

@@ -68,6 +68,7 @@ func outcomeOf(err error) check.Result {
 	return failed("The answer breaks off, or cannot be understood.")
 }
 
+// probeTCP passes if it can open a TCP connection to a target of the form "host:port". A malformed target yields an unknown result.
 func probeTCP(ctx context.Context, c check.Check) check.Result {
 	host, port, _ := net.SplitHostPort(c.Target) // both are empty on error
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" {
@@ -80,7 +81,8 @@ func probeTCP(ctx context.Context, c check.Check) check.Result {
 	return outcomeOf(err)
 }
 
-// probeDNS resolves a target of the form "name" or "name @server".
+// probeDNS resolves a target of the form "name" or "name @server". It fails if the name does not resolve, or if the check's expected
+// address is not among the answers.
 func probeDNS(ctx context.Context, c check.Check) check.Result {
 	name, server, chosen := strings.Cut(strings.ReplaceAll(c.Target, " ", ""), "@")
 	if name == "" || strings.ContainsAny(name, ":/") || net.ParseIP(name) != nil {

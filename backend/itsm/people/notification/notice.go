@@ -128,6 +128,7 @@ func ForRecord(state *record.State, phase string) []Notice {
 	return all.withSource(state)
 }
 
+// withSource sets the source record of all notices in place and returns them.
 func (all notices) withSource(source *record.State) []Notice {
 	for i := range all {
 		all[i].Source = source.ID
@@ -135,6 +136,8 @@ func (all notices) withSource(source *record.State) []Notice {
 	return all
 }
 
+// addRequesterNotices adds a ticket's notices for its requester: the receipt, the outcome and, once it is closed with a resolution and
+// has no rating, the survey.
 func (all *notices) addRequesterNotices(state *record.State, phase string) {
 	requester := state.Ref(trait.FieldCaller)
 	if state.Created.Author != (record.ID{}) {
@@ -147,16 +150,18 @@ func (all *notices) addRequesterNotices(state *record.State, phase string) {
 	}
 }
 
+// addOutcome adds the notice that tells a requester of a ticket's resolution or rejection, if it has a text for either.
 func (all *notices) addOutcome(state *record.State, phase string, requester record.ID) {
 	if text := state.Text(trait.FieldResolutionText); text != "" &&
 		(phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
 		all.add(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, requester)
 	}
-	if why := state.Text(trait.FieldRejectReason); why != "" {
-		all.add(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(why)}, requester)
+	if reason := state.Text(trait.FieldRejectReason); reason != "" {
+		all.add(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(reason)}, requester)
 	}
 }
 
+// noticeForEntry returns the notice for a reply or note, without a recipient.
 func noticeForEntry(state *record.State, item record.Item, occasion string) Notice {
 	text, _ := trait.SplitComment(item.Value)
 	named := item.Value.AsNamed()
@@ -209,6 +214,7 @@ func (all *notices) addConversation(state *record.State) {
 	}
 }
 
+// mentionedBy returns the people whom an edit added to a record's mentions.
 func mentionedBy(state *record.State, edit record.EditID) (people []record.ID) {
 	for _, element := range state.Fields[trait.FieldMentioned].Elements {
 		if slices.Contains(element.Adds, edit) {

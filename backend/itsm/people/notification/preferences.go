@@ -42,12 +42,13 @@ func (w Wishes) Value() record.Value {
 	})
 }
 
-// IsEnabled reports whether an occasion is delivered on a channel.
+// IsEnabled reports whether an occasion is delivered on a channel. A page is always delivered.
 func (w Wishes) IsEnabled(channel, occasion string) bool {
 	return occasion == Page || !slices.Contains(w.Off, channel+":"+occasion)
 }
 
-// IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight.
+// IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight. Pages and messages
+// to requesters are never delayed.
 func (w Wishes) IsHeldBack(occasion string, now time.Time) bool {
 	if w.QuietFrom == "" || w.QuietUntil == "" || occasion == Page || IsForRequester(occasion) {
 		return false

@@ -32,6 +32,7 @@ func Wording(c *config.Configuration) notification.Templates {
 	return config.SectionValue[notification.Templates](c, sectionName)
 }
 
+// wordingShape describes the structure of the configuration file with the mail texts: one optional text for each language and template.
 func wordingShape() config.Shape {
 	texts := config.Object("texts in this language")
 	for _, occasion := range notification.CustomizableTemplates() {

@@ -63,6 +63,8 @@ func settingsOf(state *record.State, former []record.ID, person PersonLookup) Se
 	)
 }
 
+// newSettings builds rotation settings from stored values. The defaults are turns of 7 days, 24 hours a day, and UTC for an unknown
+// zone.
 func newSettings(members []record.ID, first time.Time, zoneName string, days, hours int64) Settings {
 	zone, _ := time.LoadLocation(zoneName)
 	return Settings{
@@ -137,6 +139,7 @@ func (s Schedule) MissingVersionMutations(state *record.State) (entries []record
 	return entries
 }
 
+// withoutEmpty deletes the empty values from a map in place and returns it.
 func withoutEmpty(named map[string]record.Value) map[string]record.Value {
 	for name, value := range named {
 		if len(value) == 0 {
@@ -164,6 +167,7 @@ func encodeIDs(ids []record.ID) record.Value {
 	return record.Text(strings.Join(uuid.UUIDs(ids).Strings(), " "))
 }
 
+// decodeIDs decodes ids separated by white space, skipping malformed ones.
 func decodeIDs(value record.Value) (ids []record.ID) {
 	for word := range strings.FieldsSeq(value.AsText()) {
 		if id, err := uuid.Parse(word); err == nil {

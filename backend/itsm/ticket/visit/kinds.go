@@ -53,6 +53,7 @@ func DerivedFields(value func(field string) record.Value) map[string]record.Valu
 	return map[string]record.Value{FieldTravel: minutesValue(times.TravelMinutes()), FieldWork: minutesValue(times.WorkMinutes())}
 }
 
+// minutesValue encodes a number of minutes. Zero yields an empty value.
 func minutesValue(count int64) record.Value {
 	if count == 0 {
 		return nil

@@ -63,6 +63,7 @@ func StatementMatches(statement string, reports []Report) bool {
 	return true
 }
 
+// equal reports whether two lines describe the same visit with the same times, parts and work. It ignores the technician's name.
 func (l StatementLine) equal(other StatementLine) bool {
 	return l.Visit == other.Visit && l.SetOff.Equal(other.SetOff) && l.Arrived.Equal(other.Arrived) && l.Left.Equal(other.Left) &&
 		slices.Equal(l.Parts, other.Parts) && l.Done == other.Done
