@@ -143,7 +143,7 @@ func (n *snapshotStore) Create(
 	if err != nil {
 		return nil, folderError(err, n.files.dir)
 	}
-	return &snapshotSink{snapshots: n, part: part, out: bufio.NewWriterSize(part, sealedfile.PieceBytes), meta: &raft.SnapshotMeta{
+	return &snapshotSink{snapshots: n, part: part, out: bufio.NewWriterSize(part, sealedfile.ChunkBytes), meta: &raft.SnapshotMeta{
 		Version: version, ID: id, Index: index, Term: term, Configuration: configuration, ConfigurationIndex: configurationIndex,
 	}}, nil
 }

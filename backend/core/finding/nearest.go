@@ -4,10 +4,10 @@ import "strings"
 
 // Nearest returns the word that typed is most likely a misspelling of, or "" if none is close.
 func Nearest(typed string, words []string) string {
-	best, bestDistance := "", len(typed)/3+1
+	best, least := "", len(typed)/3+1
 	for _, word := range words {
-		if distance := editDistance(strings.ToLower(typed), strings.ToLower(word)); distance <= bestDistance && (best == "" || distance < bestDistance) {
-			best, bestDistance = word, distance
+		if distance := editDistance(strings.ToLower(typed), strings.ToLower(word)); distance <= least && (best == "" || distance < least) {
+			best, least = word, distance
 		}
 	}
 	return best

@@ -51,7 +51,7 @@ func (t *Table) countLinking(linked []record.ID, key, kind string) int {
 		}
 	}
 	for _, id := range linked {
-		if at, here := t.index[id]; here {
+		if at, listed := t.index[id]; listed {
 			found.Add(at)
 		}
 	}

@@ -95,7 +95,8 @@ func (s *tokenizer) appendSuffixSigns(rest string) int {
 	return n
 }
 
-// addRune handles one non-ASCII character.
+// addRune adds a non-ASCII character's folded spellings to the current word. An accent is dropped, any other non-letter ends the word,
+// and a character of a script without spaces is emitted as a word of its own.
 func (s *tokenizer) addRune(r rune) {
 	if isUnspacedScript(r) {
 		s.endWord(false)

@@ -30,6 +30,7 @@ type topHits struct {
 // sortSlack is how many hits beyond the limit are collected before they are sorted and trimmed.
 const sortSlack = 256
 
+// add collects a hit unless it ranks below those already kept, and sorts and trims the hits once enough have gathered.
 func (b *topHits) add(f scoredHit) {
 	if b.full && compareHits(f, b.worst) >= 0 {
 		return

@@ -50,6 +50,7 @@ func (s *Store) Append(ctx context.Context, drafts ...record.Draft) ([]record.Ed
 	return s.append(ctx, &appendRequest{drafts: drafts, done: make(chan appendResult, 1)})
 }
 
+// append queues a request for the appender and waits for its result. Cancelling ctx has an effect only until the request is queued.
 func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, error) {
 	select {
 	case s.requests <- r:
@@ -72,17 +73,18 @@ func (s *Store) append(ctx context.Context, r *appendRequest) ([]record.EditID, 
 	}
 }
 
-// appendLoop is the appender, the only goroutine that writes the journal.
+// appendLoop is the appender, the only goroutine that writes the journal. Until the store closes, it writes queued saves in groups,
+// trims the journal and reissues edits that lost their ids.
 func (s *Store) appendLoop() {
-	tidy, lost := s.trimSignal, s.reissueSignal
+	trimRequested, lost := s.trimSignal, s.reissueSignal
 	if s.cfg.Manual {
-		tidy, lost = nil, nil
+		trimRequested, lost = nil, nil
 	}
 	for {
 		select {
 		case <-s.stop:
 			return
-		case <-tidy:
+		case <-trimRequested:
 			s.trimJournal()
 		case <-lost:
 			s.reissueLost()
@@ -151,31 +153,31 @@ func (s *Store) appendGroup(group []*appendRequest) {
 	if len(sealed) == 0 {
 		return
 	}
-	shown, copyNow := false, false
+	published, flushNow := false, false
 	err := s.writeJournal(saves, func() {
-		if shown = canPublishBeforeSync(sealed); shown {
-			copyNow = s.publishSaves(sealed)
+		if published = canPublishBeforeSync(sealed); published {
+			flushNow = s.publishSaves(sealed)
 		}
 	})
 	if err != nil {
-		s.failSaves(sealed, shown, err)
+		s.failSaves(sealed, published, err)
 		return
 	}
 	maps.Copy(s.ownTails, staged)
 	s.health.journalBytes.Store(s.journal.totalBytes())
-	if !shown {
-		copyNow = s.publishSaves(sealed)
+	if !published {
+		flushNow = s.publishSaves(sealed)
 	}
 	for _, r := range sealed {
 		r.done <- appendResult{ids: r.ids}
 	}
-	if copyNow {
+	if flushNow {
 		s.flushSaves()
 	}
 	s.retryReissue()
 }
 
-// writeJournal checks for disk space and appends the saves to the journal. See journal.append for written.
+// writeJournal checks for disk space and durably appends the saves to the journal. It calls written between writing and syncing.
 func (s *Store) writeJournal(saves []save, written func()) error {
 	size := 0
 	for i := range saves {
@@ -191,10 +193,10 @@ func (s *Store) writeJournal(saves []save, written func()) error {
 
 // sealDrafts seals the drafts of one request, chaining and signing them in batches per space. staged is updated only on success.
 func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) error {
-	mine := maps.Clone(staged)
-	left := map[record.Space]int{}
+	updated := maps.Clone(staged)
+	remaining := map[record.Space]int{}
 	for i := range r.drafts {
-		left[r.drafts[i].Space]++
+		remaining[r.drafts[i].Space]++
 	}
 	batches := map[record.Space]*unsignedBatch{}
 	size := 0
@@ -203,7 +205,7 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 		if err := s.checkNotRetired(d.Space); err != nil {
 			return err
 		}
-		tail, err := s.ownTailIn(d.Space, mine)
+		tail, err := s.ownTailIn(d.Space, updated)
 		if err != nil {
 			return fault.Wrap(err, fault.Internal, "store.Append", "This computer gave no random numbers. Nothing was saved.")
 		}
@@ -212,8 +214,8 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 			b = &unsignedBatch{}
 			batches[d.Space] = b
 		}
-		left[d.Space]--
-		if mine[d.Space], err = s.sealDraft(r, i, tail, b, left[d.Space] == 0); err != nil {
+		remaining[d.Space]--
+		if updated[d.Space], err = s.sealDraft(r, i, tail, b, remaining[d.Space] == 0); err != nil {
 			return err
 		}
 		last := &r.edits[len(r.edits)-1].Sealed
@@ -223,7 +225,7 @@ func (s *Store) sealDrafts(r *appendRequest, staged map[record.Space]ownTail) er
 			)
 		}
 	}
-	maps.Copy(staged, mine)
+	maps.Copy(staged, updated)
 	return nil
 }
 
@@ -300,11 +302,11 @@ func (s *Store) resetSkewedClock() {
 		return
 	}
 	floor := s.newestCommitTime()
-	right := clock.NewHybrid(s.cfg.Wall, floor)
-	if right.IsFarAhead() || s.hasFutureOwnEdit(floor) {
+	corrected := clock.NewHybrid(s.cfg.Wall, floor)
+	if corrected.IsFarAhead() || s.hasFutureOwnEdit(floor) {
 		return
 	}
-	s.hybrid.Store(right)
+	s.hybrid.Store(corrected)
 	s.startNewIncarnations()
 }
 
@@ -322,6 +324,7 @@ func (s *Store) hasFutureOwnEdit(floor clock.Stamp) bool {
 	return false
 }
 
+// newestCommitTime returns the time of the newest commit in any space, or zero if there is none.
 func (s *Store) newestCommitTime() (newest clock.Stamp) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -331,7 +334,8 @@ func (s *Store) newestCommitTime() (newest clock.Stamp) {
 	return newest
 }
 
-// trimJournal removes the segments whose edits are all committed, after those commits are durable.
+// trimJournal removes the segments whose edits are all committed, after making those commits durable. If a rotation was requested, it
+// first closes the current segment. Failures are only logged.
 func (s *Store) trimJournal() {
 	done := func(at spaceIncarnation, sequence uint64) bool {
 		s.mu.RLock()

@@ -19,7 +19,8 @@ func (s *Store) Apply(ctx context.Context, entry record.Entry, at RaftPosition) 
 
 // ApplyRun atomically applies consecutive entries of one space, with the same result as applying them one by one. at is the position of
 // the last entry. It returns false and writes nothing if any entry does not follow its predecessor; an error may concern any of them.
-// Only the first entry may raise the generation.
+// Only the first entry may raise the generation. A run that contains a redaction is the exception: its entries are written one at a
+// time.
 func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPosition) (bool, error) {
 	if len(entries) == 0 {
 		return true, nil
@@ -43,8 +44,8 @@ func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPos
 	if at.Index != 0 && at.Index <= s.raft.Index {
 		return true, nil
 	}
-	frontier, due := s.startingFrontier(&entries[0])
-	if !due {
+	frontier, applicable := s.startingFrontier(&entries[0])
+	if !applicable {
 		return false, nil
 	}
 	r, err := s.reader()
@@ -53,7 +54,7 @@ func (s *Store) ApplyRun(ctx context.Context, entries []record.Entry, at RaftPos
 	}
 	defer r.close()
 	a := newApplier(s, r, entries, frontier)
-	if due, err := a.run(ctx, decoded); err != nil || !due {
+	if applicable, err := a.run(ctx, decoded); err != nil || !applicable {
 		return false, err
 	}
 	if err := s.finishApply(a, at); err != nil {
@@ -85,6 +86,7 @@ func decodeEntries(ctx context.Context, entries []record.Entry) ([]decision, err
 	return decoded, parallel(ctx, len(decoded), func(i int) error { return decoded[i].decodeOutcome() })
 }
 
+// errInvalidEntry returns the Invalid fault for a log entry that breaks a rule, which the format describes.
 func errInvalidEntry(format string, args ...any) error {
 	return fault.New(
 		fault.Invalid,
@@ -123,9 +125,9 @@ func (s *Store) startingFrontier(entry *record.Entry) (record.Frontier, bool) {
 	}
 	raises := entry.Generation > f.Generation && (len(entry.Outcomes) == 0 || f.Commit == 0)
 	same := entry.EvaluatedAt == f.Commit && (entry.Before == record.Hash{} || entry.Before == f.Chain)
-	due := same && (entry.Generation == f.Generation || raises) && !s.imports[entry.Space]
+	applicable := same && (entry.Generation == f.Generation || raises) && !s.imports[entry.Space]
 	f.Generation = entry.Generation
-	return f, due
+	return f, applicable
 }
 
 // applier computes the database rows for a run of entries.
@@ -154,6 +156,7 @@ type workingRecord struct {
 	hadConflict bool // whether the record had a conflict before the run
 }
 
+// newApplier returns an applier for entries that start at frontier. It reads the committed rows through r.
 func newApplier(s *Store, r *reader, entries []record.Entry, frontier record.Frontier) *applier {
 	return &applier{
 		store: s, reader: r, entries: entries, entry: &entries[0], frontier: frontier,
@@ -290,7 +293,8 @@ func (a *applier) updateRecords(o *record.Outcome) error {
 	return err
 }
 
-// advanceSequence advances the incarnation's committed sequence, checking that its edits are committed in order and exactly once.
+// advanceSequence advances the incarnation's committed sequence, checking that its edits are committed in order and exactly once, and
+// removes the edit from the tentative set.
 func (a *applier) advanceSequence(d *decision) error {
 	incarnation := d.header.ID.Incarnation
 	c, found := a.sequences[incarnation]
@@ -309,7 +313,7 @@ func (a *applier) advanceSequence(d *decision) error {
 }
 
 // removeTentative removes the committed edit from the tentative set. If different content is held under its id, that edit and its
-// successors are quarantined.
+// successors are quarantined. An unknown edit of this device is noted as a sign of a clone or a rollback.
 func (a *applier) removeTentative(d *decision) error {
 	key := spaceIncarnation{a.entry.Space, d.header.ID.Incarnation}
 	held := a.store.pending.find(a.entry.Space, d.header.ID)

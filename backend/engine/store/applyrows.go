@@ -79,7 +79,7 @@ func (a *applier) writeHistory(d *decision) error {
 
 func compareIDs(x, y record.ID) int { return bytes.Compare(x[:], y[:]) }
 
-// writeCommit adds the outcome's log rows and updates the index of parked edits.
+// writeCommit adds the outcome's log rows and updates the indexes of parked edits and referenced blobs.
 func (a *applier) writeCommit(d *decision) error {
 	o := &d.outcome
 	set := &a.update.set
@@ -104,7 +104,7 @@ func (a *applier) writeCommit(d *decision) error {
 // writeBlobs indexes the blobs that an edit references. The first reference wins, so a later edit cannot assign a blob to another
 // record.
 func (a *applier) writeBlobs(e *record.Edit) error {
-	about := firstRecordOf(e)
+	firstRecord := firstRecordOf(e)
 	for _, h := range e.Blobs {
 		key := append(spaceKey(famBlob, a.entry.Space), h[:]...)
 		known, err := a.reader.get("store.Apply", key)
@@ -112,15 +112,16 @@ func (a *applier) writeBlobs(e *record.Edit) error {
 			return err
 		}
 		if len(known) == 0 && !a.newBlobs[h] {
-			a.update.set.put(key, about[:])
+			a.update.set.put(key, firstRecord[:])
 			a.newBlobs[h] = true
 		}
-		a.update.blobs = append(a.update.blobs, Missing{h, about})
+		a.update.blobs = append(a.update.blobs, Missing{h, firstRecord})
 	}
 	return nil
 }
 
-// finishApply commits the rows that the applier computed and triggers the follow-up work.
+// finishApply commits the rows that the applier computed, with the Raft position, and advances the clock. As needed, it then triggers
+// journal trimming, a purge of erased data, new incarnations and the reissue of lost edits.
 func (s *Store) finishApply(a *applier, at RaftPosition) error {
 	if at.Index != 0 {
 		a.update.raft = &at

@@ -14,6 +14,7 @@ type badgerLogger struct{ log *slog.Logger }
 
 const badgerMessageBytesMax = 400
 
+// logTruncated logs a formatted message, cut to badgerMessageBytesMax.
 func (q badgerLogger) logTruncated(level slog.Level, format string, args ...any) {
 	text := strings.TrimSpace(fmt.Sprintf(format, args...))
 	if len(text) > badgerMessageBytesMax {
@@ -30,10 +31,10 @@ func (q badgerLogger) Errorf(format string, args ...any) {
 // cacheWarningPrefixes match the warnings that Badger logs every minute about caches that are deliberately small.
 var cacheWarningPrefixes = []string{"%s might be too small", "Cache life expectancy"}
 
-// Warningf logs a warning.
+// Warningf logs a warning, unless it is one of the recurring ones about small caches.
 func (q badgerLogger) Warningf(format string, args ...any) {
-	small := func(begins string) bool { return strings.HasPrefix(format, begins) }
-	if !slices.ContainsFunc(cacheWarningPrefixes, small) {
+	hasPrefix := func(prefix string) bool { return strings.HasPrefix(format, prefix) }
+	if !slices.ContainsFunc(cacheWarningPrefixes, hasPrefix) {
 		q.logTruncated(slog.LevelWarn, format, args...)
 	}
 }

@@ -50,6 +50,7 @@ func (b *Blobs) Reopen(h record.Hash) (io.ReadSeekCloser, error) {
 	return f, nil
 }
 
+// openVerified opens a blob, hashes all of it and returns it positioned at the start. It fails with fault.Corrupt if the hash differs.
 func (b *Blobs) openVerified(h record.Hash) (blobFile, error) {
 	f, err := b.storage.openRead(b.path(h))
 	if err != nil {
@@ -68,7 +69,7 @@ func (b *Blobs) openVerified(h record.Hash) (blobFile, error) {
 	return f, nil
 }
 
-// isIntact reports whether a blob is here and passes its check.
+// isIntact reports whether a blob is on this device and matches its hash. A damaged one is moved aside and requested again.
 func (b *Blobs) isIntact(h record.Hash) bool {
 	f, err := b.Open(h)
 	return err == nil && f.Close() == nil
@@ -76,7 +77,7 @@ func (b *Blobs) isIntact(h record.Hash) bool {
 
 // openError converts the error from opening a blob into a fault that distinguishes a damaged blob from a missing one.
 func (b *Blobs) openError(h record.Hash, err error) error {
-	if _, aside := os.Stat(b.damagedPath(h)); aside == nil && errors.Is(err, fs.ErrNotExist) {
+	if _, statErr := os.Stat(b.damagedPath(h)); statErr == nil && errors.Is(err, fs.ErrNotExist) {
 		return errDamagedBlob()
 	}
 	return b.notFoundError(err)
@@ -146,6 +147,7 @@ func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
 	return damaged, nil
 }
 
+// damagedPaths returns the paths of the blob files that were moved aside as damaged.
 func (b *Blobs) damagedPaths() (paths []string, err error) {
 	folder := filepath.Join(b.folder, partialName)
 	entries, err := os.ReadDir(folder)

@@ -56,7 +56,7 @@ func (b *Blobs) StoredAt(h record.Hash) (time.Time, error) {
 // SetHolder records that another device holds a blob, replacing any earlier holder. It ignores blobs that are not present, so that a
 // peer cannot fill the disk with such records.
 func (b *Blobs) SetHolder(h record.Hash, by record.DeviceID) error {
-	if keeper, known := b.Holder(h); known && keeper == by || !b.Has(h) {
+	if holder, known := b.Holder(h); known && holder == by || !b.Has(h) {
 		return nil
 	}
 	return folderFault(diskfile.Replace(b.holderPath(h), []byte(hex.EncodeToString(by[:])), fileMode), "store.Blobs.NoteHeld", b.folder)

@@ -55,11 +55,11 @@ func (b *Blobs) initialize() error {
 			return folderFault(err, "store.Open", b.folder)
 		}
 	}
-	left, err := filepath.Glob(filepath.Join(b.folder, partialName, putPrefix+"*"))
+	leftovers, err := filepath.Glob(filepath.Join(b.folder, partialName, putPrefix+"*"))
 	if err != nil {
 		return err
 	}
-	for _, name := range left { // left by an interrupted Put, so the hash is unknown
+	for _, name := range leftovers { // left by an interrupted Put, so the hash is unknown
 		if err := os.Remove(name); err != nil {
 			return folderFault(err, "store.Open", b.folder)
 		}
@@ -108,10 +108,10 @@ func (b *Blobs) Put(ctx context.Context, r io.Reader) (record.Hash, int64, error
 
 // appendAll appends everything from r to f in chunks and returns the number of bytes.
 func appendAll(f blobFile, r io.Reader) (size int64, err error) {
-	piece := make([]byte, limit.BlobChunkBytes)
+	chunk := make([]byte, limit.BlobChunkBytes)
 	for {
-		n, err := io.ReadFull(r, piece)
-		if appendErr := f.Append(piece[:n]); appendErr != nil {
+		n, err := io.ReadFull(r, chunk)
+		if appendErr := f.Append(chunk[:n]); appendErr != nil {
 			return size, appendErr
 		}
 		size += int64(n)
@@ -249,6 +249,7 @@ func (b *Blobs) recoverPartial(path string, tail int64) (int64, error) {
 	return b.storage.contentSize(info.Size()), nil
 }
 
+// forgetDownload drops the in-memory state of a download. Its partial file is not touched.
 func (b *Blobs) forgetDownload(h record.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -312,7 +313,7 @@ func (b *Blobs) beginDownload(h record.Hash) *partialFile {
 	return d
 }
 
-// appendChunk durably appends a chunk to the partial file at path.
+// appendChunk durably appends a chunk to the partial file at path, and updates the size and running hash in d. The caller holds d.mu.
 func (b *Blobs) appendChunk(ctx context.Context, d *partialFile, path string, chunk []byte) error {
 	if err := b.diskGuard.check(len(chunk)); err != nil {
 		return err

@@ -70,6 +70,7 @@ func (plainStorage) openAppend(path string) (blobFile, error) {
 	return openPlain(path, os.O_RDWR|os.O_CREATE)
 }
 
+// repairTail cuts off the last tail bytes unconditionally, because plaintext has no checksum to show whether they are intact.
 func (plainStorage) repairTail(path string, tail int64) error {
 	info, err := os.Stat(path)
 	if err != nil || tail == 0 {
@@ -78,6 +79,7 @@ func (plainStorage) repairTail(path string, tail int64) error {
 	return os.Truncate(path, max(0, info.Size()-tail))
 }
 
+// finish creates the file of an empty blob. Other plaintext blobs need no marking.
 func (plainStorage) finish(path string, _ record.Hash, size int64) error {
 	if size > 0 {
 		return nil
@@ -86,7 +88,8 @@ func (plainStorage) finish(path string, _ record.Hash, size int64) error {
 	return errors.Join(err, closeIfOpen(f))
 }
 
-func (plainStorage) identify(path string) (h record.Hash, whole bool, err error) {
+// identify parses the hash from the file's name, without reading the file.
+func (plainStorage) identify(path string) (h record.Hash, complete bool, err error) {
 	raw, err := hex.DecodeString(filepath.Base(path))
 	if err != nil || len(raw) != len(h) {
 		return h, false, nil
@@ -100,6 +103,7 @@ type plainFile struct {
 	bytes int64
 }
 
+// openPlain opens an unencrypted blob file with the given os.OpenFile flags.
 func openPlain(path string, flags int) (blobFile, error) {
 	f, err := os.OpenFile(path, flags, fileMode)
 	if err != nil {
@@ -114,6 +118,7 @@ func openPlain(path string, flags int) (blobFile, error) {
 
 func (f *plainFile) Size() int64 { return f.bytes }
 
+// Append writes content at the end of the file. A failed write is truncated again.
 func (f *plainFile) Append(content []byte) error {
 	if _, err := f.WriteAt(content, f.bytes); err != nil {
 		return errors.Join(err, f.Truncate(f.bytes))
@@ -122,6 +127,7 @@ func (f *plainFile) Append(content []byte) error {
 	return nil
 }
 
+// Cut truncates the file to at most size bytes.
 func (f *plainFile) Cut(size int64) error {
 	f.bytes = min(f.bytes, size)
 	return f.Truncate(f.bytes)
@@ -134,6 +140,7 @@ type encryptedStorage struct {
 	nameKey []byte
 }
 
+// fileName returns the HMAC of the blob's hash in hexadecimal, so that the name does not reveal the hash.
 func (s encryptedStorage) fileName(h record.Hash) string {
 	mac := hmac.New(sha256.New, s.nameKey)
 	mac.Write(h[:])
@@ -142,6 +149,7 @@ func (s encryptedStorage) fileName(h record.Hash) string {
 
 func (s encryptedStorage) contentSize(length int64) int64 { return sealedfile.Size(length) }
 
+// openRead opens an encrypted blob for reading. A damaged header is reported as fault.Corrupt.
 func (s encryptedStorage) openRead(path string) (blobFile, error) {
 	f, err := s.box.Open(path)
 	if err != nil {
@@ -150,6 +158,7 @@ func (s encryptedStorage) openRead(path string) (blobFile, error) {
 	return encryptedBlob{f}, nil
 }
 
+// openAppend opens or creates an encrypted blob for appending. A damaged header is reported as fault.Corrupt.
 func (s encryptedStorage) openAppend(path string) (blobFile, error) {
 	f, err := s.box.Extend(path)
 	if err != nil {
@@ -158,6 +167,7 @@ func (s encryptedStorage) openAppend(path string) (blobFile, error) {
 	return encryptedBlob{f}, nil
 }
 
+// repairTail decrypts the last tail bytes, or at least the last chunk, and truncates the file at the first damaged chunk.
 func (s encryptedStorage) repairTail(path string, tail int64) error {
 	if info, err := os.Stat(path); err != nil || info.Size() == 0 {
 		return err // an empty file only marks a request
@@ -166,9 +176,10 @@ func (s encryptedStorage) repairTail(path string, tail int64) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(f.RepairTail(max(tail, sealedfile.PieceBytes)), f.Close())
+	return errors.Join(f.RepairTail(max(tail, sealedfile.ChunkBytes)), f.Close())
 }
 
+// finish durably stores the blob's hash and size in the file's encrypted label.
 func (s encryptedStorage) finish(path string, h record.Hash, size int64) error {
 	f, err := s.box.Extend(path)
 	if err != nil {
@@ -178,7 +189,9 @@ func (s encryptedStorage) finish(path string, h record.Hash, size int64) error {
 	return errors.Join(f.Finish(label), f.Sync(), f.Close())
 }
 
-func (s encryptedStorage) identify(path string) (h record.Hash, whole bool, err error) {
+// identify reads the hash from the file's label. It returns false for an unfinished file, and fault.Corrupt if the label is damaged or
+// states another size.
+func (s encryptedStorage) identify(path string) (h record.Hash, complete bool, err error) {
 	f, err := s.box.Open(path)
 	if err != nil {
 		return h, false, sealedFault(err)
@@ -197,12 +210,13 @@ func (s encryptedStorage) identify(path string) (h record.Hash, whole bool, err 
 // encryptedBlob is an encrypted blobFile that reports damage as fault.Corrupt.
 type encryptedBlob struct{ *sealedfile.File }
 
-// Read implements io.Reader.
+// Read reads decrypted content and reports damage as fault.Corrupt.
 func (b encryptedBlob) Read(into []byte) (int, error) {
 	n, err := b.File.Read(into)
 	return n, sealedFault(err)
 }
 
+// sealedFault wraps sealedfile.ErrDamaged as fault.Corrupt. Other errors pass through.
 func sealedFault(err error) error {
 	if !errors.Is(err, sealedfile.ErrDamaged) {
 		return err

@@ -38,8 +38,8 @@ func (b *Blobs) walk(ctx context.Context, op string, visit func(path string) err
 // to identify is skipped, moved aside and requested again.
 func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 	return b.walk(ctx, "store.Blobs.Each", func(path string) error {
-		hash, whole, err := b.storage.identify(path)
-		if fault.Is(err, fault.Corrupt) || err == nil && !whole {
+		hash, complete, err := b.storage.identify(path)
+		if fault.Is(err, fault.Corrupt) || err == nil && !complete {
 			return b.moveUnlabelledAside(path)
 		}
 		if err != nil {
@@ -49,15 +49,16 @@ func (b *Blobs) Each(ctx context.Context, yield func(record.Hash) error) error {
 	})
 }
 
-// moveUnlabelledAside moves aside an encrypted file whose label cannot be read, if a stored edit references it.
+// moveUnlabelledAside moves aside an encrypted file whose label cannot be read and requests the blob again, if a stored edit references
+// it.
 func (b *Blobs) moveUnlabelledAside(path string) error {
-	named, err := b.Referenced()
-	for _, one := range named {
-		if b.path(one.Hash) != path {
+	referenced, err := b.Referenced()
+	for _, blob := range referenced {
+		if b.path(blob.Hash) != path {
 			continue
 		}
 		if info, err := os.Stat(path); err == nil {
-			b.moveDamagedAside(one.Hash, info)
+			b.moveDamagedAside(blob.Hash, info)
 		}
 	}
 	return err
@@ -66,8 +67,8 @@ func (b *Blobs) moveUnlabelledAside(path string) error {
 // verify reports every blob whose content does not match its name.
 func (b *Blobs) verify(ctx context.Context, report func(sentence string)) error {
 	return b.walk(ctx, "store.Verify", func(path string) error {
-		sound, err := b.verifyFile(ctx, path)
-		if err == nil && !sound {
+		intact, err := b.verifyFile(ctx, path)
+		if err == nil && !intact {
 			report("The attached file " + path + " is damaged.")
 		}
 		return err
@@ -76,8 +77,8 @@ func (b *Blobs) verify(ctx context.Context, report func(sentence string)) error 
 
 // verifyFile reports whether the file at path has the content that its name and label claim.
 func (b *Blobs) verifyFile(ctx context.Context, path string) (bool, error) {
-	hash, whole, err := b.storage.identify(path)
-	if fault.Is(err, fault.Corrupt) || err == nil && !whole {
+	hash, complete, err := b.storage.identify(path)
+	if fault.Is(err, fault.Corrupt) || err == nil && !complete {
 		return false, nil
 	}
 	if err != nil {
@@ -108,12 +109,12 @@ func (b *Blobs) encryptPlaintextBlobs() error {
 	}
 	b.store.cfg.Log.Info("The attached files of this encrypted folder stood in the clear; they are encrypted now.")
 	err := plain.walk(context.Background(), "store.Open", func(path string) error {
-		hash, whole, err := plain.storage.identify(path)
-		if err == nil && whole && !b.Has(hash) {
+		hash, complete, err := plain.storage.identify(path)
+		if err == nil && complete && !b.Has(hash) {
 			err = b.encryptFile(path, hash)
 		}
-		if keeper, known := plain.Holder(hash); err == nil && known {
-			err = b.SetHolder(hash, keeper)
+		if holder, known := plain.Holder(hash); err == nil && known {
+			err = b.SetHolder(hash, holder)
 		}
 		return errors.Join(err, os.Remove(path))
 	})
@@ -126,7 +127,8 @@ func (b *Blobs) encryptPlaintextBlobs() error {
 	return folderFault(err, "store.Open", b.folder)
 }
 
-// encryptFile encrypts a file without verifying it, so a damaged blob stays damaged and is still reported.
+// encryptFile stores an encrypted copy of the plaintext file at path as the blob hash. It does not verify the content, so a damaged
+// blob stays damaged and is still reported.
 func (b *Blobs) encryptFile(path string, hash record.Hash) error {
 	from, err := os.Open(path)
 	if err != nil {

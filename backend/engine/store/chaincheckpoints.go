@@ -19,7 +19,8 @@ type chainCheckpoint struct {
 	edit               record.Hash
 }
 
-// fillChainHashes sets the chain hashes before and after each commit in found. They stay zero if the log's start has been trimmed.
+// fillChainHashes sets the chain hashes before and after each commit in found, and caches intermediate hashes in checkpoints. They stay
+// zero if the log's start has been trimmed.
 func (r *reader) fillChainHashes(
 	ctx context.Context, space record.Space, found map[uint64]*record.RedactedCommit, checkpoints *sync.Map,
 ) error {

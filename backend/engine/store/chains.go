@@ -8,11 +8,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Chains returns the chain hashes of up to most of a space's newest commits, ending at its frontier. The hashes are recomputed from the
-// local log, so it returns none if the start of the log has been trimmed.
-func (s *Store) Chains(ctx context.Context, space record.Space, most int) ([]record.Hash, error) {
+// Chains returns the chain hashes of up to maxCount of a space's newest commits, ending at its frontier. The hashes are recomputed from
+// the local log, so it returns none if the start of the log has been trimmed.
+func (s *Store) Chains(ctx context.Context, space record.Space, maxCount int) ([]record.Hash, error) {
 	const op = "store.Chains"
-	front := s.Frontier(space)
+	frontier := s.Frontier(space)
 	r, err := s.reader()
 	if err != nil {
 		return nil, err
@@ -25,7 +25,7 @@ func (s *Store) Chains(ctx context.Context, space record.Space, most int) ([]rec
 		if err := ctx.Err(); err != nil {
 			return fault.Wrap(err, fault.Unavailable, op, "Reading the agreed changes was cancelled.")
 		}
-		if binary.BigEndian.Uint64(key[len(key)-8:]) != next || next > front.Commit {
+		if binary.BigEndian.Uint64(key[len(key)-8:]) != next || next > frontier.Commit {
 			return errStop
 		}
 		var c Commit
@@ -35,12 +35,12 @@ func (s *Store) Chains(ctx context.Context, space record.Space, most int) ([]rec
 		if chain = record.ChainHash(chain, c.Outcome); c.Redacted {
 			chain = c.After
 		}
-		if next++; next > front.Commit+1-min(front.Commit, uint64(max(most, 0))) {
+		if next++; next > frontier.Commit+1-min(frontier.Commit, uint64(max(maxCount, 0))) {
 			newest = append(newest, chain)
 		}
 		return nil
 	})
-	if err != nil || len(newest) == 0 || newest[len(newest)-1] != front.Chain {
+	if err != nil || len(newest) == 0 || newest[len(newest)-1] != frontier.Chain {
 		return nil, r.db.readFault(err, op)
 	}
 	return newest, nil

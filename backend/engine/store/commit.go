@@ -99,6 +99,7 @@ func (s *Store) updateMemory(c *storeUpdate) {
 	s.revision++
 }
 
+// affectedRecords returns the update's records and those of its added and removed edits, possibly with duplicates.
 func (c *storeUpdate) affectedRecords() []record.ID {
 	ids := slices.Clone(c.records)
 	for _, e := range c.added {

@@ -61,7 +61,7 @@ type database struct {
 	users  sync.WaitGroup
 }
 
-// openDatabase opens the Badger folder and finishes any large write that was interrupted.
+// openDatabase opens the Badger folder, finishes any large write that was interrupted, and refreshes the backup of the key registry.
 func openDatabase(cfg *Config, folder string) (*database, error) {
 	db, err := openBadger(databaseOptions(cfg, folder))
 	if err != nil {
@@ -127,8 +127,10 @@ func removeEmptyLogs(folder string) error {
 	return nil
 }
 
+// databaseOptions returns Badger's options for a folder: small tables and caches, checksum verification, and encryption if there is a
+// key. In manual mode, background compaction is off.
 func databaseOptions(cfg *Config, folder string) badger.Options {
-	joins := cmp.Or(cfg.compactionTables, levelZeroTables)
+	compactionTables := cmp.Or(cfg.compactionTables, levelZeroTables)
 	o := badger.DefaultOptions(folder).
 		WithLogger(badgerLogger{cfg.Log}).
 		WithMetricsEnabled(false).
@@ -138,8 +140,8 @@ func databaseOptions(cfg *Config, folder string) badger.Options {
 		WithBlockCacheSize(cacheBytes).
 		WithIndexCacheSize(cacheBytes).
 		WithNumCompactors(2).
-		WithNumLevelZeroTables(joins).
-		WithNumLevelZeroTablesStall(2 * joins).
+		WithNumLevelZeroTables(compactionTables).
+		WithNumLevelZeroTablesStall(2 * compactionTables).
 		WithBaseLevelSize(baseLevelBytes).
 		WithCompression(options.Snappy).
 		WithChecksumVerificationMode(options.OnTableRead).
@@ -222,6 +224,7 @@ func scan(txn *badger.Txn, prefix []byte, f func(key, value []byte) error) error
 // errStop ends a scan early without an error.
 var errStop = errors.New("stop")
 
+// scanFrom is scan starting at the first key that is not less than from. f may return errStop to end the scan without an error.
 func scanFrom(txn *badger.Txn, prefix, from []byte, f func(key, value []byte) error) error {
 	// Prefetching is off: it starts a goroutine per row, although the value is nearly always stored next to its key.
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
@@ -262,6 +265,7 @@ type writeSet struct {
 	bytes int
 }
 
+// put adds a row to the set. A nil value is stored as an empty one; use remove to delete a row.
 func (w *writeSet) put(key, value []byte) {
 	if value == nil {
 		value = []byte{}
@@ -304,6 +308,7 @@ func (db *database) write(w *writeSet) error {
 	return db.redo()
 }
 
+// transact writes rows in one Badger transaction, which they must fit into. A row with a nil value is deleted.
 func (db *database) transact(rows []Row) error {
 	err := db.Update(func(txn *badger.Txn) error {
 		for _, r := range rows {
@@ -316,6 +321,7 @@ func (db *database) transact(rows []Row) error {
 	return writeFault(err, db.folder)
 }
 
+// putRow sets a row in the transaction, or deletes it if its value is nil.
 func putRow(txn *badger.Txn, r Row) error {
 	if r.Value == nil {
 		return txn.Delete(r.Key)
@@ -323,6 +329,8 @@ func putRow(txn *badger.Txn, r Row) error {
 	return txn.Set(r.Key, r.Value)
 }
 
+// writeFault wraps a Badger write error in a fault: Internal for an oversized transaction, and otherwise by its file system cause. It
+// returns nil for nil.
 func writeFault(err error, folder string) error {
 	if err == nil {
 		return nil
@@ -367,7 +375,8 @@ func (db *database) prepareRedo(rows []Row) error {
 	return db.transact([]Row{{[]byte{famRedo}, binary.BigEndian.AppendUint32(nil, uint32(n))}})
 }
 
-// redo writes the rows of a large set if its marker exists. It is idempotent.
+// redo writes the rows of a large set if its marker exists, and then deletes the redo rows, including those without a marker. It is
+// idempotent.
 func (db *database) redo() error {
 	count, err := db.redoCount()
 	if err != nil {
@@ -381,6 +390,7 @@ func (db *database) redo() error {
 	return db.dropRedo()
 }
 
+// redoCount returns the number of redo rows that the marker announces, or 0 if there is no marker.
 func (db *database) redoCount() (count int, err error) {
 	err = db.View(func(txn *badger.Txn) error {
 		marker, err := get(txn, []byte{famRedo})
@@ -392,6 +402,7 @@ func (db *database) redoCount() (count int, err error) {
 	return count, err
 }
 
+// redoBatch writes the rows stored in the n-th redo row to their real keys.
 func (db *database) redoBatch(n int) error {
 	var rows []Row
 	err := db.view("store.redo", func(txn *badger.Txn) error {

@@ -25,6 +25,7 @@ type deferredRow struct {
 // deferredBytesMax is the buffer size that triggers a flush. An import stays below it as long as the leader keeps up.
 const deferredBytesMax = 6 << 20
 
+// put buffers a row under its key and adds its size to the total.
 func (o *deferredRows) put(key []byte, row deferredRow) {
 	if o.rows == nil {
 		o.rows = map[string]deferredRow{}

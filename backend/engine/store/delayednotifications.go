@@ -18,8 +18,8 @@ const (
 	notificationDelay = 500 * time.Millisecond // records still uncommitted after one to two of these intervals are published anyway
 )
 
-// delayNotification reports whether a save is a bulk save whose notification is delayed, and if so remembers the records that it
-// creates.
+// delayNotification reports whether a save is a bulk save whose notification is delayed. If so, it remembers the records that the save
+// creates and starts publishDelayedLoop. Any other save ends the delay of the records that it touches.
 func (s *Store) delayNotification(edits []*record.Edit) bool {
 	if len(edits) < bulkSaveEdits || s.cfg.Manual {
 		for _, e := range edits {
@@ -80,9 +80,9 @@ func (s *Store) publishDelayedLoop() {
 		}
 		s.delayed.older, s.delayed.newer = s.delayed.newer, nil
 		s.delayed.loopRunning = len(s.delayed.older) > 0
-		awake := s.delayed.loopRunning
+		running := s.delayed.loopRunning
 		s.writing.Unlock()
-		if !awake {
+		if !running {
 			return
 		}
 	}

@@ -28,7 +28,8 @@ const (
 	diskCheckIntervalBytes = 4 << 20 // bytes written between two checks of free space
 )
 
-// check returns fault.DiskFull if writing bytes would use up the reserve.
+// check returns fault.DiskFull if writing bytes would use up the reserve, and records the result for Health. It asks the file system
+// only once every diskCheckIntervalBytes.
 func (r *diskGuard) check(bytes int) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

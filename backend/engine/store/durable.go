@@ -93,6 +93,7 @@ func needsExplicitSync(name string, active bool) bool {
 	return false
 }
 
+// syncFile flushes one file of the database folder to disk.
 func (db *database) syncFile(name string) error {
 	f, err := db.files.OpenFile(filepath.Join(db.folder, name), os.O_RDWR, fileMode)
 	if err != nil {

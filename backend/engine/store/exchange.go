@@ -71,6 +71,8 @@ func (s *Store) Commits(space record.Space, from uint64, maxBytes int) ([]Commit
 	return s.readCommits(space, from, maxBytes, false)
 }
 
+// readCommits returns consecutive commits starting at number from, up to maxBytes but at least one. It fails with Trimmed if from is no
+// longer in the log or, unless includeRedacted is set, is at or before a redacted commit.
 func (s *Store) readCommits(space record.Space, from uint64, maxBytes int, includeRedacted bool) ([]Commit, error) {
 	const op = "store.Commits"
 	s.mu.RLock()
@@ -157,7 +159,7 @@ func (r *reader) commitOf(space record.Space, id record.EditID) (*Commit, error)
 	return c, record.Decode(row, c)
 }
 
-// commitOf calls reader.commitOf on a fresh reader.
+// commitOf returns an edit's commit as of now, or nil if there is none or it is no longer kept.
 func (s *Store) commitOf(space record.Space, id record.EditID) (*Commit, error) {
 	r, err := s.reader()
 	if err != nil {
@@ -197,7 +199,7 @@ func (s *Store) CommittedSequence(space record.Space, i record.Incarnation) uint
 	return s.committedSequence(space, i).Sequence
 }
 
-// HeldSequence returns the highest sequence of an incarnation that is held or committed.
+// HeldSequence returns the highest sequence of an incarnation up to which every edit is stored here, as tentative or committed.
 func (s *Store) HeldSequence(space record.Space, i record.Incarnation) uint64 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

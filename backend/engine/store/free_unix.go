@@ -4,6 +4,7 @@ package store
 
 import "golang.org/x/sys/unix"
 
+// freeBytes returns the space available to this user on the disk that holds name.
 func freeBytes(name string) (uint64, error) {
 	var stat unix.Statfs_t
 	if err := unix.Statfs(name, &stat); err != nil {

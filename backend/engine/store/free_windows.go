@@ -2,6 +2,7 @@ package store
 
 import "golang.org/x/sys/windows"
 
+// freeBytes returns the space available to this user on the disk that holds name.
 func freeBytes(name string) (uint64, error) {
 	path, err := windows.UTF16PtrFromString(name)
 	if err != nil {

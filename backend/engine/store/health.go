@@ -41,8 +41,8 @@ func (s *Store) Incomplete() (string, error) {
 
 // MarkComplete records that the replica has recovered everything that its peers hold.
 func (s *Store) MarkComplete(ctx context.Context) error {
-	aside, err := s.Incomplete()
-	if err == nil && aside != "" {
+	damagedPath, err := s.Incomplete()
+	if err == nil && damagedPath != "" {
 		err = s.SetMeta(ctx, incompleteName, nil)
 	}
 	if err == nil {
@@ -101,7 +101,7 @@ func (s *Store) Health() Health {
 	return h
 }
 
-// countQuarantined counts keys only; there are few if any.
+// countQuarantined returns the number of quarantined edits by counting their keys. A read error is only logged. The caller holds mu.
 func (s *Store) countQuarantined() (n int) {
 	err := s.db.View(func(txn *badger.Txn) error {
 		return scanKeys(txn, []byte{famQuarantine}, func([]byte) error { n++; return nil })
@@ -202,14 +202,14 @@ func (s *Store) tablesIntact(db *database) bool {
 // that it cannot decompress.
 func (db *database) verifyTables() (err error) {
 	defer func() {
-		if wrong := recover(); wrong != nil {
-			err = fmt.Errorf("a block cannot be read: %v", wrong)
+		if panicValue := recover(); panicValue != nil {
+			err = fmt.Errorf("a block cannot be read: %v", panicValue)
 		}
 	}()
 	return db.VerifyChecksum()
 }
 
-// verifySpace recomputes a space's digest and, if the log is complete, its chain.
+// verifySpace recomputes a space's digest and, if the log is complete, its chain, and reports any mismatch with the frontier.
 func (r *reader) verifySpace(ctx context.Context, space record.Space, report func(record.Space, string)) error {
 	var frontier record.Frontier
 	raw, err := r.get("store.Verify", spaceKey(famFrontier, space))
@@ -233,6 +233,8 @@ func (r *reader) verifySpace(ctx context.Context, space record.Space, report fun
 	return r.verifyChain(ctx, frontier, report)
 }
 
+// verifyChain recomputes a space's chain hash from its log, and reports a missing or altered commit or a mismatch with the frontier. It
+// stops silently if the start of the log was trimmed or an erased commit has no chain hash.
 func (r *reader) verifyChain(ctx context.Context, frontier record.Frontier, report func(record.Space, string)) error {
 	var chain record.Hash
 	next := uint64(1)

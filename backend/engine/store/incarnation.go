@@ -21,6 +21,8 @@ type cleanMarker struct {
 	JournalBytes int64                    `cbor:"4,keyasint"` // of the last segment
 }
 
+// writeCleanMarker records a clean shutdown in dir, with the folder's identity, the ends of this device's incarnations and the size of
+// the last journal segment.
 func writeCleanMarker(dir string, own map[record.Space]ownTail, journalBytes int64) error {
 	device, number, err := folderIdentity(dir)
 	if err != nil {

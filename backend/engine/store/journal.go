@@ -234,6 +234,7 @@ func (j *journal) encode(edits []journalEdit) ([]byte, error) {
 // castagnoli is the table for CRC-32C, which is hardware-accelerated.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+// encrypt returns a frame body encrypted under a random nonce, which precedes it.
 func (j *journal) encrypt(body []byte) ([]byte, error) {
 	nonce := make([]byte, j.seal.NonceSize(), j.seal.NonceSize()+len(body)+j.seal.Overhead())
 	if _, err := io.ReadFull(j.random, nonce); err != nil {
@@ -282,6 +283,7 @@ func (j *journal) lastSegmentBytes() int64 {
 	return j.segments[len(j.segments)-1].bytes
 }
 
+// close trims the preallocated zeros from the open segment, syncs it and closes it. The next append starts a new segment.
 func (j *journal) close() error {
 	if j.file == nil {
 		return nil

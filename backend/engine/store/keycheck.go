@@ -60,6 +60,7 @@ func verifyKey(dir string, key []byte) (bool, error) {
 	return false, nil
 }
 
+// errWrongKey returns the WrongKey fault. Its cause err may be nil.
 func errWrongKey(err error) error {
 	return &fault.Fault{
 		Code:     WrongKey,
@@ -80,11 +81,11 @@ func writeKeyCheck(dir string, key []byte) error {
 
 // classifyKeyFault refines a WrongKey fault from Badger: if KEYCHECK confirmed the key, the registry is damaged; otherwise the cause is
 // uncertain.
-func classifyKeyFault(err error, proven bool, folder string) error {
+func classifyKeyFault(err error, keyVerified bool, folder string) error {
 	switch {
 	case !fault.Is(err, WrongKey):
 		return err
-	case proven:
+	case keyVerified:
 		return errCorruptDatabase(err, folder)
 	}
 	return fault.Wrap(
@@ -102,8 +103,8 @@ func repairRegistry(folder string, key []byte) (message string, err error) {
 	if _, err := os.Stat(filepath.Join(folder, badger.ManifestFilename)); err != nil || canOpenRegistry(folder, key) {
 		return "", nil
 	}
-	kept, err := os.ReadFile(filepath.Join(folder, registryCopy))
-	if key != nil && (err != nil || !isRegistryIntact(kept)) {
+	backup, err := os.ReadFile(filepath.Join(folder, registryCopy))
+	if key != nil && (err != nil || !isRegistryIntact(backup)) {
 		return "", nil
 	}
 	name := filepath.Join(folder, badger.KeyRegistryFileName)
@@ -111,7 +112,7 @@ func repairRegistry(folder string, key []byte) (message string, err error) {
 		return "", folderFault(err, "store.Open", folder)
 	}
 	if key != nil { // an unencrypted database's registry holds nothing, and Badger recreates it
-		if err := diskfile.Replace(name, kept, fileMode); err != nil {
+		if err := diskfile.Replace(name, backup, fileMode); err != nil {
 			return "", err
 		}
 	}
@@ -159,8 +160,8 @@ func backUpRegistry(folder string) error {
 	if err != nil || !isRegistryIntact(raw) {
 		return err
 	}
-	kept, err := os.ReadFile(filepath.Join(folder, registryCopy))
-	if err == nil && bytes.Equal(kept, raw) {
+	backup, err := os.ReadFile(filepath.Join(folder, registryCopy))
+	if err == nil && bytes.Equal(backup, raw) {
 		return nil
 	}
 	return diskfile.Replace(filepath.Join(folder, registryCopy), raw, fileMode)

@@ -132,6 +132,7 @@ func (c committedSequence) encode() []byte {
 	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 40), c.Sequence), c.Hash[:]...)
 }
 
+// decodeSequence decodes the value of a sequence row. It returns false if the row is absent or has the wrong length.
 func decodeSequence(raw []byte) (committedSequence, bool) {
 	if len(raw) != 40 {
 		return committedSequence{}, false

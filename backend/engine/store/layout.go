@@ -50,7 +50,7 @@ func checkFormat(dir string) error {
 	if !fault.Is(err, fault.Corrupt) && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if _, spare := os.Stat(path + diskfile.BackupSuffix); !errors.Is(spare, fs.ErrNotExist) {
+	if _, backupErr := os.Stat(path + diskfile.BackupSuffix); !errors.Is(backupErr, fs.ErrNotExist) {
 		return fault.Newf(
 			fault.Corrupt,
 			"store.Open",
@@ -60,12 +60,13 @@ func checkFormat(dir string) error {
 		)
 	}
 	version := formatVersion
-	if _, used := os.Stat(filepath.Join(dir, databasesName)); used == nil {
+	if _, statErr := os.Stat(filepath.Join(dir, databasesName)); statErr == nil {
 		version = formatWithoutBackup
 	}
 	return folderFault(diskfile.ReplaceDamaged(path, []byte(strconv.Itoa(version)+"\n"), fileMode), "store.Open", dir)
 }
 
+// readFormat reads the version in a FORMAT file. It fails with fault.NewerFormat if this release cannot open that version.
 func readFormat(path string) (int, error) {
 	version, err := readNumber(path)
 	if err == nil && version > formatVersion {
@@ -88,9 +89,9 @@ func readNumber(path string) (int, error) {
 	if err != nil {
 		return 0, folderFault(err, "store.Open", filepath.Dir(path))
 	}
-	line, whole := strings.CutSuffix(string(raw), "\n")
+	line, complete := strings.CutSuffix(string(raw), "\n")
 	number, err := strconv.Atoi(strings.TrimSpace(line))
-	if err != nil || number < 1 || !whole {
+	if err != nil || number < 1 || !complete {
 		return 0, fault.Newf(fault.Corrupt, "store.Open", "The file %s is damaged: it should hold a number.", path)
 	}
 	return number, nil
@@ -108,15 +109,15 @@ func currentDatabase(dir string) (string, error) {
 	if !fault.Is(err, fault.Corrupt) && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
 	}
-	there, err := databaseNumbers(dir)
+	existing, err := databaseNumbers(dir)
 	if err != nil {
 		return "", err
 	}
 	name := nextDatabase(dir)
-	if spare, err := readNumber(path + diskfile.BackupSuffix); err == nil && slices.Contains(there, spare) {
+	if spare, err := readNumber(path + diskfile.BackupSuffix); err == nil && slices.Contains(existing, spare) {
 		name = strconv.Itoa(spare)
-	} else if len(there) > 0 {
-		name = strconv.Itoa(slices.Min(there))
+	} else if len(existing) > 0 {
+		name = strconv.Itoa(slices.Min(existing))
 	}
 	return name, folderFault(diskfile.ReplaceDamaged(path, []byte(name+"\n"), fileMode), "store.Open", dir)
 }

@@ -42,7 +42,7 @@ func (s *Store) checkNotRetired(space record.Space) error {
 // intact or gone, except that blobs are deleted first; calling Leave again finishes the job. If this device has uncommitted edits in
 // the spaces, Leave does nothing and returns a conflict.
 func (s *Store) Leave(ctx context.Context, spaces ...record.Space) error {
-	if err := s.leave(ctx, spaces); err != nil {
+	if err := s.deleteSpaces(ctx, spaces); err != nil {
 		return err
 	}
 	s.rotate.Store(true) // the journal may still hold committed edits of the spaces
@@ -50,7 +50,9 @@ func (s *Store) Leave(ctx context.Context, spaces ...record.Space) error {
 	return s.Settle(ctx)
 }
 
-func (s *Store) leave(ctx context.Context, spaces []record.Space) error {
+// deleteSpaces is Leave without the journal cleanup: it deletes the blobs that only these spaces use, then rebuilds the database
+// without their rows. It returns a conflict if this device has tentative edits in them.
+func (s *Store) deleteSpaces(ctx context.Context, spaces []record.Space) error {
 	const op = "store.Leave"
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -92,14 +94,14 @@ const familiesDeletedOnLeave = spaceFamilies + "FIOTZ"
 
 // keyUnlessInSpaces returns key, or nil if the row belongs to one of the spaces.
 func keyUnlessInSpaces(key []byte, spaces []record.Space) []byte {
-	named := key
+	unstaged := key
 	if key[0] == famStaged {
-		named = key[1:]
+		unstaged = key[1:]
 	}
-	if bytes.IndexByte([]byte(familiesDeletedOnLeave), named[0]) < 0 {
+	if bytes.IndexByte([]byte(familiesDeletedOnLeave), unstaged[0]) < 0 {
 		return key
 	}
-	if space, _, ok := splitSpace(named); ok && slices.Contains(spaces, space) {
+	if space, _, ok := splitSpace(unstaged); ok && slices.Contains(spaces, space) {
 		return nil
 	}
 	return key
@@ -150,12 +152,12 @@ func (s *Store) decidedSequence(at spaceIncarnation) uint64 {
 
 // blobsExclusiveTo returns the blobs that are referenced by edits in the given spaces and in no others.
 func (s *Store) blobsExclusiveTo(spaces []record.Space) ([]record.Hash, error) {
-	ours, others := map[record.Hash]bool{}, map[record.Hash]bool{}
+	inSpaces, elsewhere := map[record.Hash]bool{}, map[record.Hash]bool{}
 	note := func(space record.Space, hash record.Hash) {
 		if slices.Contains(spaces, space) {
-			ours[hash] = true
+			inSpaces[hash] = true
 		} else {
-			others[hash] = true
+			elsewhere[hash] = true
 		}
 	}
 	s.mu.RLock()
@@ -175,13 +177,13 @@ func (s *Store) blobsExclusiveTo(spaces []record.Space) ([]record.Hash, error) {
 			return nil
 		})
 	})
-	var only []record.Hash
-	for hash := range ours {
-		if !others[hash] {
-			only = append(only, hash)
+	var exclusive []record.Hash
+	for hash := range inSpaces {
+		if !elsewhere[hash] {
+			exclusive = append(exclusive, hash)
 		}
 	}
-	return only, err
+	return exclusive, err
 }
 
 // remove deletes blobs together with their partial and damaged copies.

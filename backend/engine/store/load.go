@@ -80,17 +80,19 @@ func (s *Store) load() error {
 	})
 }
 
+// loadImports reads the markers of unfinished imports and notes which spaces are being imported and which of those already show their
+// records.
 func (s *Store) loadImports(txn *badger.Txn) error {
 	return scan(txn, []byte{famImport}, func(key, value []byte) error {
-		var begun importMarker
+		var marker importMarker
 		space, _, ok := splitSpace(key)
 		if !ok {
 			return nil
 		}
-		if record.Decode(value, &begun) != nil || !begun.Staged || begun.Shown {
+		if record.Decode(value, &marker) != nil || !marker.Staged || marker.Shown {
 			s.imports[space] = true
 		}
-		if begun.Shown {
+		if marker.Shown {
 			s.shown[space] = false
 		}
 		return nil
@@ -115,13 +117,13 @@ func loadTentative(txn *badger.Txn) (edits []*record.Edit, err error) {
 			rows.Next()
 			continue
 		}
-		if here := (spaceIncarnation{space, id.Incarnation}); here != at {
+		if current := (spaceIncarnation{space, id.Incarnation}); current != at {
 			raw, err := get(txn, incarnationKey(famSequence, space, id.Incarnation))
 			if err != nil {
 				return nil, err
 			}
 			committed, _ := decodeSequence(raw)
-			at, decided = here, committed.Sequence
+			at, decided = current, committed.Sequence
 		}
 		if id.Sequence <= decided {
 			id.Sequence = decided + 1
@@ -146,6 +148,7 @@ func loadTentative(txn *badger.Txn) (edits []*record.Edit, err error) {
 	return edits, nil
 }
 
+// decodeTentative decodes the edit stored in a tentative row.
 func decodeTentative(value []byte) (*record.Edit, error) {
 	var sealed record.Sealed
 	if err := record.Decode(value, &sealed); err != nil {
@@ -176,13 +179,13 @@ func (s *Store) setTentative(edits []*record.Edit) {
 }
 
 // replayJournal opens the journal and adds the edits that the database lacks, for example because Badger does not sync on Windows or a
-// damaged database was replaced.
+// damaged database was replaced. It then resumes this device's incarnations from the clean marker and starts the clock.
 func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 	seal, err := journalCipher(s.cfg.Key)
 	if err != nil {
 		return err
 	}
-	var kept []*record.Edit
+	var replayed []*record.Edit
 	seen := map[record.Hash]bool{}           // the edits of a rescued segment may appear twice
 	lost := map[spaceEditID]lostEdit{}       // keyed by the id under which the lost edit was reissued
 	decided := map[spaceIncarnation]uint64{} // cache of decidedSequence
@@ -203,7 +206,7 @@ func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 		edit, err := record.Open(e.Sealed)
 		if err == nil && !seen[edit.Sealed.Hash()] {
 			seen[edit.Sealed.Hash()] = true
-			kept = append(kept, edit)
+			replayed = append(replayed, edit)
 		}
 		return err
 	}
@@ -213,10 +216,10 @@ func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 	}
 	s.health.damage = append(slices.Clone(s.health.openRepairs), s.journal.damage...)
 	s.health.journalBytes.Store(s.journal.totalBytes())
-	if kept, err = s.excludeLostEdits(kept, lost); err != nil {
+	if replayed, err = s.excludeLostEdits(replayed, lost); err != nil {
 		return err
 	}
-	if err := s.adoptJournalEdits(kept, lost); err != nil {
+	if err := s.adoptJournalEdits(replayed, lost); err != nil {
 		return err
 	}
 	s.ownTails = clean.Own
@@ -226,26 +229,26 @@ func (s *Store) replayJournal(ctx context.Context, clean cleanMarker) error {
 }
 
 // excludeLostEdits filters out the journal's edits that lost their ids, that is, those quarantined or reissued.
-func (s *Store) excludeLostEdits(kept []*record.Edit, lost map[spaceEditID]lostEdit) ([]*record.Edit, error) {
+func (s *Store) excludeLostEdits(replayed []*record.Edit, lost map[spaceEditID]lostEdit) ([]*record.Edit, error) {
 	gone := map[lostEdit]bool{}
-	for _, was := range lost {
-		gone[was] = true
+	for _, original := range lost {
+		gone[original] = true
 	}
-	var left []*record.Edit
+	var remaining []*record.Edit
 	err := s.db.view("store.Open", func(txn *badger.Txn) error {
-		for _, e := range kept {
+		for _, e := range replayed {
 			hash := e.Sealed.Hash()
-			aside, err := get(txn, quarantineKey(e.Space, e.ID, hash))
+			quarantined, err := get(txn, quarantineKey(e.Space, e.ID, hash))
 			if err != nil {
 				return err
 			}
-			if aside == nil && !gone[lostEdit{e.ID, hash}] {
-				left = append(left, e)
+			if quarantined == nil && !gone[lostEdit{e.ID, hash}] {
+				remaining = append(remaining, e)
 			}
 		}
 		return nil
 	})
-	return left, err
+	return remaining, err
 }
 
 // spaceEditID is an edit's id with its space.
@@ -255,16 +258,16 @@ type spaceEditID struct {
 }
 
 // adoptJournalEdits adds edits replayed from the journal to memory and to the database.
-func (s *Store) adoptJournalEdits(kept []*record.Edit, lost map[spaceEditID]lostEdit) error {
+func (s *Store) adoptJournalEdits(replayed []*record.Edit, lost map[spaceEditID]lostEdit) error {
 	s.recordReissues(lost)
-	for _, e := range kept {
+	for _, e := range replayed {
 		s.deferEditRow(e)
 	}
-	if len(kept) > 0 {
+	if len(replayed) > 0 {
 		for _, tail := range s.pending.tails {
-			kept = append(kept, tail...)
+			replayed = append(replayed, tail...)
 		}
-		s.setTentative(kept)
+		s.setTentative(replayed)
 	}
 	return s.flushDeferred()
 }

@@ -107,6 +107,8 @@ func (s *Store) Parked(ctx context.Context, cursor string) ([]ParkedEdit, string
 	return page, next, r.db.readFault(err, op)
 }
 
+// decodeParkedEdit decodes a parked row into its edit and outcome. For an unreadable edit it returns only the header and the sealed
+// bytes.
 func decodeParkedEdit(row []byte) (ParkedEdit, error) {
 	var c Commit
 	p := ParkedEdit{Outcome: &record.Outcome{}}

@@ -55,7 +55,8 @@ func (s *Store) LogSince(space record.Space, at clock.Stamp) (uint64, error) {
 // trimStep is the number of commits deleted per step.
 const trimStep = 2000
 
-// trimBatch deletes up to trimStep of the oldest commits, so that the remaining log never has gaps, and returns how many it deleted.
+// trimBatch deletes up to trimStep of the oldest commits below before, so that the remaining log never has gaps, and returns how many
+// it deleted. It keeps a separate copy of this device's own commits.
 func (s *Store) trimBatch(space record.Space, before uint64) (n int, err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -99,6 +100,8 @@ func (s *Store) DropOwn(ctx context.Context, space record.Space, generation, thr
 	}
 }
 
+// dropOwnBatch deletes up to trimStep of the kept copies of this device's commits, in one generation and up to commit number through.
+// It returns how many it deleted.
 func (s *Store) dropOwnBatch(space record.Space, generation, through uint64) (n int, err error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -135,6 +138,7 @@ func isStub(row []byte) bool {
 	return record.Decode(row, &c) == nil && c.Redacted
 }
 
+// editIDOfCommit returns the id of the edit that a log row decides.
 func editIDOfCommit(row []byte) (record.EditID, error) {
 	var c Commit
 	if err := record.Decode(row, &c); err != nil {

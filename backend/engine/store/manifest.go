@@ -28,6 +28,7 @@ type manifest struct {
 	tables  map[uint64]badger.TableManifest
 }
 
+// readManifest reads Badger's manifest up to its last intact change set. A missing file is not an error; it sets missing.
 func readManifest(o badger.Options) (manifest, error) {
 	m := manifest{path: filepath.Join(o.Dir, badger.ManifestFilename)}
 	file, err := os.Open(m.path)
@@ -209,6 +210,7 @@ func unreadableTables(o badger.Options) ([]uint64, error) {
 	return slices.Sorted(maps.Keys(bad)), err
 }
 
+// renameAsDamaged moves a file aside by adding the damage suffix to its name. A missing file is not an error.
 func renameAsDamaged(name string) error {
 	if err := diskfile.Rename(name, name+damagedMark+"0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err

@@ -34,6 +34,7 @@ func flushMapped(folder string) error {
 	return nil
 }
 
+// mappedName returns the device path of the file that is memory-mapped at address, or "" if there is none.
 func mappedName(address uintptr) string {
 	name := make([]uint16, windows.MAX_LONG_PATH)
 	n, _, _ := getMappedFileName.Call(uintptr(windows.CurrentProcess()), address, uintptr(unsafe.Pointer(&name[0])), uintptr(len(name)))

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Missing is a blob that a stored edit references, usually one that is not on this device.
+// BlobRef is a blob that a stored edit references. It may or may not be on this device.
 type Missing struct {
 	Hash   record.Hash
 	Record record.ID // the first record that the edit modifies, or zero if unknown
@@ -22,13 +22,13 @@ type missingIndex struct {
 	revision uint64 // goes up with every change
 }
 
-// Wanted returns up to most hashes of missing blobs, in sorted order.
-func (b *Blobs) Wanted(most int) []record.Hash {
+// Wanted returns up to maxCount hashes of missing blobs, in sorted order.
+func (b *Blobs) Wanted(maxCount int) []record.Hash {
 	b.store.buildMissingIndex()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all := slices.SortedFunc(maps.Keys(b.index.missing), func(x, y record.Hash) int { return bytes.Compare(x[:], y[:]) })
-	return all[:min(len(all), max(most, 0))]
+	return all[:min(len(all), max(maxCount, 0))]
 }
 
 // Missing returns all missing blobs, in no particular order, and a revision that changes whenever the list does.
@@ -37,8 +37,8 @@ func (b *Blobs) Missing() ([]Missing, uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all := make([]Missing, 0, len(b.index.missing))
-	for hash, about := range b.index.missing {
-		all = append(all, Missing{hash, about})
+	for hash, recordID := range b.index.missing {
+		all = append(all, Missing{hash, recordID})
 	}
 	return all, b.index.revision
 }
@@ -59,12 +59,13 @@ func firstRecordOf(e *record.Edit) record.ID {
 	return e.Mutations[0].Record
 }
 
+// blobsReferencedBy returns an edit's blobs, each attributed to the edit's first record.
 func blobsReferencedBy(e *record.Edit) []Missing {
-	named := make([]Missing, 0, len(e.Blobs))
+	refs := make([]Missing, 0, len(e.Blobs))
 	for _, hash := range e.Blobs {
-		named = append(named, Missing{hash, firstRecordOf(e)})
+		refs = append(refs, Missing{hash, firstRecordOf(e)})
 	}
-	return named
+	return refs
 }
 
 // buildMissingIndex builds the index of missing blobs unless it exists. It holds writing so that no edit is missed.
@@ -74,12 +75,12 @@ func (s *Store) buildMissingIndex() {
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	named, err := s.referencedBlobs()
+	refs, err := s.referencedBlobs()
 	if err != nil {
 		s.cfg.Log.Error("The list of attached files could not be read.", "error", err)
 		return
 	}
-	s.blobs.setIndex(named)
+	s.blobs.setIndex(refs)
 }
 
 // Referenced returns every blob that a stored edit references, present or not, once for each space.
@@ -89,7 +90,7 @@ func (b *Blobs) Referenced() ([]Missing, error) { return b.store.referencedBlobs
 func (s *Store) referencedBlobs() ([]Missing, error) {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
-	var named, tentative []Missing
+	var refs, tentative []Missing
 	for _, edits := range s.pending.ordered {
 		for _, e := range edits {
 			tentative = append(tentative, blobsReferencedBy(e)...)
@@ -106,9 +107,9 @@ func (s *Store) referencedBlobs() ([]Missing, error) {
 		if err != nil {
 			return nil, err
 		}
-		named = append(named, committed...)
+		refs = append(refs, committed...)
 	}
-	return append(named, tentative...), nil
+	return append(refs, tentative...), nil
 }
 
 // ReferencedIn returns the sorted hashes of the blobs that a space's committed edits reference, present or not.
@@ -118,16 +119,16 @@ func (b *Blobs) ReferencedIn(space record.Space) ([]record.Hash, error) {
 		return nil, err
 	}
 	defer r.close()
-	named, err := r.referencedBlobsIn(space)
-	hashes := make([]record.Hash, 0, len(named))
-	for _, blob := range named {
+	refs, err := r.referencedBlobsIn(space)
+	hashes := make([]record.Hash, 0, len(refs))
+	for _, blob := range refs {
 		hashes = append(hashes, blob.Hash)
 	}
 	return hashes, err
 }
 
 // referencedBlobsIn returns the blobs that a space's committed edits reference.
-func (r *reader) referencedBlobsIn(space record.Space) (named []Missing, err error) {
+func (r *reader) referencedBlobsIn(space record.Space) (refs []Missing, err error) {
 	err = scan(r.txn, spaceKey(famBlob, space), func(key, value []byte) error {
 		_, rest, ok := splitSpace(key)
 		if !ok || len(rest) != len(record.Hash{}) {
@@ -137,10 +138,10 @@ func (r *reader) referencedBlobsIn(space record.Space) (named []Missing, err err
 		if len(value) == len(blob.Record) {
 			blob.Record = record.ID(value)
 		}
-		named = append(named, blob)
+		refs = append(refs, blob)
 		return nil
 	})
-	return named, r.db.readFault(err, "store.Blobs.Named")
+	return refs, r.db.readFault(err, "store.Blobs.Named")
 }
 
 func (b *Blobs) isIndexBuilt() bool {
@@ -149,11 +150,12 @@ func (b *Blobs) isIndexBuilt() bool {
 	return b.index.built
 }
 
-func (b *Blobs) setIndex(named []Missing) {
+// setIndex rebuilds the index of missing blobs from all referenced ones, leaving out those that are present or erased.
+func (b *Blobs) setIndex(refs []Missing) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.index = missingIndex{built: true, missing: map[record.Hash]record.ID{}, revision: b.index.revision + 1}
-	for _, blob := range named {
+	for _, blob := range refs {
 		b.addMissingLocked(blob)
 	}
 }
@@ -167,13 +169,13 @@ func (b *Blobs) addMissingLocked(blob Missing) {
 }
 
 // addMissing adds the blobs of a new edit to the index, if it has been built.
-func (b *Blobs) addMissing(named []Missing) {
-	if len(named) == 0 {
+func (b *Blobs) addMissing(refs []Missing) {
+	if len(refs) == 0 {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, blob := range named {
+	for _, blob := range refs {
 		if b.index.built {
 			b.addMissingLocked(blob)
 		}

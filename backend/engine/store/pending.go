@@ -119,6 +119,7 @@ func (p *pendingSet) remove(edits []*record.Edit) {
 	p.count -= len(gone)
 }
 
+// setOrDelete stores list under key, or deletes the key if the list is empty.
 func setOrDelete[K comparable](in map[K][]*record.Edit, key K, list []*record.Edit) {
 	if len(list) == 0 {
 		delete(in, key)
@@ -146,6 +147,7 @@ func withoutEdits(list []*record.Edit, gone map[*record.Edit]bool) []*record.Edi
 	return kept
 }
 
+// find returns the tentative edit with the given id in a space, or nil.
 func (p *pendingSet) find(space record.Space, id record.EditID) *record.Edit {
 	tail := p.tails[spaceIncarnation{space, id.Incarnation}]
 	if len(tail) == 0 || id.Sequence < tail[0].ID.Sequence {

@@ -33,23 +33,23 @@ func (s *Store) Position() (Position, uint64) {
 const sinceBytes = 1 << 20
 
 // Since returns the distinct records whose views may have changed since an earlier position, including records that no longer exist. It
-// returns false if that cannot be determined: more than most commits lie in between, the log was trimmed, something was erased, or the
-// position belongs to another history. Changes made during the call may be missing.
-func (s *Store) Since(ctx context.Context, then Position, most uint64) ([]record.ID, bool, error) {
+// returns false if that cannot be determined: more than maxCommits commits lie in between, the log was trimmed, something was erased,
+// or the position belongs to another history. Changes made during the call may be missing.
+func (s *Store) Since(ctx context.Context, earlier Position, maxCommits uint64) ([]record.ID, bool, error) {
 	now, _ := s.Position()
-	known := make(map[record.Space]record.Frontier, len(then.Frontiers))
-	for _, f := range then.Frontiers {
+	known := make(map[record.Space]record.Frontier, len(earlier.Frontiers))
+	for _, f := range earlier.Frontiers {
 		known[f.Space] = f
 	}
-	ids := slices.Concat(then.Tentative, now.Tentative)
+	ids := slices.Concat(earlier.Tentative, now.Tentative)
 	for i := range now.Frontiers {
 		f := &now.Frontiers[i]
 		before, found := known[f.Space]
 		delete(known, f.Space)
-		if f.Commit == 0 || before.Commit > f.Commit || found && before.Generation != f.Generation || f.Commit-before.Commit > most {
+		if f.Commit == 0 || before.Commit > f.Commit || found && before.Generation != f.Generation || f.Commit-before.Commit > maxCommits {
 			return nil, false, nil
 		}
-		most -= f.Commit - before.Commit
+		maxCommits -= f.Commit - before.Commit
 		touched, complete, err := s.recordsAffectedBetween(ctx, before, *f)
 		if err != nil || !complete {
 			return nil, false, err

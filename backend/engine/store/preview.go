@@ -60,14 +60,14 @@ func (i *SpaceImport) Preview(states [][]byte) error {
 }
 
 // dropPreviews discards a space's previews and reports whether there were any. The caller holds mu.
-func (s *Store) dropPreviews(space record.Space) (some bool) {
+func (s *Store) dropPreviews(space record.Space) (dropped bool) {
 	for id, state := range s.previews {
 		if state.Space == space {
 			delete(s.previews, id)
-			some = true
+			dropped = true
 		}
 	}
-	return some
+	return dropped
 }
 
 // yieldPreviews calls yield with the view of each previewed record, in no particular order.

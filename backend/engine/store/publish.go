@@ -20,7 +20,7 @@ func canPublishBeforeSync(saves []*appendRequest) bool {
 }
 
 // publishSaves makes journalled edits visible and defers their database rows. It returns true if the rows should be flushed now.
-func (s *Store) publishSaves(saved []*appendRequest) (copyNow bool) {
+func (s *Store) publishSaves(saved []*appendRequest) (flushNow bool) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	var c storeUpdate
@@ -34,11 +34,11 @@ func (s *Store) publishSaves(saved []*appendRequest) (copyNow bool) {
 			s.deferEditRow(e)
 			if r.reissue != nil {
 				s.recordReissue(e.Space, r.reissue[i].lost, e.ID)
-				copyNow = true
+				flushNow = true
 			}
 		}
 	}
-	return copyNow || s.deferred.bytes >= deferredBytesMax
+	return flushNow || s.deferred.bytes >= deferredBytesMax
 }
 
 // commitInMemory applies an update that writes no rows and notifies subscribers. The caller holds writing.
@@ -51,8 +51,8 @@ func (s *Store) commitInMemory(c *storeUpdate) {
 
 // failSaves replies with an error to saves that the journal did not accept. Edits already published are retracted, but peers may hold
 // them or they may be committed, so their ids are never reused.
-func (s *Store) failSaves(saves []*appendRequest, shown bool, err error) {
-	uncertain := shown || errors.Is(err, errUncertain)
+func (s *Store) failSaves(saves []*appendRequest, published bool, err error) {
+	uncertain := published || errors.Is(err, errUncertain)
 	err = folderFault(err, "store.Append", s.journal.folder)
 	if uncertain {
 		s.ownTails = map[record.Space]ownTail{}
@@ -61,7 +61,7 @@ func (s *Store) failSaves(saves []*appendRequest, shown bool, err error) {
 			fault.SentenceOf(err)+" Before you save this again, look whether it is there after all.",
 		)
 	}
-	if shown {
+	if published {
 		s.retractSaves(saves)
 	}
 	for _, r := range saves {
@@ -74,21 +74,21 @@ func (s *Store) retractSaves(saves []*appendRequest) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	var c storeUpdate
-	var copied writeSet
+	var deletions writeSet
 	for _, r := range saves {
 		for _, e := range r.edits {
-			held := s.pending.find(e.Space, e.ID)
-			if held == nil {
+			tentative := s.pending.find(e.Space, e.ID)
+			if tentative == nil {
 				continue
 			}
-			c.removed = append(c.removed, held)
+			c.removed = append(c.removed, tentative)
 			if key := editKey(famTentative, e.Space, e.ID); !s.deferred.has(key) {
-				copied.remove(key)
+				deletions.remove(key)
 			}
 		}
 	}
 	s.commitInMemory(&c)
-	if err := s.db.write(&copied); err != nil {
+	if err := s.db.write(&deletions); err != nil {
 		s.cfg.Log.Warn("A change that could not be saved may be there again after the next start.", "error", err)
 	}
 }

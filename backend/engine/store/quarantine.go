@@ -139,7 +139,7 @@ func remapSeenIDs(mutations []record.Mutation, before []reissue, ids []record.Ed
 }
 
 // recordReissue stores in a lost edit's quarantine row the id under which it was reissued.
-func (s *Store) recordReissue(space record.Space, lost lostEdit, now record.EditID) {
+func (s *Store) recordReissue(space record.Space, lost lostEdit, newID record.EditID) {
 	key := quarantineKey(space, lost.Edit, lost.Hash)
 	var q Quarantined
 	err := s.db.view("store.Append", func(txn *badger.Txn) error {
@@ -152,7 +152,7 @@ func (s *Store) recordReissue(space record.Space, lost lostEdit, now record.Edit
 	if err != nil || q.Edit.IsZero() {
 		return // the quarantine was lost with the database; the journal still records the reissue
 	}
-	q.NewID = now
+	q.NewID = newID
 	raw, err := record.Encode(q)
 	if err != nil {
 		s.cfg.Log.Error("The quarantine could not be kept up.", "error", err)
@@ -171,7 +171,7 @@ func (s *Store) hasDeferredReissue(q *Quarantined) bool {
 
 // recordReissues calls recordReissue at Open for the reissues found in the journal, which the database may lack.
 func (s *Store) recordReissues(lost map[spaceEditID]lostEdit) {
-	for now, was := range lost {
-		s.recordReissue(now.space, was, now.EditID)
+	for newID, original := range lost {
+		s.recordReissue(newID.space, original, newID.EditID)
 	}
 }

@@ -75,14 +75,16 @@ func (s *Store) spacesLocked(id record.ID) []record.Space {
 	}
 	slices.Sort(spaces)
 	s.spaceHintsMu.Lock()
-	place, found := s.spaceHints[id]
+	hint, found := s.spaceHints[id]
 	s.spaceHintsMu.Unlock()
-	if at := slices.Index(spaces, place); found && at > 0 {
+	if at := slices.Index(spaces, hint); found && at > 0 {
 		spaces[0], spaces[at] = spaces[at], spaces[0]
 	}
 	return spaces
 }
 
+// setSpaceHint remembers the space in which a record was found, so that the next lookup tries it first. It empties the cache when it is
+// full.
 func (s *Store) setSpaceHint(id record.ID, space record.Space) {
 	s.spaceHintsMu.Lock()
 	defer s.spaceHintsMu.Unlock()

@@ -57,11 +57,11 @@ func (r *reader) findFork(tail []*record.Edit, committed committedSequence) (uin
 	case committed.Sequence < first:
 		follows := committed.Sequence+1 == first && tail[0].Previous == committed.Hash
 		if committed.Sequence+1 < first {
-			aside, err := get(r.txn, quarantineKey(tail[0].Space, previousEditID(tail[0].ID), tail[0].Previous))
+			quarantined, err := get(r.txn, quarantineKey(tail[0].Space, previousEditID(tail[0].ID), tail[0].Previous))
 			if err != nil {
 				return 0, r.db.readFault(err, "store.rebase")
 			}
-			follows = aside == nil
+			follows = quarantined == nil
 		}
 		if !follows {
 			return first, nil
@@ -82,11 +82,11 @@ func (r *reader) findFork(tail []*record.Edit, committed committedSequence) (uin
 			return e.ID.Sequence, nil
 		}
 		if c == nil {
-			told, same, err := r.findInHistory(e)
+			inHistory, same, err := r.findInHistory(e)
 			if err != nil {
 				return 0, err
 			}
-			if !same && (told || e.ID.Device == r.store.device) { // better to submit an edit twice than to lose it
+			if !same && (inHistory || e.ID.Device == r.store.device) { // better to submit an edit twice than to lose it
 				return e.ID.Sequence, nil
 			}
 		}

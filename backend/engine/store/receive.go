@@ -40,6 +40,8 @@ func (s *Store) Receive(
 	return s.receive(edits)
 }
 
+// decodeRun decodes a peer's edits in parallel. It fails if one is unreadable or belongs to another space; it does not check
+// signatures.
 func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]*record.Edit, error) {
 	edits := make([]*record.Edit, len(run))
 	err := parallel(ctx, len(run), func(i int) (err error) {
@@ -57,61 +59,62 @@ func decodeRun(ctx context.Context, space record.Space, run []record.Sealed) ([]
 	return edits, nil
 }
 
-// receive classifies verified edits as known, new or forked, and stores the last two groups. The caller holds writing.
+// receive classifies verified edits as known, new or forked. It stores new ones as tentative and quarantines forked ones. It fails with
+// Gap if the run does not follow the stored edits. The caller holds writing.
 func (s *Store) receive(edits []*record.Edit) (Received, error) {
 	space, incarnation := edits[0].Space, edits[0].ID.Incarnation
-	var got Received
+	var result Received
 	held, last := s.lastContiguous(space, incarnation)
-	got.Held = held
+	result.Held = held
 	if edits[0].ID.Sequence > held+1 {
-		return got, fault.Newf(
+		return result, fault.Newf(
 			Gap, "store.Receive", "Changes are missing before number %d of device %s.", edits[0].ID.Sequence, incarnation.Device,
 		)
 	}
-	behind := s.editsAfterGap(space, incarnation, held)
-	if len(behind) > 0 && !fillsGap(edits, behind[0], held, last) {
-		return got, nil // wait for a run that fills the whole gap
+	afterGap := s.editsAfterGap(space, incarnation, held)
+	if len(afterGap) > 0 && !fillsGap(edits, afterGap[0], held, last) {
+		return result, nil // wait for a run that fills the whole gap
 	}
 	var c storeUpdate
 	forked := false
 	for _, e := range edits {
 		switch {
 		case forked:
-		case len(behind) > 0 && e.ID.Sequence >= behind[0].ID.Sequence && e.ID.Sequence-behind[0].ID.Sequence < uint64(len(behind)):
-			last = behind[e.ID.Sequence-behind[0].ID.Sequence].Sealed.Hash()
+		case len(afterGap) > 0 && e.ID.Sequence >= afterGap[0].ID.Sequence && e.ID.Sequence-afterGap[0].ID.Sequence < uint64(len(afterGap)):
+			last = afterGap[e.ID.Sequence-afterGap[0].ID.Sequence].Sealed.Hash()
 			if forked = last != e.Sealed.Hash(); !forked {
-				got.Known++
+				result.Known++
 			}
 		case e.ID.Sequence <= held:
 			known, err := s.matchesStoredEdit(e)
 			if err != nil {
-				return got, err
+				return result, err
 			}
 			if forked = !known; known {
-				got.Known++
+				result.Known++
 			}
 		case e.Previous != last:
 			forked = true
 		default:
 			if err := c.set.putEncoded(editKey(famTentative, space, e.ID), e.Sealed); err != nil {
-				return got, err
+				return result, err
 			}
 			c.added = append(c.added, e)
 			last = e.Sealed.Hash()
 		}
 		if forked {
 			if err := s.quarantineReceived(&c.set, e); err != nil {
-				return got, err
+				return result, err
 			}
-			got.Quarantined = append(got.Quarantined, e.ID)
+			result.Quarantined = append(result.Quarantined, e.ID)
 		}
 	}
 	if err := s.commitReceived(&c, incarnation, forked); err != nil {
-		return got, err
+		return result, err
 	}
-	got.Accepted = len(c.added)
-	got.Held, _ = s.lastContiguous(space, incarnation)
-	return got, nil
+	result.Accepted = len(c.added)
+	result.Held, _ = s.lastContiguous(space, incarnation)
+	return result, nil
 }
 
 // editsAfterGap returns an incarnation's tentative edits if a gap separates them from sequence held, and nil otherwise.

@@ -11,6 +11,7 @@ type recentCache struct {
 // recentMax is the size at which the newer half of the cache replaces the older half.
 const recentMax = 1024
 
+// find returns a record's cached committed state, or nil.
 func (r *recentCache) find(id record.ID) *record.State {
 	if state := r.newer[id]; state != nil {
 		return state
@@ -23,6 +24,7 @@ func (r *recentCache) drop(id record.ID) {
 	delete(r.older, id)
 }
 
+// addAll caches newly committed states. When the newer half is full, it replaces the older half, whose entries are evicted.
 func (r *recentCache) addAll(committed map[record.ID]*workingRecord) {
 	for id, w := range committed {
 		if w.state == nil {

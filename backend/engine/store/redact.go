@@ -57,6 +57,7 @@ func (s *Store) reloadRedactions() error {
 	return err
 }
 
+// add counts one redaction and records its last erased commit and its erased blobs.
 func (r *redactions) add(space record.Space, row *redactionRow) {
 	r.count++
 	r.last[space] = max(r.last[space], row.Last)
@@ -85,8 +86,8 @@ func (s *Store) PlanRedaction(ctx context.Context, space record.Space, r *record
 	found := map[uint64]*record.RedactedCommit{}
 	r.Commits = nil
 	err = at.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
-		held, err := at.containsRedactedData(space, commit, rows, r)
-		if held {
+		contains, err := at.containsRedactedData(space, commit, rows, r)
+		if contains {
 			found[commit] = &record.RedactedCommit{Number: commit}
 		}
 		return err
@@ -142,20 +143,20 @@ func (r *reader) containsRedactedData(space record.Space, commit uint64, rows []
 // redact removes the data that an outcome erases from this replica's rows. Purge later removes the old versions from the disk.
 func (a *applier) redact(o *record.Outcome) error {
 	r, space := o.Redacts, a.entry.Space
-	named := map[record.EditID]bool{r.Edit: true}
+	affectedEdits := map[record.EditID]bool{r.Edit: true}
 	row := redactionRow{Blobs: r.Blobs}
 	for i := range r.Commits {
 		row.Last = max(row.Last, r.Commits[i].Number)
-		if err := a.replaceWithStub(&r.Commits[i], r.Record, named); err != nil {
+		if err := a.replaceWithStub(&r.Commits[i], r.Record, affectedEdits); err != nil {
 			return err
 		}
 	}
-	for id := range named {
+	for id := range affectedEdits {
 		a.update.set.remove(editKey(famParked, space, id))
 		a.update.set.remove(editKey(famOwn, space, id))
 	}
 	err := a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
-		if clean, touched := r.EraseFromHistory(rows, func(id record.EditID) bool { return named[id] }); touched {
+		if clean, touched := r.EraseFromHistory(rows, func(id record.EditID) bool { return affectedEdits[id] }); touched {
 			a.update.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
 		}
 		return nil
@@ -174,8 +175,8 @@ func (a *applier) redact(o *record.Outcome) error {
 	return a.update.set.putEncoded(numberKey(famRedacted, space, o.Commit), &row)
 }
 
-// replaceWithStub removes the content of one commit in the log and adds the ids of the affected edits to named.
-func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, named map[record.EditID]bool) error {
+// replaceWithStub removes the content of one commit in the log and adds the ids of its edits to affectedEdits.
+func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, affectedEdits map[record.EditID]bool) error {
 	space := a.entry.Space
 	raw, err := a.reader.get("store.Apply", historyKey(space, id, c.Number))
 	if err != nil {
@@ -187,7 +188,7 @@ func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, named 
 			return err
 		}
 		for i := range rows {
-			named[rows[i].Edit] = true
+			affectedEdits[rows[i].Edit] = true
 		}
 	}
 	key := numberKey(famCommit, space, c.Number)
@@ -206,7 +207,7 @@ func (a *applier) replaceWithStub(c *record.RedactedCommit, id record.ID, named 
 		return err
 	}
 	row.Sealed.Payload, row.Redacted, row.After = nil, true, c.After
-	named[outcome.Edit] = true
+	affectedEdits[outcome.Edit] = true
 	return a.update.set.putEncoded(key, &row)
 }
 
@@ -287,13 +288,13 @@ func (s *Store) purgeLoop() {
 // AwaitRedactionPause debounces purges. It returns when stop is closed, or when no redaction has arrived for as long as the purge that
 // started at began took, up to 10 s. A burst of redactions therefore causes two purges instead of one each.
 func (s *Store) AwaitRedactionPause(stop <-chan struct{}, began time.Time) {
-	lull := min(time.Since(began), 10*time.Second)
+	quietPeriod := min(time.Since(began), 10*time.Second)
 	for count := -1; count != s.Redactions(); {
 		count = s.Redactions()
 		select {
 		case <-stop:
 			return
-		case <-time.After(lull):
+		case <-time.After(quietPeriod):
 		}
 	}
 }
@@ -302,7 +303,7 @@ func (s *Store) AwaitRedactionPause(stop <-chan struct{}, began time.Time) {
 // a new journal segment and deletes the blobs. A crash leaves either the old or the new database, and the purge resumes at the next
 // Open. Remnants that the drive itself retains are out of reach.
 func (s *Store) Purge(ctx context.Context) error {
-	if err := s.purgeDatabase(ctx); err != nil || s.Redactions() == 0 {
+	if err := s.purgeDatabaseAndBlobs(ctx); err != nil || s.Redactions() == 0 {
 		return err
 	}
 	// Rotate the journal even if the database was already purged, because that call may have been interrupted before this step.
@@ -311,7 +312,9 @@ func (s *Store) Purge(ctx context.Context) error {
 	return s.Settle(ctx)
 }
 
-func (s *Store) purgeDatabase(ctx context.Context) error {
+// purgeDatabaseAndBlobs copies the live rows to a new database, so that old versions of erased data leave the disk, and deletes the
+// erased blobs. It does nothing if there was no redaction since the last purge.
+func (s *Store) purgeDatabaseAndBlobs(ctx context.Context) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := s.repairIfBroken(); err != nil {
@@ -343,6 +346,7 @@ func (s *Store) purgeDatabase(ctx context.Context) error {
 	return s.blobs.remove(blobs)
 }
 
+// purgedCount returns the number of redactions that the last purge covered, or 0 if there was none.
 func (s *Store) purgedCount() (int, error) {
 	raw, err := s.Meta(purgedName)
 	if err != nil || len(raw) != 8 {

@@ -17,15 +17,16 @@ import (
 // HistoryDiffers means that a snapshot lacks edits that are committed here, so it belongs to another history.
 const HistoryDiffers fault.Code = "history_differs"
 
-// canReplace reports whether the imported state may replace the local state at frontier mine.
-func (i *SpaceImport) canReplace(mine record.Frontier) bool {
+// canReplace reports whether the imported state may replace the state at the local frontier. It must be of a later generation for
+// ReplaceSpace, and otherwise further ahead in the same generation.
+func (i *SpaceImport) canReplace(local record.Frontier) bool {
 	if i.laterGeneration {
-		return i.frontier.Generation > mine.Generation
+		return i.frontier.Generation > local.Generation
 	}
-	if mine.Commit == 0 {
+	if local.Commit == 0 {
 		return true // the visible records come from an interrupted import
 	}
-	return i.frontier.Generation == mine.Generation && i.frontier.Commit > mine.Commit
+	return i.frontier.Generation == local.Generation && i.frontier.Commit > local.Commit
 }
 
 func errAlreadyCommitted(space record.Space) error {
@@ -91,12 +92,13 @@ func (w *rowCopier) put(key, value []byte) error {
 	return w.flush()
 }
 
+// flush writes the queued rows to the new database, after checking for disk space.
 func (w *rowCopier) flush() error {
 	if err := w.diskGuard.check(w.bytes); err != nil {
 		return err
 	}
-	for piece := range batches(w.rows, txnBytesMax) {
-		if err := w.fresh.transact(piece); err != nil {
+	for batch := range batches(w.rows, txnBytesMax) {
+		if err := w.fresh.transact(batch); err != nil {
 			return err
 		}
 	}
@@ -173,13 +175,13 @@ func (i *SpaceImport) keyAfterReplace(key []byte) []byte {
 func (i *SpaceImport) checkExtendsLocalHistory() error {
 	return i.store.db.view("store.ImportSpace", func(txn *badger.Txn) error {
 		return scan(txn, spaceKey(famSequence, i.frontier.Space), func(key, value []byte) error {
-			mine, _ := decodeSequence(value)
+			local, _ := decodeSequence(value)
 			raw, err := get(txn, stagedKey(key))
 			if err != nil {
 				return err
 			}
 			next, found := decodeSequence(raw)
-			if !found || next.Sequence < mine.Sequence || next.Sequence == mine.Sequence && next.Hash != mine.Hash {
+			if !found || next.Sequence < local.Sequence || next.Sequence == local.Sequence && next.Hash != local.Hash {
 				return fault.New(HistoryDiffers, "store.ImportSpace",
 					"The other device holds another history than this one. Nothing was taken over; an administrator should compare both with a node.")
 			}
@@ -232,8 +234,8 @@ func (s *Store) dropStaged(ctx context.Context, space record.Space) error {
 	if err != nil {
 		return err
 	}
-	for piece := range batches(rows, txnBytesMax) {
-		if err := s.db.transact(piece); err != nil {
+	for batch := range batches(rows, txnBytesMax) {
+		if err := s.db.transact(batch); err != nil {
 			return err
 		}
 	}

@@ -20,14 +20,14 @@ import (
 )
 
 // openJournal reads all segments and calls each for every edit of every complete save, oldest first. Anything after the last complete
-// save of the last segment is a torn write and is dropped. expect is that segment's size as recorded by a clean shutdown, or zero. A
+// save of the last segment is a torn write and is dropped. cleanSize is that segment's size as recorded by a clean shutdown, or zero. A
 // segment with any other damage is moved aside, and its readable saves are written again.
 func openJournal(
 	files FileSystem,
 	folder string,
 	seal cipher.AEAD,
 	random io.Reader,
-	expect int64,
+	cleanSize int64,
 	each func(journalEdit, *record.Header) error,
 ) (*journal, error) {
 	j := &journal{files: files, folder: folder, seal: seal, random: random}
@@ -49,15 +49,15 @@ func openJournal(
 	var rescued []save
 	for i, c := range contents {
 		last := i == len(contents)-1
-		ends := expect
+		knownSize := cleanSize
 		switch {
 		case last:
 		case contents[i+1].number == c.number+1:
-			ends = contents[i+1].previous
+			knownSize = contents[i+1].previous
 		default:
-			ends = 0
+			knownSize = 0
 		}
-		damaged, err := j.recoverSegment(c, ends, last, each)
+		damaged, err := j.recoverSegment(c, knownSize, last, each)
 		if err != nil {
 			return nil, err
 		}
@@ -71,6 +71,7 @@ func openJournal(
 	return j, j.append(rescued, nil)
 }
 
+// segmentNumbers returns the numbers of the segment files in the journal's folder, in ascending order.
 func (j *journal) segmentNumbers() ([]int, error) {
 	entries, err := j.files.ReadDir(j.folder)
 	if err != nil {
@@ -97,6 +98,7 @@ type segmentContents struct {
 	broken      bool // an intact frame follows a damaged one
 }
 
+// readSegment reads a segment file and parses its complete saves. Damage is described in the result and is not an error.
 func (j *journal) readSegment(number int) (segmentContents, error) {
 	c := segmentContents{number: number}
 	f, err := j.files.OpenFile(j.path(number), os.O_RDONLY, 0)
@@ -121,7 +123,7 @@ func (j *journal) readSegment(number int) (segmentContents, error) {
 // parseFrames reads a segment's frames into c. The length fields let it skip frames with damaged bodies.
 func (j *journal) parseFrames(c *segmentContents, raw []byte) error {
 	var open save
-	at, whole := int64(segmentHeadBytes), true
+	at, intactSoFar := int64(segmentHeadBytes), true
 	for {
 		body, next, state := frameAt(raw, at)
 		if state == frameEnd {
@@ -129,14 +131,14 @@ func (j *journal) parseFrames(c *segmentContents, raw []byte) error {
 		}
 		at = next
 		if state == frameTorn {
-			whole, open = false, save{}
+			intactSoFar, open = false, save{}
 			continue
 		}
 		var frame journalFrame
 		if err := j.decode(body, &frame); err != nil {
 			return err
 		}
-		c.broken = c.broken || !whole
+		c.broken = c.broken || !intactSoFar
 		if err := open.add(frame.Edits); err != nil {
 			return err
 		}
@@ -145,12 +147,13 @@ func (j *journal) parseFrames(c *segmentContents, raw []byte) error {
 		}
 		c.saves = append(c.saves, open)
 		open = save{}
-		if whole {
+		if intactSoFar {
 			c.intactBytes = at
 		}
 	}
 }
 
+// add appends a frame's edits to the save, together with their decoded headers.
 func (s *save) add(edits []journalEdit) error {
 	for _, e := range edits {
 		var h record.Header
@@ -170,6 +173,8 @@ const (
 	frameEnd               // no further frame
 )
 
+// frameAt returns the body of the frame at an offset and the offset of the next frame. state says whether the frame is intact, fails
+// its checksum or does not exist.
 func frameAt(raw []byte, at int64) (body []byte, next int64, state frameState) {
 	rest := raw[at:]
 	if len(rest) < frameHeadBytes {
@@ -210,10 +215,10 @@ func errWrongJournalKey(err error) error {
 	return errWrongKey(errors.Join(errors.New("a frame of the journal does not open"), err))
 }
 
-// recoverSegment passes a segment's edits to each and registers the segment, or moves it aside if it is damaged. ends is the size that
-// it is known to have had, or zero.
+// recoverSegment passes a segment's edits to each and registers the segment, or moves it aside if it is damaged. The last segment is
+// reopened for writing. knownSize is the size that it is known to have had, or zero.
 func (j *journal) recoverSegment(
-	c segmentContents, ends int64, last bool, each func(journalEdit, *record.Header) error,
+	c segmentContents, knownSize int64, last bool, each func(journalEdit, *record.Header) error,
 ) (damaged bool, err error) {
 	for _, s := range c.saves {
 		for i, e := range s.edits {
@@ -222,7 +227,7 @@ func (j *journal) recoverSegment(
 			}
 		}
 	}
-	if c.broken || c.intactBytes < ends {
+	if c.broken || c.intactBytes < knownSize {
 		return true, j.moveSegmentAside(c.number)
 	}
 	if c.intactBytes == 0 {
@@ -285,11 +290,11 @@ func journalCipher(key []byte) (cipher.AEAD, error) {
 	if key == nil {
 		return nil, nil
 	}
-	own, err := hkdf.Key(sha256.New, key, nil, "holdfast journal 1", 32)
+	derivedKey, err := hkdf.Key(sha256.New, key, nil, "holdfast journal 1", 32)
 	if err != nil {
 		return nil, err
 	}
-	block, err := aes.NewCipher(own)
+	block, err := aes.NewCipher(derivedKey)
 	if err != nil {
 		return nil, err
 	}

@@ -64,6 +64,7 @@ func (s *Store) beginLongOperation(ctx context.Context) (context.Context, func()
 	return ctx, func() { cancel(); s.stopped.Done() }, nil
 }
 
+// beginRestore creates the empty database into which a snapshot is loaded, after finishing any interrupted write.
 func (s *Store) beginRestore() (*database, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
@@ -83,18 +84,18 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 	check := digestCheck{sums: map[record.Space]record.Hash{}, wanted: map[record.Space]record.Hash{}}
 	sum := sha256.New()
 	for {
-		piece, body, err := readPiece(in)
+		frame, body, err := readSnapshotFrame(in)
 		if err != nil {
 			return errDamagedSnapshot(err)
 		}
-		if piece.Done {
-			if record.Hash(sum.Sum(nil)) != piece.Sum {
+		if frame.Done {
+			if record.Hash(sum.Sum(nil)) != frame.Sum {
 				return errDamagedSnapshot(nil)
 			}
 			return check.verify()
 		}
 		sum.Write(body)
-		for _, row := range piece.Rows {
+		for _, row := range frame.Rows {
 			if err := check.add(row); err != nil {
 				return errDamagedSnapshot(err)
 			}
@@ -102,7 +103,7 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 		if err := s.diskGuard.check(len(body)); err != nil {
 			return err
 		}
-		for rows := range batches(piece.Rows, txnBytesMax) {
+		for rows := range batches(frame.Rows, txnBytesMax) {
 			if err := fresh.transact(rows); err != nil {
 				return err
 			}
@@ -113,6 +114,7 @@ func (s *Store) loadSnapshot(ctx context.Context, fresh *database, r io.Reader) 
 	}
 }
 
+// errDamagedSnapshot returns the Corrupt fault for a damaged or incomplete snapshot. Its cause err may be nil.
 func errDamagedSnapshot(err error) error {
 	return &fault.Fault{
 		Code:     fault.Corrupt,
@@ -122,28 +124,31 @@ func errDamagedSnapshot(err error) error {
 	}
 }
 
-func readPiece(in *bufio.Reader) (piece snapshotPiece, body []byte, err error) {
+// readSnapshotFrame reads the next frame of a snapshot stream and checks its length and checksum. It also returns the raw body, which
+// the stream's hash covers.
+func readSnapshotFrame(in *bufio.Reader) (frame snapshotFrame, body []byte, err error) {
 	var head [frameHeadBytes]byte
 	if _, err := io.ReadFull(in, head[:]); err != nil {
-		return piece, nil, err
+		return frame, nil, err
 	}
 	length := binary.LittleEndian.Uint32(head[:])
 	if length > snapshotFrameMax {
-		return piece, nil, errors.New("a piece is too long")
+		return frame, nil, errors.New("a piece is too long")
 	}
 	body = make([]byte, length)
 	if _, err := io.ReadFull(in, body); err != nil {
-		return piece, nil, err
+		return frame, nil, err
 	}
 	if crc32.Checksum(body, castagnoli) != binary.LittleEndian.Uint32(head[4:]) {
-		return piece, nil, errors.New("a checksum is wrong")
+		return frame, nil, errors.New("a checksum is wrong")
 	}
-	return piece, body, record.Decode(body, &piece)
+	return frame, body, record.Decode(body, &frame)
 }
 
 // digestCheck computes each space's digest from its records and compares it with the frontier's.
 type digestCheck struct{ sums, wanted map[record.Space]record.Hash }
 
+// add checks that a row belongs in a snapshot. A record is added to its space's digest, and a frontier supplies the expected digest.
 func (d *digestCheck) add(row Row) error {
 	if len(row.Key) == 0 || len(row.Key) > maxKeyBytes || bytes.IndexByte([]byte(sharedFamilies), row.Key[0]) < 0 {
 		return errors.New("a row does not belong into a snapshot")
@@ -162,6 +167,7 @@ func (d *digestCheck) add(row Row) error {
 	return nil
 }
 
+// verify returns a Corrupt fault unless every space's computed digest equals the one in its frontier.
 func (d *digestCheck) verify() error {
 	for space, sum := range d.sums {
 		if d.wanted[space] != sum {
@@ -210,7 +216,8 @@ func (s *Store) rebaseOnto(fresh *database) error {
 	return fresh.write(&c.set)
 }
 
-// swapDatabase switches to a complete new database and deletes the old one after its last reader finishes. The caller holds writing.
+// swapDatabase switches to a complete new database, reloads the in-memory state, tells subscribers to read everything again and starts
+// new incarnations. The old database is deleted after its last reader finishes. The caller holds writing.
 func (s *Store) swapDatabase(fresh *database) error {
 	s.mu.Lock()
 	old := s.db

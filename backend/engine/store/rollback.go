@@ -64,8 +64,8 @@ func (s *Store) detectRollback(r *reader, set *writeSet, space record.Space) err
 	err := scan(r.txn, append(spaceKey(famSequence, space), s.device[:]...), func(key, value []byte) error {
 		_, rest, _ := splitSpace(key)
 		id, _ := splitEdit(rest)
-		taken, _ := decodeSequence(value)
-		if held := s.HeldSequence(space, id.Incarnation); taken.Sequence > held {
+		imported, _ := decodeSequence(value)
+		if held := s.HeldSequence(space, id.Incarnation); imported.Sequence > held {
 			beyond[id.Incarnation] = held
 		}
 		return nil
@@ -77,7 +77,7 @@ func (s *Store) detectRollback(r *reader, set *writeSet, space record.Space) err
 	err = scan(r.txn, spaceKey(famHistory, space), func(_, value []byte) error {
 		changes, err := record.DecodeChanges(value)
 		for i := range changes {
-			if held, lacked := beyond[changes[i].Edit.Incarnation]; lacked && changes[i].Edit.Sequence > held {
+			if held, isLonger := beyond[changes[i].Edit.Incarnation]; isLonger && changes[i].Edit.Sequence > held {
 				s.noteMissingOwnEdit(set, changes[i].At)
 			}
 		}

@@ -59,8 +59,8 @@ func (v *salvage) copyLocalRows(fresh *database) error {
 			v.store.cfg.Log.Warn("Some rows of the damaged database could not be read.", "error", err)
 		}
 	}
-	for piece := range batches(rows, txnBytesMax) {
-		if err := fresh.transact(piece); err != nil {
+	for batch := range batches(rows, txnBytesMax) {
+		if err := fresh.transact(batch); err != nil {
 			return err
 		}
 	}
@@ -182,6 +182,7 @@ func (w *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) e
 	return err
 }
 
+// close closes the damaged database. Errors and panics are only logged.
 func (v *salvage) close() {
 	defer func() {
 		if p := recover(); p != nil {
@@ -207,13 +208,15 @@ func interruptedSalvage(dir string) (string, error) {
 	return diskfile.Load(path, fileMode, readSalvage)
 }
 
+// readSalvage returns the folder name in a SALVAGE file, or a Corrupt fault if the file is truncated or does not name a damaged
+// database.
 func readSalvage(path string) (string, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return "", folderFault(err, "store.Open", filepath.Dir(path))
 	}
-	name, whole := strings.CutSuffix(string(raw), "\n")
-	if number, _, marked := strings.Cut(name, damagedMark); !whole || !marked || filepath.Base(name) != name || number == "" {
+	name, complete := strings.CutSuffix(string(raw), "\n")
+	if number, _, marked := strings.Cut(name, damagedMark); !complete || !marked || filepath.Base(name) != name || number == "" {
 		return "", fault.Newf(
 			fault.Corrupt,
 			"store.Open",
@@ -225,6 +228,7 @@ func readSalvage(path string) (string, error) {
 	return name, nil
 }
 
+// endSalvage deletes the SALVAGE file and its backup copy, which marks the salvage as complete.
 func endSalvage(dir string) error {
 	path := filepath.Join(dir, salvageName)
 	for _, name := range []string{path, path + diskfile.BackupSuffix} {

@@ -13,6 +13,7 @@ type scanTracker struct {
 	idle    chan struct{} // closed when the last one ends
 }
 
+// begin registers a running scan.
 func (w *scanTracker) begin() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -22,6 +23,7 @@ func (w *scanTracker) begin() {
 	w.running++
 }
 
+// end unregisters a scan, and wakes the waiters if it was the last.
 func (w *scanTracker) end() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -31,15 +33,15 @@ func (w *scanTracker) end() {
 	}
 }
 
-// wait blocks until no scan is running, most has elapsed or ctx is done.
-func (w *scanTracker) wait(ctx context.Context, most time.Duration) {
+// wait blocks until no scan is running, maxWait has elapsed or ctx is done.
+func (w *scanTracker) wait(ctx context.Context, maxWait time.Duration) {
 	w.mu.Lock()
 	idle, running := w.idle, w.running
 	w.mu.Unlock()
 	if running == 0 {
 		return
 	}
-	timeout := time.NewTimer(most)
+	timeout := time.NewTimer(maxWait)
 	defer timeout.Stop()
 	select {
 	case <-idle:

@@ -15,15 +15,15 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A snapshot stream consists of the magic and frames like the journal's (length, CRC-32C, body). Each body is a snapshotPiece. The last
+// A snapshot stream consists of the magic and frames like the journal's (length, CRC-32C, body). Each body is a snapshotFrame. The last
 // one has Done set and carries the SHA-256 of all earlier bodies.
 const (
 	snapshotMagic      = "HFN1"
-	snapshotPieceBytes = 512 << 10
+	snapshotFrameBytes = 512 << 10
 	snapshotFrameMax   = 64 << 20
 )
 
-type snapshotPiece struct {
+type snapshotFrame struct {
 	Rows []Row       `cbor:"1,keyasint,omitempty"`
 	Done bool        `cbor:"2,keyasint,omitempty"`
 	Sum  record.Hash `cbor:"3,keyasint"`
@@ -58,7 +58,7 @@ func (n *Snapshot) Close() { n.once.Do(n.reader.close) }
 
 // WriteTo streams the snapshot with checksums; Restore reads it.
 func (n *Snapshot) WriteTo(w io.Writer) (int64, error) {
-	out := &pieceWriter{w: bufio.NewWriterSize(w, 1<<16), sum: sha256.New()}
+	out := &frameWriter{w: bufio.NewWriterSize(w, 1<<16), sum: sha256.New()}
 	out.write([]byte(snapshotMagic))
 	for i := range sharedFamilies {
 		if err := n.writeFamily(out, sharedFamilies[i]); err != nil {
@@ -67,14 +67,15 @@ func (n *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	}
 	out.flush()
 	sum := record.Hash(out.sum.Sum(nil))
-	out.writePiece(snapshotPiece{Done: true, Sum: sum})
+	out.writeFrame(snapshotFrame{Done: true, Sum: sum})
 	if out.err == nil {
 		out.err = out.w.Flush()
 	}
 	return out.written, fault.Wrap(out.err, fault.Unavailable, "store.Snapshot", "The snapshot could not be written to its end.")
 }
 
-func (n *Snapshot) writeFamily(out *pieceWriter, family byte) error {
+// writeFamily streams all rows of one key family, except the committed rows of spaces that are only partly imported.
+func (n *Snapshot) writeFamily(out *frameWriter, family byte) error {
 	importing := map[record.Space]bool{}
 	err := scanKeys(n.reader.txn, []byte{famImport}, func(key []byte) error {
 		if space, _, ok := splitSpace(key); ok {
@@ -94,8 +95,8 @@ func (n *Snapshot) writeFamily(out *pieceWriter, family byte) error {
 	})
 }
 
-// pieceWriter groups rows into frames. After the first error it writes nothing more.
-type pieceWriter struct {
+// frameWriter groups rows into frames. After the first error it writes nothing more.
+type frameWriter struct {
 	w       *bufio.Writer
 	rows    []Row
 	bytes   int
@@ -104,25 +105,28 @@ type pieceWriter struct {
 	err     error
 }
 
-func (p *pieceWriter) addRow(r Row) {
+// addRow buffers a row, and writes a frame once the buffer reaches snapshotFrameBytes.
+func (p *frameWriter) addRow(r Row) {
 	p.rows = append(p.rows, r)
-	if p.bytes += len(r.Key) + len(r.Value); p.bytes >= snapshotPieceBytes {
+	if p.bytes += len(r.Key) + len(r.Value); p.bytes >= snapshotFrameBytes {
 		p.flush()
 	}
 }
 
-func (p *pieceWriter) flush() {
+// flush writes the buffered rows, if any, as one frame.
+func (p *frameWriter) flush() {
 	if len(p.rows) > 0 {
-		p.writePiece(snapshotPiece{Rows: p.rows})
+		p.writeFrame(snapshotFrame{Rows: p.rows})
 		p.rows, p.bytes = nil, 0
 	}
 }
 
-func (p *pieceWriter) writePiece(piece snapshotPiece) {
+// writeFrame encodes a frame, writes it with its length and checksum, and adds it to the stream's hash.
+func (p *frameWriter) writeFrame(frame snapshotFrame) {
 	if p.err != nil {
 		return
 	}
-	body, err := record.Encode(piece)
+	body, err := record.Encode(frame)
 	if err != nil {
 		p.err = err
 		return
@@ -133,7 +137,8 @@ func (p *pieceWriter) writePiece(piece snapshotPiece) {
 	p.write(body)
 }
 
-func (p *pieceWriter) write(raw []byte) {
+// write writes and counts raw bytes, unless an earlier write failed.
+func (p *frameWriter) write(raw []byte) {
 	if p.err == nil {
 		var n int
 		n, p.err = p.w.Write(raw)

@@ -55,22 +55,24 @@ func (s *Store) ImportRecordsFirst(ctx context.Context, frontier record.Frontier
 	return s.beginImport(ctx, &SpaceImport{store: s, frontier: frontier, order: recordsFirst})
 }
 
+// beginImport resumes an interrupted import of the same frontier, or else deletes its rows and writes a new marker. The rows are staged
+// if readers already see the space. It fails with a conflict if the new state may not replace the local one.
 func (s *Store) beginImport(ctx context.Context, i *SpaceImport) (*SpaceImport, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := s.repairIfBroken(); err != nil {
 		return nil, err
 	}
-	was, err := s.readImportMarker(i.frontier.Space)
+	previous, err := s.readImportMarker(i.frontier.Space)
 	if err != nil {
 		return nil, err
 	}
-	mine, marker := s.Frontier(i.frontier.Space), i.marker()
-	i.staged = mine.Commit > 0 || i.laterGeneration || was.Shown && (was.Staged || was.Frontier != marker.Frontier)
-	if i.staged && !i.canReplace(mine) {
+	local, marker := s.Frontier(i.frontier.Space), i.marker()
+	i.staged = local.Commit > 0 || i.laterGeneration || previous.Shown && (previous.Staged || previous.Frontier != marker.Frontier)
+	if i.staged && !i.canReplace(local) {
 		return nil, errAlreadyCommitted(i.frontier.Space)
 	}
-	if was.Frontier == marker.Frontier && was.Staged == i.staged {
+	if previous.Frontier == marker.Frontier && previous.Staged == i.staged {
 		s.mu.RLock()
 		i.shown = s.shown[i.frontier.Space] // if false, revealRecords notifies subscribers, who may have started from older cached data
 		s.mu.RUnlock()
@@ -79,7 +81,7 @@ func (s *Store) beginImport(ctx context.Context, i *SpaceImport) (*SpaceImport, 
 	if err := i.drop(ctx); err != nil {
 		return nil, err
 	}
-	marker.Staged, marker.Shown = i.staged, was.Shown
+	marker.Staged, marker.Shown = i.staged, previous.Shown
 	var c storeUpdate
 	if err := c.set.putEncoded(spaceKey(famImport, i.frontier.Space), marker); err != nil {
 		return nil, err
@@ -102,17 +104,17 @@ func (i *SpaceImport) marker() importMarker {
 }
 
 // readImportMarker returns a space's marker, or the zero value if it is missing or cannot be decoded.
-func (s *Store) readImportMarker(space record.Space) (was importMarker, err error) {
+func (s *Store) readImportMarker(space record.Space) (previous importMarker, err error) {
 	r, err := s.reader()
 	if err != nil {
-		return was, err
+		return previous, err
 	}
 	defer r.close()
 	raw, err := r.get("store.ImportSpace", spaceKey(famImport, space))
-	if err != nil || raw == nil || record.Decode(raw, &was) != nil {
+	if err != nil || raw == nil || record.Decode(raw, &previous) != nil {
 		return importMarker{}, err
 	}
-	return was, nil
+	return previous, nil
 }
 
 // drop deletes the rows of an import, starting with its marker. The caller holds writing.
@@ -169,7 +171,8 @@ func (i *SpaceImport) Records() uint64 { return i.records }
 // must not time out.
 const historyChunkDelayMax = time.Second
 
-// Add stores a chunk. Chunks come in order.
+// Add stores the next chunk, and fails with fault.Invalid if its rows are out of order or belong elsewhere. In a records-first import,
+// it shows the records to readers once all have arrived.
 func (i *SpaceImport) Add(ctx context.Context, c Chunk) error {
 	if i.shown {
 		i.store.fullScans.wait(ctx, historyChunkDelayMax)
@@ -231,6 +234,7 @@ func (i *SpaceImport) revealRecords(ctx context.Context) error {
 	return i.store.commit(&c)
 }
 
+// dropAsCorrupt deletes the rows of an import whose digest is wrong and returns a Corrupt fault.
 func (i *SpaceImport) dropAsCorrupt(ctx context.Context) error {
 	return errors.Join(
 		fault.New(fault.Corrupt, "store.ImportSpace", "The copy of the data arrived damaged. It was dropped and is taken again."),
@@ -295,10 +299,10 @@ func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	s.mu.RLock()
-	begun := s.imports[space]
+	importing := s.imports[space]
 	_, shown := s.shown[space]
 	s.mu.RUnlock()
-	if !begun {
+	if !importing {
 		return nil
 	}
 	if err := s.repairIfBroken(); err != nil {
@@ -315,9 +319,9 @@ func (s *Store) AbandonImport(ctx context.Context, space record.Space) error {
 // AbandonImports calls AbandonImport for every space. It is for a device to which no peer can send the rest.
 func (s *Store) AbandonImports(ctx context.Context) error {
 	s.mu.RLock()
-	begun := slices.Sorted(maps.Keys(s.imports))
+	importing := slices.Sorted(maps.Keys(s.imports))
 	s.mu.RUnlock()
-	for _, space := range begun {
+	for _, space := range importing {
 		if err := s.AbandonImport(ctx, space); err != nil {
 			return err
 		}
@@ -343,8 +347,8 @@ func (s *Store) dropSpace(ctx context.Context, space record.Space) error {
 	if err != nil {
 		return err
 	}
-	for piece := range batches(rows, txnBytesMax) {
-		if err := s.db.transact(piece); err != nil {
+	for batch := range batches(rows, txnBytesMax) {
+		if err := s.db.transact(batch); err != nil {
 			return err
 		}
 	}

@@ -109,6 +109,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 	return s, nil
 }
 
+// newStore returns a store with its channels and disk guards. Nothing is opened until start.
 func newStore(cfg Config, lock *os.File) *Store {
 	s := &Store{
 		cfg:            cfg,
@@ -171,12 +172,12 @@ func (s *Store) start(ctx context.Context) error {
 			return err
 		}
 	}
-	lacking, err := s.Incomplete()
+	damagedPath, err := s.Incomplete()
 	if err != nil {
 		return err
 	}
-	s.health.rebuilt = lacking
-	s.recovering = lacking != "" || s.cfg.Rebuild
+	s.health.rebuilt = damagedPath
+	s.recovering = damagedPath != "" || s.cfg.Rebuild
 	if err := endSalvage(s.cfg.Dir); err != nil {
 		return err
 	}
@@ -220,13 +221,14 @@ func (s *Store) openCurrent() (damaged *salvage, err error) {
 	return s.replaceDamaged(name, aside)
 }
 
-// openWithKey opens a database with the configured key, distinguishing a wrong key from a damaged key registry.
+// openWithKey opens a database with the configured key, distinguishing a wrong key from a damaged key registry. It repairs the registry
+// from its backup if it can, and writes KEYCHECK if that is missing.
 func (s *Store) openWithKey(folder string) error {
-	proven, err := verifyKey(s.cfg.Dir, s.cfg.Key)
+	keyVerified, err := verifyKey(s.cfg.Dir, s.cfg.Key)
 	if err != nil {
 		return err
 	}
-	if proven {
+	if keyVerified {
 		message, err := repairRegistry(folder, s.cfg.Key)
 		if err != nil {
 			return err
@@ -236,10 +238,10 @@ func (s *Store) openWithKey(folder string) error {
 		}
 	}
 	s.db, err = openDatabase(&s.cfg, folder)
-	if err == nil && !proven {
+	if err == nil && !keyVerified {
 		err = writeKeyCheck(s.cfg.Dir, s.cfg.Key)
 	}
-	return classifyKeyFault(err, proven, folder)
+	return classifyKeyFault(err, keyVerified, folder)
 }
 
 // replaceDamaged renames the database called name, unless that already happened, and creates a new one with the salvaged local rows. A
@@ -289,7 +291,8 @@ func (s *Store) Close() error {
 	return s.shutDown()
 }
 
-// shutDown closes the journal and the database, and writes the clean marker only if both succeeded.
+// shutDown flushes the deferred rows, closes the journal and the database, and unlocks the folder. It writes the clean marker only if
+// all of that succeeded. On a full disk the database stays open and the folder locked.
 func (s *Store) shutDown() error {
 	size := s.journal.lastSegmentBytes()
 	err := errors.Join(s.flushDeferred(), s.journal.close())
@@ -300,8 +303,8 @@ func (s *Store) shutDown() error {
 	if dbErr := s.db.Close(); dbErr != nil {
 		err = errors.Join(err, writeFault(dbErr, s.db.folder))
 	}
-	if keepErr := backUpRegistry(s.db.folder); keepErr != nil {
-		s.cfg.Log.Warn("The copy of the database's keys could not be renewed.", "error", keepErr)
+	if backupErr := backUpRegistry(s.db.folder); backupErr != nil {
+		s.cfg.Log.Warn("The copy of the database's keys could not be renewed.", "error", backupErr)
 	}
 	if err == nil {
 		s.dropEndedIncarnations()

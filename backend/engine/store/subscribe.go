@@ -40,6 +40,7 @@ type changeAccumulator struct {
 	moved    map[record.Space]struct{}
 }
 
+// add merges a change set into the backlog. Beyond changeSetRecordsMax records, it reports Everything instead of listing them.
 func (m *changeAccumulator) add(n ChangeSet) {
 	if !m.nonEmpty {
 		*m = changeAccumulator{nonEmpty: true, records: map[record.ID]struct{}{}, moved: map[record.Space]struct{}{}}
@@ -61,6 +62,7 @@ func (m *changeAccumulator) add(n ChangeSet) {
 	}
 }
 
+// take returns the merged change set and empties the backlog. It returns false if the backlog was empty.
 func (m *changeAccumulator) take() (ChangeSet, bool) {
 	if !m.nonEmpty {
 		return ChangeSet{}, false
@@ -170,6 +172,7 @@ func (s *Store) Revision() uint64 {
 	return s.revision
 }
 
+// publish passes a change set to every subscription without blocking.
 func (a *subscriberList) publish(n ChangeSet) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -184,6 +187,7 @@ func (a *subscriberList) remove(sub *Subscription) {
 	delete(a.members, sub)
 }
 
+// close ends all subscriptions, refuses new ones and waits for their goroutines.
 func (a *subscriberList) close() {
 	a.mu.Lock()
 	a.closed = true

@@ -21,12 +21,13 @@ import (
 // tableReaders is how many tables are read at once.
 const tableReaders = 3
 
-// checkTables verifies the checksums of every table in a database folder. Badger could do this on opening, but it panics on damaged
-// blocks in its own goroutines, which kills the process, and it silently skips tables with a damaged index.
+// checkTables verifies the checksums of every table in a database folder, and saves which passed so that the next start can check them
+// faster. Badger could do this on opening, but it panics on damaged blocks in its own goroutines, which kills the process, and it
+// silently skips tables with a damaged index.
 func checkTables(o badger.Options) error {
-	proven := readVerifiedTables(o.Dir)
+	verified := readVerifiedTables(o.Dir)
 	err := readTables(o, func(id uint64, path string, open func() (uint64, error)) error {
-		return proven.verify(id, path, func() error {
+		return verified.verify(id, path, func() error {
 			_, tableErr := open()
 			return tableErr
 		})
@@ -34,7 +35,7 @@ func checkTables(o badger.Options) error {
 	if err != nil {
 		return err
 	}
-	if err := proven.save(); err != nil {
+	if err := verified.save(); err != nil {
 		o.Logger.Warningf("The next start takes longer, as it could not be noted which tables are whole: %v", err)
 	}
 	return nil
@@ -90,7 +91,8 @@ func newIndexCache(o badger.Options) (*tableIndexCache, error) {
 	return ristretto.NewCache(&ristretto.Config[uint64, *fb.TableIndex]{NumCounters: 1 << 10, MaxCost: o.IndexCacheSize, BufferItems: 64})
 }
 
-// checkTable opens one table and returns the version of its newest row.
+// checkTable opens one table, verifies it as far as o.ChecksumVerificationMode asks, and returns the version of its newest row.
+// Badger's panics become errors.
 func checkTable(
 	path string, o badger.Options, compression options.CompressionType, key *pb.DataKey, indexes *tableIndexCache,
 ) (newest uint64, err error) {
@@ -110,11 +112,11 @@ func checkTable(
 	if err := checkBlockSizes(mapped.Data, compression, key); err != nil {
 		return 0, fmt.Errorf("%s: %w", path, err)
 	}
-	mode, whole := o.ChecksumVerificationMode, false
+	mode, verifyBlocks := o.ChecksumVerificationMode, false
 	if mode == options.OnTableRead {
 		// Badger unmaps a table that fails verification while opening. Unmapping it again could remove another goroutine's mapping at
 		// the same address, so verify separately.
-		mode, whole = options.NoVerification, true
+		mode, verifyBlocks = options.NoVerification, true
 	}
 	opened, err := table.OpenTable(mapped, table.Options{
 		ReadOnly: true, BlockSize: o.BlockSize, BloomFalsePositive: o.BloomFalsePositive, ChkMode: mode,
@@ -123,7 +125,7 @@ func checkTable(
 	if err != nil {
 		return 0, err
 	}
-	if whole {
+	if verifyBlocks {
 		err = opened.VerifyChecksum()
 	}
 	return opened.MaxVersion(), err
@@ -165,11 +167,11 @@ func checkBlockSizes(raw []byte, compression options.CompressionType, key *pb.Da
 	return nil
 }
 
-// decryptPrefix returns up to most leading bytes of data written by Badger, decrypted if key is not nil.
-func decryptPrefix(data []byte, most int, key *pb.DataKey) ([]byte, error) {
+// decryptPrefix returns up to maxBytes leading bytes of data written by Badger, decrypted if key is not nil.
+func decryptPrefix(data []byte, maxBytes int, key *pb.DataKey) ([]byte, error) {
 	if key == nil {
-		return data[:min(most, len(data))], nil
+		return data[:min(maxBytes, len(data))], nil
 	}
 	end := len(data) - aes.BlockSize // the initialization vector is stored at the end
-	return y.XORBlockAllocate(data[:min(most, end)], key.Data, data[end:])
+	return y.XORBlockAllocate(data[:min(maxBytes, end)], key.Data, data[end:])
 }

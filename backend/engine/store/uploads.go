@@ -114,11 +114,11 @@ func (b *Blobs) beginUpload(id record.ID) (*partialFile, error) {
 	if known := b.uploads[id]; known != nil {
 		return known, nil
 	}
-	here, err := b.uploadPaths()
+	paths, err := b.uploadPaths()
 	if err != nil {
 		return nil, err
 	}
-	if max(len(here), len(b.uploads)) >= limit.UploadsMax {
+	if max(len(paths), len(b.uploads)) >= limit.UploadsMax {
 		return nil, fault.Newf(
 			fault.Unavailable,
 			"store.Blobs.Extend",
@@ -195,6 +195,7 @@ func (b *Blobs) AbandonUpload(id record.ID) error {
 	return b.removeUpload(id)
 }
 
+// removeUpload forgets an upload and deletes its partial file, if there is one.
 func (b *Blobs) removeUpload(id record.ID) error {
 	b.mu.Lock()
 	delete(b.uploads, id)

@@ -30,6 +30,7 @@ const checksumBufferBytes = 1 << 20
 
 var checksumBuffers = sync.Pool{New: func() any { return new([checksumBufferBytes]byte) }}
 
+// checksumFile returns the length and CRC-32C of a whole file.
 func checksumFile(path string) (fileChecksum, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -123,14 +124,14 @@ func (s *Store) VerifyNewTables(ctx context.Context) error {
 	}
 	defer r.close()
 	o := databaseOptions(&s.cfg, r.db.folder)
-	proven := readVerifiedTables(r.db.folder)
+	verified := readVerifiedTables(r.db.folder)
 	err = readTables(o, func(id uint64, path string, open func() (uint64, error)) error {
-		if ctx.Err() != nil || proven.carryOver(id) {
+		if ctx.Err() != nil || verified.carryOver(id) {
 			return ctx.Err()
 		}
-		err := proven.verify(id, path, func() error {
-			_, wrong := open()
-			return wrong
+		err := verified.verify(id, path, func() error {
+			_, tableErr := open()
+			return tableErr
 		})
 		if err != nil {
 			s.cfg.Log.Debug("A table could not be proven whole.", "error", err)
@@ -140,5 +141,5 @@ func (s *Store) VerifyNewTables(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return proven.save()
+	return verified.save()
 }

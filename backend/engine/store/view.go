@@ -97,6 +97,7 @@ func (s *Store) cacheView(id record.ID, view *record.State, revision uint64) {
 	s.views[id] = view
 }
 
+// fold returns a record with its tentative edits applied, or committed itself if there are none.
 func fold(id record.ID, committed *record.State, tentative []*record.Edit) *record.State {
 	if len(tentative) == 0 {
 		return committed
@@ -148,6 +149,8 @@ type viewScan struct {
 	stopOnce sync.Once
 }
 
+// run starts the reader and the decoders and yields the committed records, then the previews, then the records that are only tentative.
+// It returns the first error.
 func (w *viewScan) run(ctx context.Context, yield func(*record.State) error) error {
 	w.rows, w.states = make(chan []Row, scanReadAhead), make(chan []*record.State, scanReadAhead)
 	w.folded = map[record.ID]bool{}
@@ -182,6 +185,7 @@ func yieldState(ctx context.Context, yield func(*record.State) error, state *rec
 	return yield(state)
 }
 
+// fail records the scan's first error and stops its goroutines. It ignores nil.
 func (w *viewScan) fail(err error) {
 	if err == nil {
 		return
@@ -231,6 +235,7 @@ func (w *viewScan) readRows() {
 	}
 }
 
+// decodeRows decodes batches of record rows, applies their tentative edits and passes the views on, until the reader is done.
 func (w *viewScan) decodeRows() {
 	for batch := range w.rows {
 		states := make([]*record.State, 0, len(batch))

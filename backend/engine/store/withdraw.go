@@ -30,8 +30,8 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 	if err != nil {
 		return err
 	}
-	mine := s.Frontier(space)
-	if start > 1 && mine.Commit > 0 {
+	local := s.Frontier(space)
+	if start > 1 && local.Commit > 0 {
 		return fault.Newf(
 			Trimmed,
 			"store.WithdrawSpace",
@@ -41,7 +41,7 @@ func (s *Store) WithdrawSpace(ctx context.Context, space record.Space) error {
 			space,
 		)
 	}
-	i, err := s.ReplaceSpace(ctx, record.Frontier{Space: space, Generation: mine.Generation + 1}, 0)
+	i, err := s.ReplaceSpace(ctx, record.Frontier{Space: space, Generation: local.Generation + 1}, 0)
 	if err != nil {
 		return err
 	}
@@ -154,6 +154,7 @@ func (w *withdrawal) saveAssignedNumbers(o *record.Outcome) error {
 	return nil
 }
 
+// put encodes value as CBOR and queues it as a row of the new database.
 func (w *withdrawal) put(key []byte, value any) error {
 	raw, err := record.Encode(value)
 	if err != nil {
@@ -195,7 +196,8 @@ func (w *withdrawal) findInNewState(o *record.Outcome, sealed *record.Sealed) (k
 	return same, !same, nil
 }
 
-// replaceWithLaterGeneration is replace for a state from a later generation.
+// replaceWithLaterGeneration rebuilds the database with the space's staged rows in place of its committed state. Local commits that the
+// new state lacks become tentative again or are quarantined. The caller holds writing.
 func (i *SpaceImport) replaceWithLaterGeneration(ctx context.Context) error {
 	s, space := i.store, i.frontier.Space
 	frontier, err := record.Encode(i.frontier)

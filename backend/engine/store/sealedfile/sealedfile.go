@@ -1,11 +1,11 @@
 // Package sealedfile implements encrypted files that support appending and random-access reads. The store uses it for blobs.
 //
-// A file consists of a header and pieces of PieceBytes, of which the last may be shorter. Each file has its own key, derived from the
-// Box's key and the salt in the header. Each piece is encrypted with XChaCha20-Poly1305 under a random nonce and bound to its position,
-// so rewriting a piece that has grown never reuses a nonce, and pieces cannot be moved.
+// A file consists of a header and chunks of ChunkBytes, of which the last may be shorter. Each file has its own key, derived from the
+// Box's key and the salt in the header. Each chunk is encrypted with XChaCha20-Poly1305 under a random nonce and bound to its position,
+// so rewriting a chunk that has grown never reuses a nonce, and chunks cannot be moved.
 //
 //	header  magic, salt, label (nonce, LabelBytes encrypted, tag; zeros until the file is finished)
-//	piece   nonce, encrypted content, tag
+//	chunk   nonce, encrypted content, tag
 package sealedfile
 
 import (
@@ -21,8 +21,8 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-// PieceBytes is the amount of content that is encrypted as one unit.
-const PieceBytes = 64 << 10
+// ChunkBytes is the amount of content that is encrypted as one unit.
+const ChunkBytes = 64 << 10
 
 // LabelBytes is the length of the label in a finished file's header.
 const LabelBytes = 40
@@ -33,7 +33,7 @@ const (
 	overheadBytes    = chacha20poly1305.NonceSizeX + chacha20poly1305.Overhead
 	labelAt          = len(magic) + saltBytes
 	headBytes        = int64(labelAt + LabelBytes + overheadBytes)
-	sealedPieceBytes = PieceBytes + overheadBytes
+	sealedChunkBytes = ChunkBytes + overheadBytes
 	fileMode         = 0o600
 )
 
@@ -57,8 +57,8 @@ func Size(length int64) int64 {
 	if length <= headBytes {
 		return 0
 	}
-	full, rest := (length-headBytes)/sealedPieceBytes, (length-headBytes)%sealedPieceBytes
-	return full*PieceBytes + max(0, rest-overheadBytes)
+	full, rest := (length-headBytes)/sealedChunkBytes, (length-headBytes)%sealedChunkBytes
+	return full*ChunkBytes + max(0, rest-overheadBytes)
 }
 
 // File is an open sealed file. Reading starts at the beginning. It is not safe for concurrent use.
@@ -68,7 +68,7 @@ type File struct {
 	random io.Reader
 	size   int64
 	at     int64  // the offset of the next Read
-	piece  []byte // cached plaintext of the piece with index number
+	chunk  []byte // cached plaintext of the chunk with index number
 	number int64
 }
 
@@ -78,6 +78,7 @@ func (b *Box) Open(path string) (*File, error) { return b.open(path, os.O_RDONLY
 // Extend opens a file for reading and appending, and creates it if necessary.
 func (b *Box) Extend(path string) (*File, error) { return b.open(path, os.O_RDWR|os.O_CREATE) }
 
+// open opens a file with the given os.OpenFile flags and reads its header, or writes one if the file is new and writable.
 func (b *Box) open(path string, flags int) (*File, error) {
 	disk, err := os.OpenFile(path, flags, fileMode)
 	if err != nil {
@@ -117,12 +118,12 @@ func (f *File) initHeader(key []byte, writing bool) error {
 	default:
 		return nil
 	}
-	own, err := hkdf.Key(sha256.New, key, head[len(magic):labelAt], "holdfast sealed file 1", chacha20poly1305.KeySize)
+	fileKey, err := hkdf.Key(sha256.New, key, head[len(magic):labelAt], "holdfast sealed file 1", chacha20poly1305.KeySize)
 	if err != nil {
 		return err
 	}
 	f.size = Size(info.Size())
-	f.seal, err = chacha20poly1305.NewX(own)
+	f.seal, err = chacha20poly1305.NewX(fileKey)
 	return err
 }
 
@@ -140,23 +141,23 @@ func (f *File) Close() error { return f.disk.Close() }
 // Sync flushes all writes to disk.
 func (f *File) Sync() error { return f.disk.Sync() }
 
-// pieceAssociatedData returns the authenticated data that binds a piece to its position.
-func pieceAssociatedData(number int64) []byte {
+// chunkAssociatedData returns the authenticated data that binds a chunk to its position.
+func chunkAssociatedData(number int64) []byte {
 	return binary.BigEndian.AppendUint64([]byte("piece"), uint64(number))
 }
 
-func pieceOffset(number int64) int64 { return headBytes + number*sealedPieceBytes }
+func chunkOffset(number int64) int64 { return headBytes + number*sealedChunkBytes }
 
-// Read implements io.Reader.
+// Read decrypts content from the current offset, up to the end of one chunk. It fails with ErrDamaged if that chunk was altered.
 func (f *File) Read(into []byte) (int, error) {
 	if f.at >= f.size {
 		return 0, io.EOF
 	}
-	piece, err := f.readPiece(f.at / PieceBytes)
+	chunk, err := f.readChunk(f.at / ChunkBytes)
 	if err != nil {
 		return 0, err
 	}
-	n := copy(into, piece[f.at%PieceBytes:])
+	n := copy(into, chunk[f.at%ChunkBytes:])
 	f.at += int64(n)
 	return n, nil
 }
@@ -176,22 +177,22 @@ func (f *File) Seek(offset int64, whence int) (int64, error) {
 	return offset, nil
 }
 
-// readPiece returns the plaintext of a piece.
-func (f *File) readPiece(number int64) ([]byte, error) {
+// readChunk returns the plaintext of a chunk and caches it. It fails with ErrDamaged if the chunk does not authenticate.
+func (f *File) readChunk(number int64) ([]byte, error) {
 	if f.number == number {
-		return f.piece, nil
+		return f.chunk, nil
 	}
-	raw := make([]byte, min(PieceBytes, f.size-number*PieceBytes)+overheadBytes)
-	if _, err := f.disk.ReadAt(raw, pieceOffset(number)); err != nil {
+	raw := make([]byte, min(ChunkBytes, f.size-number*ChunkBytes)+overheadBytes)
+	if _, err := f.disk.ReadAt(raw, chunkOffset(number)); err != nil {
 		return nil, err
 	}
 	nonce, sealed := raw[:f.seal.NonceSize()], raw[f.seal.NonceSize():]
-	piece, err := f.seal.Open(sealed[:0], nonce, sealed, pieceAssociatedData(number))
+	chunk, err := f.seal.Open(sealed[:0], nonce, sealed, chunkAssociatedData(number))
 	if err != nil {
 		return nil, ErrDamaged
 	}
-	f.piece, f.number = piece, number
-	return piece, nil
+	f.chunk, f.number = chunk, number
+	return chunk, nil
 }
 
 // Append appends content. On failure it restores the previous state if the disk allows.
@@ -199,43 +200,43 @@ func (f *File) Append(content []byte) error {
 	if len(content) == 0 {
 		return nil
 	}
-	first := f.size / PieceBytes
+	first := f.size / ChunkBytes
 	grown := content
-	var before []byte // the last piece's previous ciphertext
-	if part := f.size % PieceBytes; part > 0 {
-		last, err := f.readPiece(first)
+	var before []byte // the last chunk's previous ciphertext
+	if part := f.size % ChunkBytes; part > 0 {
+		last, err := f.readChunk(first)
 		if err != nil {
 			return err
 		}
 		before = make([]byte, part+overheadBytes)
-		if _, err := f.disk.ReadAt(before, pieceOffset(first)); err != nil {
+		if _, err := f.disk.ReadAt(before, chunkOffset(first)); err != nil {
 			return err
 		}
 		grown = append(bytes.Clone(last), content...)
 	}
-	raw, err := f.sealPieces(grown, first)
+	raw, err := f.sealChunks(grown, first)
 	if err != nil {
 		return err
 	}
 	f.number = -1
-	if err := write(f.disk, raw, pieceOffset(first)); err != nil {
-		return errors.Join(err, write(f.disk, before, pieceOffset(first)), f.disk.Truncate(pieceOffset(first)+int64(len(before))))
+	if err := write(f.disk, raw, chunkOffset(first)); err != nil {
+		return errors.Join(err, write(f.disk, before, chunkOffset(first)), f.disk.Truncate(chunkOffset(first)+int64(len(before))))
 	}
 	f.size += int64(len(content))
 	return nil
 }
 
-// sealPieces encrypts content as consecutive pieces, starting at index number.
-func (f *File) sealPieces(content []byte, number int64) ([]byte, error) {
-	raw := make([]byte, 0, len(content)+(len(content)/PieceBytes+1)*overheadBytes)
+// sealChunks encrypts content as consecutive chunks, starting at index number.
+func (f *File) sealChunks(content []byte, number int64) ([]byte, error) {
+	raw := make([]byte, 0, len(content)+(len(content)/ChunkBytes+1)*overheadBytes)
 	for ; len(content) > 0; number++ {
-		piece := content[:min(PieceBytes, len(content))]
-		content = content[len(piece):]
+		chunk := content[:min(ChunkBytes, len(content))]
+		content = content[len(chunk):]
 		nonce := make([]byte, f.seal.NonceSize())
 		if _, err := io.ReadFull(f.random, nonce); err != nil {
 			return nil, err
 		}
-		raw = f.seal.Seal(append(raw, nonce...), nonce, piece, pieceAssociatedData(number))
+		raw = f.seal.Seal(append(raw, nonce...), nonce, chunk, chunkAssociatedData(number))
 	}
 	return raw, nil
 }
@@ -245,39 +246,39 @@ func (f *File) Cut(size int64) error {
 	if size >= f.size {
 		return nil
 	}
-	number, part := size/PieceBytes, size%PieceBytes
+	number, part := size/ChunkBytes, size%ChunkBytes
 	var kept []byte
 	if part > 0 {
-		piece, err := f.readPiece(number)
+		chunk, err := f.readChunk(number)
 		if err != nil {
 			return err
 		}
-		kept = bytes.Clone(piece[:part])
+		kept = bytes.Clone(chunk[:part])
 	}
-	if err := f.disk.Truncate(pieceOffset(number)); err != nil {
+	if err := f.disk.Truncate(chunkOffset(number)); err != nil {
 		return err
 	}
-	f.size, f.number = number*PieceBytes, -1
+	f.size, f.number = number*ChunkBytes, -1
 	return f.Append(kept)
 }
 
-// RepairTail removes a torn write: it checks the last tail bytes of content and truncates the file at the first piece that fails to
+// RepairTail removes a torn write: it checks the last tail bytes of content and truncates the file at the first chunk that fails to
 // decrypt.
 func (f *File) RepairTail(tail int64) error {
-	for number := max(0, f.size-tail) / PieceBytes; number*PieceBytes < f.size; number++ {
-		if _, err := f.readPiece(number); errors.Is(err, ErrDamaged) {
-			return f.Cut(number * PieceBytes)
+	for number := max(0, f.size-tail) / ChunkBytes; number*ChunkBytes < f.size; number++ {
+		if _, err := f.readChunk(number); errors.Is(err, ErrDamaged) {
+			return f.Cut(number * ChunkBytes)
 		} else if err != nil {
 			return err
 		}
 	}
-	// The remainder of a torn piece may be too short to hold any content.
+	// The remainder of a torn chunk may be too short to hold any content.
 	info, err := f.disk.Stat()
 	if err != nil {
 		return err
 	}
-	if full := f.size / PieceBytes * PieceBytes; full == f.size && info.Size() > pieceOffset(full/PieceBytes) {
-		return f.disk.Truncate(pieceOffset(full / PieceBytes))
+	if full := f.size / ChunkBytes * ChunkBytes; full == f.size && info.Size() > chunkOffset(full/ChunkBytes) {
+		return f.disk.Truncate(chunkOffset(full / ChunkBytes))
 	}
 	return nil
 }

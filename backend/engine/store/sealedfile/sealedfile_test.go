@@ -44,7 +44,7 @@ func contentOf(t fataler, path string) []byte {
 // TestAFileIsWhatWasAppendedToIt appends, truncates, closes and reads at random offsets, and compares with an in-memory model.
 func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 	folder := t.TempDir()
-	source := make([]byte, 3*PieceBytes)
+	source := make([]byte, 3*ChunkBytes)
 	_, err := rand.Read(source)
 	must(t, err)
 	runs := 0
@@ -55,12 +55,12 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 		f, err := box.Extend(path)
 		must(t, err)
 		var want []byte
-		length := rapid.OneOf(rapid.IntRange(0, 100), rapid.IntRange(PieceBytes-2, PieceBytes+2), rapid.IntRange(0, 2*PieceBytes+5))
+		length := rapid.OneOf(rapid.IntRange(0, 100), rapid.IntRange(ChunkBytes-2, ChunkBytes+2), rapid.IntRange(0, 2*ChunkBytes+5))
 		t.Repeat(map[string]func(*rapid.T){
 			"append": func(t *rapid.T) {
-				piece := source[:length.Draw(t, "length")]
-				must(t, f.Append(piece))
-				want = append(want, piece...)
+				chunk := source[:length.Draw(t, "length")]
+				must(t, f.Append(chunk))
+				want = append(want, chunk...)
 			},
 			"cut": func(t *rapid.T) {
 				size := rapid.IntRange(0, len(want)).Draw(t, "size")
@@ -71,7 +71,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 				must(t, f.Close())
 				f, err = box.Extend(path)
 				must(t, err)
-				must(t, f.RepairTail(PieceBytes))
+				must(t, f.RepairTail(ChunkBytes))
 			},
 			"read": func(t *rapid.T) {
 				at := rapid.IntRange(0, len(want)).Draw(t, "at")
@@ -124,13 +124,13 @@ func TestEveryByteOnTheDiskIsChecked(t *testing.T) {
 	}
 }
 
-func TestPiecesStayInTheirPlaceAndTheirFile(t *testing.T) {
-	path, other := writeSealedFile(t, make([]byte, 2*PieceBytes)), writeSealedFile(t, make([]byte, 2*PieceBytes))
+func TestChunksStayInTheirPlaceAndTheirFile(t *testing.T) {
+	path, other := writeSealedFile(t, make([]byte, 2*ChunkBytes)), writeSealedFile(t, make([]byte, 2*ChunkBytes))
 	raw, err := os.ReadFile(path)
 	must(t, err)
 	foreign, err := os.ReadFile(other)
 	must(t, err)
-	swapped := append(append(bytes.Clone(raw[:headBytes]), raw[pieceOffset(1):]...), raw[headBytes:pieceOffset(1)]...)
+	swapped := append(append(bytes.Clone(raw[:headBytes]), raw[chunkOffset(1):]...), raw[headBytes:chunkOffset(1)]...)
 	mixed := append(bytes.Clone(raw[:headBytes]), foreign[headBytes:]...)
 	for name, raw := range map[string][]byte{"exchanged": swapped, "of another file": mixed} {
 		must(t, os.WriteFile(path, raw, fileMode))
