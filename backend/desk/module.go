@@ -25,7 +25,8 @@ type Module struct {
 
 	Guards  []Guard
 	Effects []Effect
-	// Jobs propose system edits after a record has changed. Work that time brings about is a KindRules.Timer.
+	// Jobs propose system edits after a record has changed. For edits that time brings about, see KindRules.Timer; for
+	// other periodic work, see package scheduler.
 	Jobs []Job
 	// Actions describe the area's system edits, by action name.
 	Actions map[string]SystemAction

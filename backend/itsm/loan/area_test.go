@@ -60,8 +60,11 @@ func TestTheMetricCountsLoansOnly(t *testing.T) {
 	lend(t, app)
 	app.CreateIncident(t, nil)
 	app.Settle(t)
-	report := apptest.Get[reportingapi.Report](t, app, "/reports/loans?period=7d")
+	report := apptest.Get[reportingapi.Report](t, app, "/reports/loans?period=7d&explain=true")
 	if report.Total == nil || *report.Total != 2 {
 		t.Errorf("the report is %+v, want a value of 2", report)
+	}
+	if len(report.Records) != 2 || report.Records[0].Text != "" {
+		t.Errorf("the records behind it are %+v, want two without a text, as for any count", report.Records)
 	}
 }

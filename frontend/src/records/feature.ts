@@ -12,6 +12,7 @@ import type { OpenedField } from '@/state/typeAhead';
 export interface Feature {
   /** the record kinds that the feature displays */
   kinds?: readonly KindConfig[];
+  /** the entries of the sidebar */
   places?: readonly NavEntry[];
   /** secondary destinations, which the command palette offers when the user searches for them */
   innerPlaces?: readonly NavEntry[];

@@ -119,6 +119,9 @@ func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 
 // describeContribution describes what one record contributes to the metric.
 func (k *reportBuilder) describeContribution(detail metrics.Detail) string {
+	if k.q.Event == metrics.AreaEvent {
+		detail.Label = "" // it is the name of the metric, which the reader knows
+	}
 	switch value, clock := float64(detail.Value), k.keyLabel(metrics.Clock, detail.Label); {
 	case k.q.Unit == metrics.Count:
 		return clock
