@@ -81,11 +81,11 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 		return record.Mutation{}, false
 	}
 	machine, _ := d.desk.WorkflowOf(state)
-	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
+	approve, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
-	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
+	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, approve))
 	if d.desk.Approvals().unfilledGroup(state, round) != nil {
-		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvalPolicy(state), yes); approval.CanDecide(eligible) {
+		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvalPolicy(state), approve); approval.CanDecide(eligible) {
 			groups, changed = eligible, true
 		}
 	}
@@ -104,29 +104,29 @@ func (d *Decider) isRerouteObsolete(r record.Reader, state *record.State, e *rec
 	return !needed || !m.Value.Equal(e.Mutations[0].Value)
 }
 
-// substitutes says who replaces an inactive approver: their deputy, then whoever the group names today, such as a service's new owner,
-// and finally everybody whose role may take the approving transition.
-func (d *Decider) substitutes(r record.Reader, state *record.State, yes workflow.Transition) approval.Substitutes {
+// substitutes returns the lookups that find who replaces an inactive approver: their deputy, then whoever the group names today, such
+// as a service's new owner, and finally everybody whose role may take the approving transition.
+func (d *Decider) substitutes(r record.Reader, state *record.State, approve workflow.Transition) approval.Substitutes {
 	return approval.Substitutes{
 		Inactive: func(person record.ID) bool { return isInactive(r, person) },
 		For: func(group *approval.Group, person record.ID) []record.ID {
 			candidates := deputiesOf(r, state, person)
 			if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
 				for i := range policy.Groups {
-					if asked := &policy.Groups[i]; asked.Label == group.Label && asked.Label != "" {
-						candidates = append(candidates, d.resolveApprovers(r, state, asked)...)
+					if rule := &policy.Groups[i]; rule.Label == group.Label && rule.Label != "" {
+						candidates = append(candidates, d.resolveApprovers(r, state, rule)...)
 					}
 				}
 			}
 			return WithoutInactive(r, candidates)
 		},
-		Fallback: func() []record.ID { return d.peopleAllowedTo(r, yes) },
+		Fallback: func() []record.ID { return d.peopleAllowedTo(r, approve) },
 	}
 }
 
 // peopleAllowedTo returns the active people who have one of the roles that a transition is restricted to.
-func (d *Decider) peopleAllowedTo(r record.Reader, step workflow.Transition) (found []record.ID) {
-	for _, role := range step.Roles {
+func (d *Decider) peopleAllowedTo(r record.Reader, transition workflow.Transition) (found []record.ID) {
+	for _, role := range transition.Roles {
 		found = append(found, d.peopleWithRole(r, role)...)
 	}
 	return found

@@ -52,7 +52,7 @@ func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record
 		}
 	}
 	if _, _, asks := machine.Decision(now); !asks {
-		if from, judged := machine.ApprovalStateBefore(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) &&
+		if from, decided := machine.ApprovalStateBefore(now); decided && now == was && fieldDiffers(before, state, trait.FieldVotes) &&
 			round != nil {
 			if result := approval.Tally(round, approval.VotesOn(state)); result.Outcome == approval.Refused {
 				return d.concludeRound(r, e, machine, state, from, &result) // a rejection that was made first has arrived last
@@ -95,24 +95,24 @@ func (d *Decider) submitForApproval(
 	if len(machine.Missing(from, to, func(name string) bool { return isFilled(state, name) })) > 0 {
 		return nil
 	}
-	asked := d.startRound(r, e, machine, state, nil, to)
-	if asked == nil {
+	roundMutations := d.startRound(r, e, machine, state, nil, to)
+	if roundMutations == nil {
 		return nil
 	}
 	return append([]record.Mutation{{
 		Op: record.OpTransition, Record: state.ID, Field: field, From: from, Value: record.Text(to), Seen: state.SeenIn(field),
-	}}, asked...)
+	}}, roundMutations...)
 }
 
-// startRound starts an approval round. If nobody is eligible, the round has no approvers until it is rerouted or an administrator
-// assigns one.
+// startRound returns the mutations that start an approval round and list its pending approvers, or that approve at once if the policy
+// asks nobody. If nobody is eligible, the round has no approvers until it is rerouted or an administrator assigns one.
 func (d *Decider) startRound(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, former *approval.Round, status string,
 ) []record.Mutation {
-	yes, _, _ := machine.Decision(status)
-	round := d.newRound(r, e, state, former, yes)
+	approve, _, _ := machine.Decision(status)
+	round := d.newRound(r, e, state, former, approve)
 	if d.desk.Approvals().needsNoApproval(state) {
-		return append(approveAutomatically(state, &round, yes), updateDeciders(state, nil)...)
+		return append(approveAutomatically(state, &round, approve), updateDeciders(state, nil)...)
 	}
 	if former == nil && len(round.Groups) == 0 && d.desk.Approvals().unfilledGroup(state, &round) == nil {
 		return nil
@@ -121,9 +121,10 @@ func (d *Decider) startRound(
 	return append([]record.Mutation{roundEntry(state, &round)}, updateDeciders(state, d.pendingVoters(r, state, &round, &result))...)
 }
 
-// newRound returns the approval round that an edit starts. Its id is derived from that edit, so that every device knows it in advance.
+// newRound returns the approval round that an edit starts, with its requester, approver groups and escalation deadline. Its id is
+// derived from that edit, so that every device knows it in advance.
 func (d *Decider) newRound(
-	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition,
+	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, approve workflow.Transition,
 ) approval.Round {
 	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
 	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Ref(requester)}
@@ -140,7 +141,7 @@ func (d *Decider) newRound(
 		round.Filer = filer
 	}
 	if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
-		round.Groups = d.eligibleGroups(r, state, round, policy, yes)
+		round.Groups = d.eligibleGroups(r, state, round, policy, approve)
 		if policy.EscalationDays > 0 {
 			round.Until = e.Time.Add(time.Duration(policy.EscalationDays) * 24 * time.Hour)
 		}
@@ -148,24 +149,25 @@ func (d *Decider) newRound(
 	return round
 }
 
-// eligibleGroups returns the groups of a policy with the people who can currently approve in a round.
+// eligibleGroups returns the groups of a policy with the people who can currently approve in a round. A group that has nobody falls
+// back on the people whose role may approve, and inactive approvers are replaced.
 func (d *Decider) eligibleGroups(
-	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, yes workflow.Transition,
+	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, approve workflow.Transition,
 ) []approval.Group {
 	round.Groups = nil
-	for _, asked := range policy.Groups {
-		seats := round.EligibleApprovers(d.resolveApprovers(r, state, &asked))
+	for _, rule := range policy.Groups {
+		seats := round.EligibleApprovers(d.resolveApprovers(r, state, &rule))
 		if len(seats) == 0 {
-			seats = round.EligibleApprovers(d.peopleAllowedTo(r, yes))
+			seats = round.EligibleApprovers(d.peopleAllowedTo(r, approve))
 		}
 		if len(seats) > 0 {
 			round.Groups = append(round.Groups, approval.Group{
-				Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats,
+				Label: rule.Label, Quorum: rule.Quorum, Advisory: rule.Advisory, Seats: seats,
 			})
 		}
 	}
 	unanswered := approval.Tally(&round, nil)
-	groups, _ := approval.Reroute(&round, &unanswered, d.substitutes(r, state, yes))
+	groups, _ := approval.Reroute(&round, &unanswered, d.substitutes(r, state, approve))
 	return groups
 }
 
@@ -173,12 +175,12 @@ func roundID(of record.ID, asking record.EditID) record.ID {
 	return uuid.NewSHA1(of, []byte("round "+asking.String()))
 }
 
-// approveAutomatically records a round without approvers and takes the approving transition.
-func approveAutomatically(state *record.State, round *approval.Round, yes workflow.Transition) []record.Mutation {
+// approveAutomatically returns the mutations that record a round without approvers and take the approving transition.
+func approveAutomatically(state *record.State, round *approval.Round, approve workflow.Transition) []record.Mutation {
 	return []record.Mutation{
 		roundEntry(state, round),
 		{
-			Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: yes.From, Value: record.Text(yes.To),
+			Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: approve.From, Value: record.Text(approve.To),
 			Seen: state.SeenIn(trait.FieldStatus),
 		},
 	}
@@ -200,9 +202,9 @@ func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
 	for _, element := range state.Fields[trait.FieldDeciders].Elements {
 		listed[element.Value.AsRef()] = true
 		if !slices.Contains(wanted, element.Value.AsRef()) {
-			gone := record.Mutation{Op: record.OpRemove, Record: state.ID, Field: trait.FieldDeciders, Value: element.Value}
-			state.FillSeen(&gone)
-			derived = append(derived, gone)
+			removal := record.Mutation{Op: record.OpRemove, Record: state.ID, Field: trait.FieldDeciders, Value: element.Value}
+			state.FillSeen(&removal)
+			derived = append(derived, removal)
 		}
 	}
 	for _, person := range wanted {
@@ -220,11 +222,11 @@ func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
 func (d *Decider) concludeRound(
 	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, from string, result *approval.Result,
 ) []record.Mutation {
-	yes, no, _ := machine.Decision(from)
-	to := yes.To
+	approve, reject, _ := machine.Decision(from)
+	to := approve.To
 	var reasons []string
 	if result.Outcome == approval.Refused {
-		to = no.To
+		to = reject.To
 		for _, vote := range result.Counted {
 			if !vote.Yes {
 				reasons = append(reasons, vote.Reason)
@@ -249,15 +251,16 @@ func (d *Decider) concludeRound(
 	return append(derived, d.desk.Transitions().PhaseMutations(r, e, state, &step)...)
 }
 
-// implicitVote records a vote for an approver who decided by taking the transition directly, as releases from before voting do.
+// implicitVote returns the mutation that records a vote for an approver who decided by taking the transition directly, as releases from
+// before voting do. It returns nil if the author has no seat or made the request.
 func (d *Decider) implicitVote(
 	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string,
 ) []record.Mutation {
-	yes, no, asked := machine.Decision(was)
-	if !asked || round == nil || now != yes.To && now != no.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
+	approve, reject, asked := machine.Decision(was)
+	if !asked || round == nil || now != approve.To && now != reject.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
 		return nil
 	}
-	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
+	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == approve.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
 	return []record.Mutation{{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())),
 		Value: vote.Encode(),
@@ -287,16 +290,16 @@ func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, pers
 	if !hasWorkflow || round == nil || len(round.Groups) == 0 {
 		return nil
 	}
-	yes, no, asks := machine.Decision(state.Shown(m.Field).AsText())
+	approve, reject, asks := machine.Decision(state.Shown(m.Field).AsText())
 	to := m.Value.AsText()
-	if !asks || to != yes.To && to != no.To || round.Until != 0 && at >= round.Until && !round.IsOwnRequest(person) {
+	if !asks || to != approve.To && to != reject.To || round.Until != 0 && at >= round.Until && !round.IsOwnRequest(person) {
 		return nil
 	}
 	wanted := approval.Refused
-	if to == yes.To {
+	if to == approve.To {
 		wanted = approval.Approved
 	}
-	own := approval.Vote{Round: round.ID, Seat: person, By: person, Yes: to == yes.To, At: at}
+	own := approval.Vote{Round: round.ID, Seat: person, By: person, Yes: to == approve.To, At: at}
 	if result := approval.Tally(round, append(approval.VotesOn(state), own)); result.Outcome == wanted {
 		return nil
 	}

@@ -109,6 +109,8 @@ func (d *Decider) checkSubjectUnchanged(
 	return refuseChangedSubject(kind, machine, state, own, m)
 }
 
+// refuseChangedSubject returns a SubjectChanged refusal that names the fields under approval which changed after the author of a
+// transition saw them, or nil if none did.
 func refuseChangedSubject(
 	kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
 ) *record.Reason {
@@ -121,8 +123,8 @@ func refuseChangedSubject(
 		machine.Label(m.Value.AsText()) + " was meant for what it said before. Look at what changed, and decide again."}
 }
 
-// revertApproval returns the transition back to the state that awaits approval, if an edit changes what somebody else has approved and
-// the work has not begun.
+// revertApproval returns the transition back to the state that awaits approval, if an edit changes a field under approval after the
+// decision and before the work has begun. Imports, system edits and edits by somebody who decided alone, without a round, are exempt.
 func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
 	before, err := r.Committed(state.ID)
@@ -135,8 +137,8 @@ func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.
 	}
 	status := workflowField(kind)
 	decided := before.Fields[status]
-	from, judged := machine.ApprovalStateBefore(before.Shown(status).AsText())
-	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
+	from, wasDecided := machine.ApprovalStateBefore(before.Shown(status).AsText())
+	if !wasDecided || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
 		!state.Shown(status).Equal(before.Shown(status)) {
 		return nil
 	}

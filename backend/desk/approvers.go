@@ -14,8 +14,8 @@ import (
 // approvalPolicy returns who approves a record: the policy of its request form, or else that of its kind, without the groups that do
 // not apply. It returns nil if there is no policy; whoever may take the transition then decides.
 func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
-	if filled := d.FormOf(state); filled != nil {
-		policy := filled.Approvers(state.Shown(trait.FieldDescription).AsText())
+	if submission := d.FormOf(state); submission != nil {
+		policy := submission.Approvers(state.Shown(trait.FieldDescription).AsText())
 		if policy == nil && !everHadApprovers(state) {
 			return &approval.Policy{} // a form without an approval block asks nobody
 		}
@@ -26,12 +26,12 @@ func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 		return nil
 	}
 	cost := state.Shown(d.RulesOf(state.Kind).Approval.CostField).AsInteger()
-	asked := *policy
-	asked.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
+	applicable := *policy
+	applicable.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
 		return group.CostAbove > 0 && cost <= group.CostAbove ||
 			!group.AppliesTo(func(field string) string { return state.Shown(field).AsText() })
 	})
-	return &asked
+	return &applicable
 }
 
 // everHadApprovers reports whether approvers were ever asked about a record. Switching it to a form without approval does not bypass
@@ -49,32 +49,32 @@ func (d Approvals) needsNoApproval(state *record.State) bool {
 }
 
 // resolveApprovers returns the people whom an approver group of the configuration currently stands for.
-func (d *Decider) resolveApprovers(r record.Reader, state *record.State, asked *approval.GroupRule) []record.ID {
+func (d *Decider) resolveApprovers(r record.Reader, state *record.State, rule *approval.GroupRule) []record.ID {
 	var found []record.ID
-	if asked.Owner {
+	if rule.Owner {
 		for _, service := range referencedRecords(
 			r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField,
 		) {
 			found = append(found, service.Shown(trait.FieldOwner).AsRef())
 		}
 	}
-	if asked.AssetOwner {
+	if rule.AssetOwner {
 		for _, owned := range referencedRecords(r, state, trait.FieldAssets) {
 			found = append(found, owned.Shown(trait.FieldOwner).AsRef())
 		}
 	}
-	if asked.Colleagues {
+	if rule.Colleagues {
 		found = append(found, d.teamMembers(r, state.Shown(trait.FieldTeam).AsRef())...)
 	}
-	if asked.Role != "" {
-		found = append(found, d.peopleWithRole(r, asked.Role)...)
+	if rule.Role != "" {
+		found = append(found, d.peopleWithRole(r, rule.Role)...)
 	}
-	if asked.Team != "" {
-		found = append(found, d.membersOfNamedTeam(r, asked.File, asked.Team)...)
+	if rule.Team != "" {
+		found = append(found, d.membersOfNamedTeam(r, rule.File, rule.Team)...)
 	}
-	if len(asked.People) > 0 {
+	if len(rule.People) > 0 {
 		found = append(found, d.activePeople(r, nil, func(person *record.State) bool {
-			return d.desk.Refers(person, asked.File, asked.People...)
+			return d.desk.Refers(person, rule.File, rule.People...)
 		})...)
 	}
 	return found
@@ -156,14 +156,14 @@ func (d Approvals) FormOf(state *record.State) *form.Submission {
 	if key == "" || rules.Form == nil {
 		return nil
 	}
-	asked := rules.Form(key)
-	if asked == nil {
+	requestForm := rules.Form(key)
+	if requestForm == nil {
 		return nil
 	}
 	answers := map[string]string{}
 	for question, answer := range state.Shown(trait.FieldAnswers).AsNamed() {
 		answers[question] = answer.AsText()
 	}
-	filled := asked.Fill(answers)
-	return &filled
+	submission := requestForm.Fill(answers)
+	return &submission
 }

@@ -7,8 +7,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// protectAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
-// risk decision or the proof of an access. An import may still complete the records that an import created.
+// protectAttestations refuses an edit that adds a personal statement under another name or date, or that overwrites what another person
+// has attested: a rating, a control test, an audit finding, a risk decision or the proof of an access. An import may still complete the
+// records that an import created.
 func (d Permissions) protectAttestations(
 	r record.Reader, author record.ID, action string, mutations []record.Mutation,
 ) (*record.Reason, error) {

@@ -18,8 +18,9 @@ import (
 // actionAutomate is the action of the system edits that run an automation rule.
 const actionAutomate = "automate"
 
-// triggerRules returns a pending run for each automation rule that an edit triggers. The rule's actions follow in a separate edit, so
-// that the history tells them apart. derived holds the edit's other consequences.
+// triggerRules returns the mutations that log a pending run for each automation rule that an edit triggers; imports and copied entries
+// trigger none. The rule's actions follow in a separate edit, so that the history tells them apart. derived holds the edit's other
+// consequences.
 func (d *Decider) triggerRules(
 	r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation,
 ) []record.Mutation {
@@ -27,7 +28,7 @@ func (d *Decider) triggerRules(
 	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries {
 		return nil
 	}
-	var notes []record.Mutation
+	var runs []record.Mutation
 	seen := map[record.ID]bool{}
 	for i := range e.Mutations {
 		state := touched[e.Mutations[i].Record]
@@ -45,23 +46,23 @@ func (d *Decider) triggerRules(
 		for j := range rules {
 			if rules[j].Fires(kind, moment, d.desk.RefersByID(r, rules[j].Do.File)) {
 				run := automation.NewRun(&rules[j], state.ID, e.ID.String(), chain)
-				notes = append(notes, run.Mutation(state.ID))
+				runs = append(runs, run.Mutation(state.ID))
 			}
 		}
 	}
-	return notes
+	return runs
 }
 
 // momentOf describes an edit for automation rules: which fields changed, their values including derived ones, and who replied.
 func momentOf(e *record.Edit, before, after *record.State, derived []record.Mutation) *automation.Moment {
-	follows := map[string]record.Value{}
+	derivedValues := map[string]record.Value{}
 	for i := range derived {
 		if m := &derived[i]; m.Record == after.ID && (m.Op == record.OpSet || m.Op == record.OpTransition) {
-			follows[m.Field] = m.Value
+			derivedValues[m.Field] = m.Value
 		}
 	}
 	now := func(field string) []record.Value {
-		if value, follow := follows[field]; follow {
+		if value, isDerived := derivedValues[field]; isDerived {
 			return valueAsList(value)
 		}
 		return valuesIn(after, field)
@@ -71,7 +72,7 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 	for field := range after.Fields {
 		fields = append(fields, field)
 	}
-	for field := range follows {
+	for field := range derivedValues {
 		fields = append(fields, field)
 	}
 	for _, field := range fields {
@@ -198,13 +199,13 @@ func (d Automation) ruleMutations(
 // actionComments returns the reply and the note of an automation action, with their placeholders filled in.
 func actionComments(kind *record.Kind, do *automation.Action, placeholders func(placeholder string) string) []record.Mutation {
 	var comment []record.Mutation
-	for _, one := range []struct{ list, text string }{{trait.FieldReplies, do.Reply}, {trait.FieldNotes, do.Note}} {
-		if one.text == "" || !kind.Has(trait.HasComments) {
+	for _, entry := range []struct{ list, text string }{{trait.FieldReplies, do.Reply}, {trait.FieldNotes, do.Note}} {
+		if entry.text == "" || !kind.Has(trait.HasComments) {
 			continue
 		}
-		text := automation.ExpandPlaceholders(strings.TrimSpace(one.text), placeholders)
+		text := automation.ExpandPlaceholders(strings.TrimSpace(entry.text), placeholders)
 		comment = append(comment, record.Mutation{
-			Op: record.OpAppend, Field: one.list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+			Op: record.OpAppend, Field: entry.list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 		})
 	}
 	return comment
@@ -216,14 +217,14 @@ func (d Automation) actionMutations(kind *record.Kind, label string, do *automat
 	var mutations []record.Mutation
 	var with []record.Pair
 	for _, field := range kind.Fields {
-		word, given := do.Fields[field.Name]
-		if !given {
+		text, isSet := do.Fields[field.Name]
+		if !isSet {
 			continue
 		}
 		value := record.Ref(me)
-		if word != automation.Me || me == (record.ID{}) || field.Type != record.TypeRef {
+		if text != automation.Me || me == (record.ID{}) || field.Type != record.TypeRef {
 			var err error
-			if value, err = d.parseConfigValue(field, do.File, word); err != nil {
+			if value, err = d.parseConfigValue(field, do.File, text); err != nil {
 				return nil, err
 			}
 		}
@@ -248,28 +249,28 @@ func (d Automation) actionMutations(kind *record.Kind, label string, do *automat
 }
 
 // parseConfigValue parses a field value as configuration files write it. People, teams and other records are referred to by name.
-func (d Automation) parseConfigValue(field record.Definition, file, word string) (record.Value, error) {
+func (d Automation) parseConfigValue(field record.Definition, file, text string) (record.Value, error) {
 	const op = "desk.automate"
-	if word == automation.EmptyValue {
+	if text == automation.EmptyValue {
 		return nil, nil
 	}
 	switch field.Type {
 	case record.TypeRef:
-		found := d.Referenced(field.Target, file, word)
+		found := d.Referenced(field.Target, file, text)
 		if len(found) != 1 {
-			return nil, fault.Newf(fault.Invalid, op, "%s: %q names %d records here, and has to name one.", field.Label, word, len(found))
+			return nil, fault.Newf(fault.Invalid, op, "%s: %q names %d records here, and has to name one.", field.Label, text, len(found))
 		}
 		return record.Ref(found[0]), nil
 	case record.TypeFlag:
-		return record.Flag(word == "yes"), nil
+		return record.Flag(text == "yes"), nil
 	case record.TypeInteger, record.TypeMoney:
-		number, err := strconv.ParseInt(word, 10, 64)
+		number, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
-			return nil, fault.Newf(fault.Invalid, op, "%s: %q is not a whole number.", field.Label, word)
+			return nil, fault.Newf(fault.Invalid, op, "%s: %q is not a whole number.", field.Label, text)
 		}
 		return record.Integer(number), nil
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
-		return record.Text(word), nil
+		return record.Text(text), nil
 	default:
 		return nil, fault.Newf(fault.Invalid, op, "%s cannot be set by a rule.", field.Label)
 	}

@@ -49,7 +49,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry 
 	}
 	result := &BulkResult{}
 	var drafts []record.Draft
-	var places []int // for each entry of Changed, the index of its draft
+	var draftIndexes []int // for each entry of Changed, the index of its draft
 	for _, intent := range intents {
 		if err := ctx.Err(); err != nil {
 			return nil, fault.Wrap(err, fault.Unavailable, op, "This was cancelled; nothing was changed.")
@@ -76,7 +76,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry 
 		if intent.Action != ActionUndo { // an undo restores a different value on each record
 			result.countEffects(state, mutations, intent.Kept)
 		}
-		places = append(places, len(drafts))
+		draftIndexes = append(draftIndexes, len(drafts))
 		drafts = append(drafts, own...)
 	}
 	if dry || len(drafts) == 0 {
@@ -86,15 +86,16 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry 
 	if err != nil {
 		return nil, err
 	}
-	for i, place := range places {
-		result.Changed[i].Edit = ids[place]
+	for i, index := range draftIndexes {
+		result.Changed[i].Edit = ids[index]
 	}
 	return result, nil
 }
 
-// effectiveMutations drops the mutations that would change nothing, and bases the rest on the record's current values.
+// effectiveMutations drops the mutations that would change nothing, and bases the rest on the record's current values. It fails if the
+// workflow has no path to the status of a transition.
 func effectiveMutations(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
-	var changes []record.Mutation
+	var effective []record.Mutation
 	overrides := slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		return m.Field == trait.FieldPriority && !state.Shown(m.Field).Equal(m.Value)
 	})
@@ -127,8 +128,8 @@ func effectiveMutations(d *Desk, state *record.State, action string, mutations [
 			same = !holds
 		}
 		if !same || overrides && m.Field == trait.FieldPriorityReason { // a new priority needs its reason, even an unchanged one
-			changes = append(changes, m)
+			effective = append(effective, m)
 		}
 	}
-	return changes, nil
+	return effective, nil
 }

@@ -43,6 +43,7 @@ func (t *BulkResult) countEffects(state *record.State, mutations []record.Mutati
 	}
 }
 
+// effectOn returns the counters for a field and value, and adds them to Fields if they do not exist yet.
 func (t *BulkResult) effectOn(kind, field string, value record.Value) *FieldEffect {
 	at := slices.IndexFunc(t.Fields, func(e FieldEffect) bool { return e.Field == field && e.Value.Equal(value) })
 	if at < 0 {

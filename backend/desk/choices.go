@@ -45,6 +45,8 @@ func (d validator) validateChoices(r record.Reader, mutations []record.Mutation)
 	return nil, nil
 }
 
+// validateChoice refuses one value that is not among its field's configured choices, and lists the allowed ones. Empty values,
+// statuses, open choice fields and values that the record already holds pass. state is nil for a new record.
 func (d validator) validateChoice(kind *record.Kind, state *record.State, written record.Pair) *record.Reason {
 	field, known := kind.Field(written.Field)
 	choose := d.Rulebook().Choices
@@ -74,6 +76,6 @@ func (d validator) validateChoice(kind *record.Kind, state *record.State, writte
 // holdsValue reports whether a field holds a value, as a set member or as one of its possibly conflicting values.
 func holdsValue(state *record.State, written record.Pair) bool {
 	field := state.Fields[written.Field]
-	return slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(written.Value) }) ||
+	return slices.ContainsFunc(field.Values, func(current record.Held) bool { return current.Value.Equal(written.Value) }) ||
 		slices.ContainsFunc(field.Elements, func(element record.Element) bool { return element.Value.Equal(written.Value) })
 }

@@ -16,13 +16,13 @@ func (d Transitions) withClearedFields(state *record.State, mutations []record.M
 	if cleared == nil {
 		return mutations
 	}
-	given := ValuesSetBy(mutations)[state.ID]
+	values := ValuesSetBy(mutations)[state.ID]
 	for _, step := range slices.Backward(mutations) {
 		if step.Op != record.OpTransition {
 			continue
 		}
 		for _, field := range cleared(state.Shown(step.Field).AsText(), step.Value.AsText()) {
-			if _, isSet := given[field]; !isSet && len(state.Shown(field)) > 0 {
+			if _, isSet := values[field]; !isSet && len(state.Shown(field)) > 0 {
 				mutations = append(slices.Clip(mutations), record.Mutation{
 					Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field),
 				})
@@ -105,9 +105,9 @@ func (d Transitions) withReasonsForUndo(state *record.State, mutations []record.
 			continue
 		}
 		for _, field := range machine.Required("", m.Value.AsText()) {
-			given := slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
+			values := slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
 			emptied := slices.Contains(d.hooks.fields.StateReasons, field) || slices.Contains(closingReasons, field)
-			if shown := state.Shown(field); emptied && !given && len(shown) > 0 {
+			if shown := state.Shown(field); emptied && !values && len(shown) > 0 {
 				back[i].With = append(slices.Clip(back[i].With), record.Pair{Field: field, Value: shown})
 			}
 		}

@@ -17,7 +17,8 @@ type Decider struct{ desk *Desk }
 // Decider returns the rules with which the leader evaluates edits.
 func (d *Desk) Decider() *Decider { return &Decider{desk: d} }
 
-// Decide returns the outcome of one edit against committed state, and the resulting records.
+// Decide returns the outcome of one edit against committed state, and the resulting records. A redundant edit or an obsolete system
+// edit is committed without effect. Nothing is stored.
 func (d *Decider) Decide(
 	_ context.Context,
 	committed record.Reader,
@@ -47,8 +48,8 @@ func (d *Decider) MayGiveUp(r record.Reader, by, waiting *record.Edit) bool {
 	if by.Author == waiting.Author {
 		return true
 	}
-	held, err := RolesOf(r, by.Author)
-	return err == nil && d.desk.Rulebook().Policy.May(held, policy.DeviceRevoke).Allowed
+	roles, err := RolesOf(r, by.Author)
+	return err == nil && d.desk.Rulebook().Policy.May(roles, policy.DeviceRevoke).Allowed
 }
 
 // Ready reports whether an edit can be decided: everything that it depends on is committed, and the cluster knows its device.
@@ -158,17 +159,17 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 		return nil // a moved ticket arrives unchanged
 	}
 	var derived []record.Mutation
-	given := ValuesSetBy(e.Mutations)
+	values := ValuesSetBy(e.Mutations)
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		state := touched[m.Record]
 		if state == nil {
 			continue
 		}
-		if fields, first := given[m.Record]; first {
-			delete(given, m.Record)
+		if fields, first := values[m.Record]; first {
+			delete(values, m.Record)
 			derived = append(derived, d.derivePriority(r, e, state, m, fields)...)
-			effect := EffectContext{Reader: r, Edit: e, Touched: touched, State: state, Given: fields}
+			effect := EffectContext{Reader: r, Edit: e, Touched: touched, State: state, Edited: fields}
 			derived = d.desk.applyEffects(BeforeDerivedFields, effect, derived)
 			derived = append(derived, d.deriveFields(r, state, fields)...)
 			derived = d.desk.applyEffects(BeforeApproval, effect, derived)

@@ -27,21 +27,21 @@ func (d derivation) withDerivedFields(state *record.State, mutations []record.Mu
 		return mutations
 	}
 	mutations = append(slices.Clip(mutations), d.corrections(d.Views(), state, ValuesSetBy(mutations)[state.ID], true)...)
-	given := ValuesSetBy(mutations)[state.ID]
-	with := make([]record.Pair, 0, len(given))
-	for field, value := range given {
+	edited := ValuesSetBy(mutations)[state.ID]
+	with := make([]record.Pair, 0, len(edited))
+	for field, value := range edited {
 		with = append(with, record.Pair{Field: field, Value: value})
 	}
 	return append(slices.Clip(mutations), d.derivedMutations(d.Views(), state, ValuesAfter(state, with))...)
 }
 
-// deriveFields returns the leader's corrections and derived fields for a record after an edit. given holds the values that the edit
+// deriveFields returns the leader's corrections and derived fields for a record after an edit. edited holds the values that the edit
 // sets.
-func (d *Decider) deriveFields(r record.Reader, state *record.State, given map[string]record.Value) []record.Mutation {
+func (d *Decider) deriveFields(r record.Reader, state *record.State, edited map[string]record.Value) []record.Mutation {
 	var derived []record.Mutation
 	var with []record.Pair
 	if before, err := r.Committed(state.ID); err == nil && before != nil {
-		derived = d.desk.derivation().corrections(r, before, given, false)
+		derived = d.desk.derivation().corrections(r, before, edited, false)
 	}
 	for _, m := range derived {
 		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
@@ -121,9 +121,9 @@ func (d derivation) derivedMutations(r record.Reader, state *record.State, value
 }
 
 // corrections returns the further fields that the rules of a record's kind set because of the fields in an edit.
-func (d derivation) corrections(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
+func (d derivation) corrections(r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
 	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
-		return correct(d.Desk, r, before, given, tentative)
+		return correct(d.Desk, r, before, edited, tentative)
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ type Rulebook struct {
 	Relations func(class string) []string
 	// SLATargets returns the targets for a kind and priority under the named SLA, or else the default one, with the policy's name and
 	// version. The targets are nil if no SLA applies.
-	SLATargets func(kind, named, priority string) (promise *sla.TargetSet, policy string, onChange sla.ChangeRule)
+	SLATargets func(kind, named, priority string) (targets *sla.TargetSet, policy string, onChange sla.ChangeRule)
 	// At returns the rulebook that was in force at an instant. If it is nil, this one always was.
 	At func(time.Time) *Rulebook
 	// Form returns the request form with a key, which names its approvers and tasks, or nil. If it is nil, there are no forms.

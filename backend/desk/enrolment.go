@@ -247,8 +247,8 @@ func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.D
 		return err
 	}
 	set := func(field string, value record.Value) record.Mutation {
-		held := state.Fields[field]
-		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: held.Seen()}
+		current := state.Fields[field]
+		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: current.Seen()}
 	}
 	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
 		set(identity.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),

@@ -18,7 +18,7 @@ func (d Review) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) e
 	const op = "desk.GiveUp"
 	var drafts []record.Draft
 	for _, edit := range edits {
-		about, err := missingRecord(d.Desk, edit)
+		missingID, err := missingRecord(d.Desk, edit)
 		if err != nil {
 			return err
 		}
@@ -28,7 +28,7 @@ func (d Review) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) e
 			drafts = append(drafts, record.Draft{Space: edit.Space, Author: actor.Person, Action: actionGiveUp})
 		}
 		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{
-			Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID},
+			Op: record.OpSettle, Record: missingID, Seen: []record.EditID{edit.ID},
 		})
 	}
 	for _, draft := range drafts {
@@ -43,16 +43,16 @@ func (d Review) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) e
 	return err
 }
 
-// missingRecord returns the first record that an edit needs and that does not exist.
+// missingRecord returns the first record that an edit needs and that does not exist. It fails with fault.Conflict if none is missing.
 func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
-	lacked, err := record.MissingRecords(d.store, edit)
+	missing, err := record.MissingRecords(d.store, edit)
 	if err != nil {
 		return record.ID{}, err
 	}
-	if len(lacked) == 0 {
+	if len(missing) == 0 {
 		return record.ID{}, fault.New(
 			fault.Conflict, "desk.GiveUp", "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.",
 		)
 	}
-	return lacked[0], nil
+	return missing[0], nil
 }

@@ -24,6 +24,7 @@ type hooks struct {
 	linkHolders []func(from, to *record.State) bool
 }
 
+// hooksOf merges the desk's own field rules and the parts of all modules into one index, in the order of the modules.
 func hooksOf(modules []Module) hooks {
 	h := hooks{
 		rules: map[string]*KindRules{}, actions: map[string]SystemAction{}, facts: map[string]func(*FactContext, *metrics.Fact) error{},
@@ -39,6 +40,8 @@ func hooksOf(modules []Module) hooks {
 	return h
 }
 
+// add indexes a module's parts. Guards, effects and jobs go behind those of earlier modules; rules, actions and facts replace any with
+// the same key.
 func (h *hooks) add(m *Module) {
 	for kind, rules := range m.Rules {
 		h.rules[kind] = &rules

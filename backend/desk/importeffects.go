@@ -41,22 +41,23 @@ func (d timedDecider) Consequences(r record.Reader, e *record.Edit, touched map[
 	return derived
 }
 
-// closeImported closes an imported ticket whose automatic closing is overdue, backdated to when it was due.
+// closeImported returns the mutations that close an imported ticket whose automatic closing is overdue, backdated to when it was due,
+// or nil.
 func (d Timers) closeImported(state *record.State, now clock.Stamp) []record.Mutation {
 	closing, due := d.AutoClose(state, now.Time())
 	if !due {
 		return nil
 	}
-	over, _ := d.closesAt(state)
+	closedAt, _ := d.closesAt(state)
 	step := closing.Mutations[0]
-	step.On = over
-	settled := []record.Mutation{step}
+	step.On = closedAt
+	mutations := []record.Mutation{step}
 	if len(state.Fields[trait.FieldPhases].Items) == 0 { // its SLA clocks stopped when it was resolved
-		settled = append(settled, phaseEntry(state, workflow.Resolved, state.Fields[trait.FieldStatus].Values[0].When()))
+		mutations = append(mutations, phaseEntry(state, workflow.Resolved, state.Fields[trait.FieldStatus].Values[0].When()))
 	}
-	return append(settled, phaseEntry(state, workflow.Closed, over), record.Mutation{
-		Op: record.OpSet, Record: state.ID, Field: trait.FieldClosedAt, Value: record.Instant(over),
-		Seen: state.SeenIn(trait.FieldClosedAt), On: over,
+	return append(mutations, phaseEntry(state, workflow.Closed, closedAt), record.Mutation{
+		Op: record.OpSet, Record: state.ID, Field: trait.FieldClosedAt, Value: record.Instant(closedAt),
+		Seen: state.SeenIn(trait.FieldClosedAt), On: closedAt,
 	})
 }
 

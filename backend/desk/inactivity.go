@@ -30,20 +30,20 @@ func (d Automation) inactivityEdit(r record.Reader, state *record.State, now tim
 		return nil, 0
 	}
 	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
-	touched := lastEditByPerson(state)
+	lastEdit := lastEditByPerson(state)
 	rules := d.Rulebook().Automation
-	var notes []record.Mutation
+	var runs []record.Mutation
 	for i := range rules {
 		rule := &rules[i]
 		if !rule.Fires(kind, moment, d.RefersByID(r, rule.Do.File)) || !slices.Contains(rule.On, automation.Quiet) {
 			continue
 		}
-		run := automation.NewRun(rule, state.ID, "quiet "+touched.Edit.String(), nil)
+		run := automation.NewRun(rule, state.ID, "quiet "+lastEdit.Edit.String(), nil)
 		entry := run.Mutation(state.ID)
 		if HasAllEntries(state, []record.Mutation{entry}) {
 			continue
 		}
-		deadline, err := sla.Due(rule.Calendar, touched.When().Time(), rule.After, nil)
+		deadline, err := sla.Due(rule.Calendar, lastEdit.When().Time(), rule.After, nil)
 		if err != nil {
 			continue // more than a hundred years away
 		}
@@ -51,13 +51,13 @@ func (d Automation) inactivityEdit(r record.Reader, state *record.State, now tim
 			next = earlierNonZero(next, at)
 			continue
 		}
-		notes = append(notes, entry)
+		runs = append(runs, entry)
 	}
-	if len(notes) == 0 {
+	if len(runs) == 0 {
 		return nil, next
 	}
-	made := SystemDraft(state.Space, actionInactivity, notes)
-	return &made, next
+	proposed := SystemDraft(state.Space, actionInactivity, runs)
+	return &proposed, next
 }
 
 // lastEditByPerson returns the origin of the latest edit that a person made on a record, or else that of its creation.

@@ -84,8 +84,8 @@ func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mu
 	mutations := []record.Mutation{{Op: record.OpCreate, Record: c.ID, Kind: kind.Name}}
 	handled := 0
 	for _, field := range kind.Fields {
-		value, given := c.Fields[field.Name]
-		if given {
+		value, isSet := c.Fields[field.Name]
+		if isSet {
 			handled++
 			if err := d.checkValue(field, value); err != nil {
 				return nil, err
@@ -126,6 +126,7 @@ func initialMutation(field record.Definition, id record.ID, value record.Value) 
 	return m
 }
 
+// unknownFieldError returns the fault.Invalid error that names those of the fields which the kind does not define.
 func unknownFieldError(kind *record.Kind, fields map[string]record.Value) error {
 	var unknown []string
 	for name := range fields {
@@ -148,7 +149,8 @@ var allowedOps = map[record.Rule][]record.Op{
 	record.RuleState:    {record.OpTransition},
 }
 
-// checkMutations refuses an edit that could never apply: unknown fields, the wrong operation, or values of the wrong type.
+// checkMutations refuses an edit that could never apply: too many mutations or none, unknown fields, the wrong operation, or values of
+// the wrong type. It also gives new list entries their ids.
 func (d validator) checkMutations(state *record.State, mutations []record.Mutation) error {
 	const op = "desk.Change"
 	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
@@ -169,6 +171,8 @@ func (d validator) checkMutations(state *record.State, mutations []record.Mutati
 	return nil
 }
 
+// checkMutation refuses a mutation of an unknown field, with the wrong operation or type of value, that empties a required field, or
+// that adds a malformed attachment. It also gives a new list entry an id if it has none.
 func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	const op = "desk.Change"
 	if m.Op == record.OpArchive || m.Op == record.OpRestore || m.Op == record.OpSettle {
@@ -205,16 +209,16 @@ func (d validator) checkValue(field record.Definition, value record.Value) error
 	if len(value) == 0 {
 		return nil
 	}
-	fits := true
+	valid := true
 	switch field.Type {
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
-		fits = value.AsText() != ""
+		valid = value.AsText() != ""
 	case record.TypeRef:
-		fits = value.AsRef() != (record.ID{})
+		valid = value.AsRef() != (record.ID{})
 	case record.TypeEntry:
-		fits = value.AsNamed() != nil
+		valid = value.AsNamed() != nil
 	}
-	if !fits {
+	if !valid {
 		return fault.Newf(fault.Invalid, "desk.check", "%s does not take this value.", field.Label)
 	}
 	return nil

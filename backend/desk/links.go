@@ -40,8 +40,8 @@ func (d *Desk) Links(state *record.State) ([]Linked, error) {
 		}
 		for _, theirs := range record.LinksOf(other) {
 			if theirs.To == state.ID {
-				meaning, _ := link.Of(theirs.As)
-				add(Linked{As: meaning.Inverse, To: other.ID})
+				linkType, _ := link.Of(theirs.As)
+				add(Linked{As: linkType.Inverse, To: other.ID})
 			}
 		}
 	}
@@ -54,8 +54,10 @@ func (d *Desk) LinkTypes(state *record.State) []link.Type {
 	return slices.DeleteFunc(link.Types(), func(m link.Type) bool { return !allowsLinkType(d, state, m) })
 }
 
-func allowsLinkType(d *Desk, state *record.State, meaning link.Type) bool {
-	if !meaning.Relation {
+// allowsLinkType reports whether a record may have links of a type. General types are always allowed. A CMDB relation must be allowed
+// by the record's class or, if it has no class, its kind must have dependencies.
+func allowsLinkType(d *Desk, state *record.State, linkType link.Type) bool {
+	if !linkType.Relation {
 		return true
 	}
 	relations := d.Rulebook().Relations
@@ -64,7 +66,7 @@ func allowsLinkType(d *Desk, state *record.State, meaning link.Type) bool {
 		return d.Kinds().Has(state.Kind, trait.HasDependencies)
 	}
 	allowed := relations(state.Shown(classField).AsText())
-	return allowed == nil || slices.Contains(allowed, meaning.Key)
+	return allowed == nil || slices.Contains(allowed, linkType.Key)
 }
 
 // Link links a record to another one. If the link already exists, nothing changes.
@@ -78,7 +80,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	if err != nil {
 		return nil, err
 	}
-	meaning, known := link.Of(as)
+	linkType, known := link.Of(as)
 	if !known {
 		return nil, fault.Newf(fault.Invalid, op, "There is no link of the kind %q.", as)
 	}
@@ -88,24 +90,24 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 	if !d.Kinds().Has(other.Kind, trait.Linked) || !d.Kinds().Has(state.Kind, trait.Linked) {
 		return nil, fault.New(fault.Invalid, op, "Records of this kind are not linked.")
 	}
-	inverse, _ := link.Of(meaning.Inverse)
-	if !allowsLinkType(d, state, meaning) || !allowsLinkType(d, other, inverse) {
+	inverse, _ := link.Of(linkType.Inverse)
+	if !allowsLinkType(d, state, linkType) || !allowsLinkType(d, other, inverse) {
 		return nil, fault.Newf(
 			fault.Invalid, op,
-			"These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", meaning.Label,
+			"These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", linkType.Label,
 		)
 	}
 	links, err := d.Links(state)
 	if err != nil {
 		return nil, err
 	}
-	for _, held := range links {
-		if held == (Linked{As: as, To: to}) {
+	for _, existing := range links {
+		if existing == (Linked{As: as, To: to}) {
 			return state, nil
 		}
 	}
 	if isHeldByTarget(d, state, other) {
-		if _, err := d.Link(ctx, actor, to, meaning.Inverse, id); err != nil {
+		if _, err := d.Link(ctx, actor, to, linkType.Inverse, id); err != nil {
 			return nil, err
 		}
 		return state, nil
@@ -122,11 +124,11 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 	if err != nil {
 		return nil, err
 	}
-	meaning, _ := link.Of(as)
+	linkType, _ := link.Of(as)
 	for _, side := range []struct {
 		holder record.ID
 		link   record.Link
-	}{{id, record.Link{As: as, To: to}}, {to, record.Link{As: meaning.Inverse, To: id}}} {
+	}{{id, record.Link{As: as, To: to}}, {to, record.Link{As: linkType.Inverse, To: id}}} {
 		holder, err := d.store.View(side.holder)
 		if err != nil {
 			return nil, err
@@ -147,8 +149,8 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 }
 
 func holdsLink(state *record.State, wanted record.Link) bool {
-	for _, held := range record.LinksOf(state) {
-		if held == wanted {
+	for _, existing := range record.LinksOf(state) {
+		if existing == wanted {
 			return true
 		}
 	}
@@ -162,15 +164,17 @@ func isHeldByTarget(d *Desk, from, to *record.State) bool {
 	})
 }
 
-// recordLinkRemoval dates the removal of a link that a service holds to a contract or licence, as older releases stored them.
-func recordLinkRemoval(ctx context.Context, d *Desk, actor Actor, service *record.State, held record.Link) error {
-	paying, err := d.Store().View(held.To)
-	if err != nil || !isHeldByTarget(d, service, paying) {
+// recordLinkRemoval handles a link that a service holds to a contract or licence, as older releases stored them. It saves an edit that
+// removes the inverse link from the contract or licence, so that its history shows when the link ended. It does nothing for other
+// links.
+func recordLinkRemoval(ctx context.Context, d *Desk, actor Actor, service *record.State, existing record.Link) error {
+	target, err := d.Store().View(existing.To)
+	if err != nil || !isHeldByTarget(d, service, target) {
 		return err
 	}
-	meaning, _ := link.Of(held.As)
-	_, err = d.Edit(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
-		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: meaning.Inverse, To: service.ID}.Value(),
+	linkType, _ := link.Of(existing.As)
+	_, err = d.Edit(ctx, actor, Intent{Record: target.ID, Action: "unlink", Mutations: []record.Mutation{{
+		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: linkType.Inverse, To: service.ID}.Value(),
 	}}})
 	return err
 }

@@ -49,9 +49,9 @@ type KindRules struct {
 	Derived func(value FieldValues) map[string]record.Value
 	// DerivedDates computes date-dependent fields in the time zone of the record's site.
 	DerivedDates func(value FieldValues, zone *time.Location) map[string]record.Value
-	// Corrections returns further mutations that the given fields call for, before fields are derived. tentative is true on the author's
-	// device, where edits that are not committed yet count too.
-	Corrections func(d *Desk, r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation
+	// Corrections returns further mutations that the edited fields call for, before fields are derived. tentative is true on the
+	// author's device, where edits that are not committed yet count too.
+	Corrections func(d *Desk, r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation
 	// PrepareCreation fills in fields of a new record that its author left out.
 	PrepareCreation func(d *Desk, c *Creation)
 
@@ -175,8 +175,8 @@ type GuardContext struct {
 	// Mutation and Records, which caches Reader, are set in the stages that run for each mutation.
 	Mutation *record.Mutation
 	Records  *RecordCache
-	// Given holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.
-	Given map[string]record.Value
+	// Edited holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.
+	Edited map[string]record.Value
 }
 
 // Invalid returns the refusal of an invalid edit with this message, or nil if the message is empty.
@@ -228,8 +228,8 @@ type EffectContext struct {
 	Touched map[record.ID]*record.State
 	// State is the record at hand after the edit. It is nil in the stage AfterEdit.
 	State *record.State
-	// Given holds the values that the edit sets on State, in the first three stages.
-	Given map[string]record.Value
+	// Edited holds the values that the edit sets on State, in the first three stages.
+	Edited map[string]record.Value
 	// Derived holds the mutations that have been derived so far.
 	Derived []record.Mutation
 }

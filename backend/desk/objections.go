@@ -20,17 +20,17 @@ func (d Transitions) objection(
 	if why := d.openTasksObjection(state, to); why != "" {
 		return nil, why
 	}
-	object := d.RulesOf(state.Kind).Objection
-	if object == nil {
+	check := d.RulesOf(state.Kind).Objection
+	if check == nil {
 		return nil, ""
 	}
-	names, why := object(d.Desk, state, to, value)
+	names, why := check(d.Desk, state, to, value)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, why
 	}
 	for _, name := range names {
-		if definition, there := kind.Field(name); there && len(value(name)) == 0 {
+		if definition, exists := kind.Field(name); exists && len(value(name)) == 0 {
 			missing = append(missing, definition)
 		}
 	}
@@ -56,10 +56,10 @@ func (d Transitions) openTasksObjection(state *record.State, to string) string {
 		return fault.SentenceOf(err)
 	}
 	var titles []string
-	for _, one := range tasks {
-		blocks := states[at].TasksDone == workflow.AllTasks || one.Shown(task.FieldCompulsory).AsFlag()
-		if blocks && !d.IsFinished(one) {
-			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
+	for _, taskState := range tasks {
+		blocks := states[at].TasksDone == workflow.AllTasks || taskState.Shown(task.FieldCompulsory).AsFlag()
+		if blocks && !d.IsFinished(taskState) {
+			titles = append(titles, taskState.Shown(trait.FieldTitle).AsText())
 		}
 	}
 	if len(titles) == 0 {
@@ -82,7 +82,7 @@ func (d Transitions) addObjections(state *record.State, step *OfferedTransition)
 	}
 	missing, why := d.objection(state, step.To, state.Shown)
 	for _, definition := range missing {
-		if !slices.ContainsFunc(step.Required, func(one record.Definition) bool { return one.Name == definition.Name }) {
+		if !slices.ContainsFunc(step.Required, func(required record.Definition) bool { return required.Name == definition.Name }) {
 			step.Required = append(step.Required, definition)
 		}
 	}

@@ -73,9 +73,9 @@ func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutat
 	}
 	ordinary := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet}, creating)
 	for _, pair := range m.With {
-		along := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet, Field: pair.Field, Value: pair.Value}, creating)
-		if along != ordinary && along != needed[0] {
-			needed = append(needed, along)
+		permission := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet, Field: pair.Field, Value: pair.Value}, creating)
+		if permission != ordinary && permission != needed[0] {
+			needed = append(needed, permission)
 		}
 	}
 	return needed
@@ -160,6 +160,8 @@ func (d Permissions) isCoveredByTicketImport(kind string, m *record.Mutation, cr
 	return known && definition.Like == ticketArea
 }
 
+// ticketPermission returns the permission that a mutation of a ticket needs: to override the priority, create, resolve, assign or, for
+// anything else, edit.
 func ticketPermission(m *record.Mutation, creating bool) string {
 	switch {
 	case m.Field == trait.FieldPriorityReason:
@@ -228,7 +230,9 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	return fault.New(fault.Code(reason.Code), op, reason.Sentence)
 }
 
-// authorize returns the reason why a person may not make an edit, or nil if they may. The zero author is the system.
+// authorize returns the reason why a person may not make an edit, or nil if they may. It checks that they are active and have the
+// permissions, and protects the last administrator, attestations and votes. One's own contact details and personal views need no role.
+// The zero author is the system, which only must not remove the last administrator.
 func (d Permissions) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.protectLastAdministrator(r, mutations)

@@ -26,7 +26,8 @@ func (d *Desk) IsActive(state *record.State) bool {
 	return phase == string(workflow.Open) || phase == string(workflow.Paused)
 }
 
-// PhaseMutations records which phase a transition enters and when the record was resolved or closed, and counts reopenings.
+// PhaseMutations returns the mutations that record which phase a transition enters and when the record was resolved or closed, and that
+// count a reopening. It returns nil if the phase stays the same.
 func (d Transitions) PhaseMutations(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
 	machine, ok := d.WorkflowOf(state)
 	if !ok {

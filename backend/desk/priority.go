@@ -58,19 +58,19 @@ func (d derivation) withPriority(state *record.State, mutations []record.Mutatio
 	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil
 	}
-	given := ValuesSetBy(mutations)[state.ID]
-	reason, setsReason := given[trait.FieldPriorityReason]
-	if resolvesPriorityConflict(state, given) {
+	edited := ValuesSetBy(mutations)[state.ID]
+	reason, setsReason := edited[trait.FieldPriorityReason]
+	if resolvesPriorityConflict(state, edited) {
 		return mutations, nil
 	}
-	if _, sets := given[trait.FieldPriority]; sets && !HasText(reason) {
+	if _, sets := edited[trait.FieldPriority]; sets && !HasText(reason) {
 		if !setsReason {
 			return nil, fault.New(ReasonMissing, "desk.Change", priorityReasonMessage)
 		}
 		mutations = slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Field == trait.FieldPriority })
 	}
-	_, impact := given[trait.FieldImpact]
-	_, urgency := given[trait.FieldUrgency]
+	_, impact := edited[trait.FieldImpact]
+	_, urgency := edited[trait.FieldUrgency]
 	if !setsReason {
 		reason = state.Shown(trait.FieldPriorityReason)
 	}
@@ -78,7 +78,7 @@ func (d derivation) withPriority(state *record.State, mutations []record.Mutatio
 		return mutations, nil
 	}
 	now := func(field string) record.Value {
-		if value, ok := given[field]; ok {
+		if value, ok := edited[field]; ok {
 			return value
 		}
 		return state.Shown(field)
@@ -138,21 +138,23 @@ func hasOnlyImpactOrUrgency(state *record.State) bool {
 	return impact != urgency && len(state.Shown(trait.FieldPriority)) == 0
 }
 
-// recomputePriority derives a ticket's priority again after an edit, unless it is overridden with a reason. A priority that the edit
-// sets without a reason is replaced.
-func (d *Decider) recomputePriority(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
+// recomputePriority returns the mutation that derives a ticket's priority again after an edit, unless it is overridden with a reason. A
+// priority that the edit sets without a reason is replaced.
+func (d *Decider) recomputePriority(
+	r record.Reader, e *record.Edit, state *record.State, edited map[string]record.Value,
+) []record.Mutation {
 	if e.Action == ActionImport && len(state.Shown(trait.FieldPriority)) > 0 {
 		return nil // an imported priority is kept
 	}
-	reason, setsReason := given[trait.FieldPriorityReason]
-	_, sets := given[trait.FieldPriority]
-	_, impact := given[trait.FieldImpact]
-	_, urgency := given[trait.FieldUrgency]
+	reason, setsReason := edited[trait.FieldPriorityReason]
+	_, sets := edited[trait.FieldPriority]
+	_, impact := edited[trait.FieldImpact]
+	_, urgency := edited[trait.FieldUrgency]
 	if !sets && !impact && !urgency && !setsReason || sets && HasText(reason) {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
-	if err != nil || before != nil && resolvesPriorityConflict(before, given) {
+	if err != nil || before != nil && resolvesPriorityConflict(before, edited) {
 		return nil
 	}
 	want, ok := d.desk.derivation().priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
@@ -172,28 +174,28 @@ func (d *Decider) recomputePriority(r record.Reader, e *record.Edit, state *reco
 }
 
 // derivePriority returns the leader's mutations of a record's impact, urgency and priority. first is the edit's first mutation of the
-// record, and given holds all values that the edit sets on it.
+// record, and edited holds all values that the edit sets on it.
 func (d *Decider) derivePriority(
-	r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value,
+	r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, edited map[string]record.Value,
 ) []record.Mutation {
 	if !d.desk.Kinds().Has(state.Kind, trait.Prioritised) {
 		return nil
 	}
-	if follows := d.backfillPriority(e, state, first); len(follows) > 0 {
-		return follows
+	if backfilled := d.backfillPriority(e, state, first); len(backfilled) > 0 {
+		return backfilled
 	}
-	return d.recomputePriority(r, e, state, given)
+	return d.recomputePriority(r, e, state, edited)
 }
 
 // ResolvesConflict reports whether an edit only picks one of the conflicting values of the field name, while the field reason already
 // holds a reason.
-func ResolvesConflict(state *record.State, given map[string]record.Value, name, reason string) bool {
-	value, sets := given[name]
+func ResolvesConflict(state *record.State, edited map[string]record.Value, name, reason string) bool {
+	value, sets := edited[name]
 	field := state.Fields[name]
 	return sets && len(field.Values) > 1 && HasText(state.Shown(reason)) &&
-		slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(value) })
+		slices.ContainsFunc(field.Values, func(candidate record.Held) bool { return candidate.Value.Equal(value) })
 }
 
-func resolvesPriorityConflict(state *record.State, given map[string]record.Value) bool {
-	return ResolvesConflict(state, given, trait.FieldPriority, trait.FieldPriorityReason)
+func resolvesPriorityConflict(state *record.State, edited map[string]record.Value) bool {
+	return ResolvesConflict(state, edited, trait.FieldPriority, trait.FieldPriorityReason)
 }

@@ -29,6 +29,8 @@ const (
 // RepositoryID is the id of that record, the same in every cluster.
 var RepositoryID = uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:repository:configuration"))
 
+// repositoryKinds defines the kind of record that holds the published commit of the configuration and the git objects of each
+// publication.
 func repositoryKinds() []record.Kind {
 	return []record.Kind{{
 		Name: Repository, Label: "Configuration", Shared: true, Title: "title",

@@ -86,16 +86,16 @@ func (s *RecordCache) Linked(kind string, with *record.State) []*record.State {
 	return slices.Compact(s.OfKind(kind, s.LinkedAs("", with.ID)))
 }
 
-// LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if meaning is "".
-func (s *RecordCache) LinkedAs(meaning string, id record.ID) (ids []record.ID) {
+// LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if linkType is "".
+func (s *RecordCache) LinkedAs(linkType string, id record.ID) (ids []record.ID) {
 	if s.Get(id) == nil {
 		return nil
 	}
 	links, err := s.desk.Links(s.Get(id))
 	s.err = cmp.Or(s.err, err)
-	for _, one := range links {
-		if meaning == "" || one.As == meaning {
-			ids = append(ids, one.To)
+	for _, linked := range links {
+		if linkType == "" || linked.As == linkType {
+			ids = append(ids, linked.To)
 		}
 	}
 	return ids

@@ -7,19 +7,19 @@ import (
 )
 
 // recordLocks holds one mutex for each record id that is in use.
-type recordLocks struct{ held sync.Map }
+type recordLocks struct{ locked sync.Map }
 
 // lock waits until no other goroutine holds the id, and returns the function that releases it.
 func (t *recordLocks) lock(id record.ID) (unlock func()) {
-	mine := make(chan struct{})
+	released := make(chan struct{})
 	for {
-		before, busy := t.held.LoadOrStore(id, mine)
+		holder, busy := t.locked.LoadOrStore(id, released)
 		if !busy {
 			return func() {
-				t.held.Delete(id)
-				close(mine)
+				t.locked.Delete(id)
+				close(released)
 			}
 		}
-		<-before.(chan struct{})
+		<-holder.(chan struct{})
 	}
 }

@@ -94,6 +94,7 @@ func (d Cluster) BackupCoverage(space record.Space) (clusterrecovery.Coverage, e
 	return clusterrecovery.Covered(state)[space], err
 }
 
+// appendOne saves one draft without validating it, and returns the edit's id.
 func (d Cluster) appendOne(ctx context.Context, draft record.Draft) (record.EditID, error) {
 	ids, err := d.store.Append(ctx, draft)
 	if err != nil {

@@ -24,7 +24,7 @@ func (d Automation) RecurrenceEdits(r record.Reader, now time.Time) (drafts []re
 		}
 		for _, site := range d.SiteCodes(r, recurring.Sites) {
 			id := recurring.RecordID(site, at)
-			if there, err := r.Committed(id); err != nil || there != nil {
+			if existing, err := r.Committed(id); err != nil || existing != nil {
 				continue
 			}
 			draft, err := d.recurrenceDraft(recurring, site, id)
@@ -48,16 +48,18 @@ func (d Automation) wasConfiguredAt(key string, at time.Time) bool {
 	return rules != nil && slices.ContainsFunc(rules.Recurring, func(recurring automation.Recurring) bool { return recurring.Key == key })
 }
 
+// recurrenceDraft returns the system edit that creates one occurrence of a recurring record at a site, with the fields and tags of its
+// template. It fails if a configured value is invalid.
 func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string, id record.ID) (record.Draft, error) {
 	kind, known := d.Kinds().Kind(recurring.Kind)
 	fields := map[string]record.Value{}
 	if known {
 		for _, field := range kind.Fields {
-			word, given := recurring.Fields[field.Name]
-			if !given {
+			text, isSet := recurring.Fields[field.Name]
+			if !isSet {
 				continue
 			}
-			value, err := d.parseConfigValue(field, recurring.File, word)
+			value, err := d.parseConfigValue(field, recurring.File, text)
 			if err != nil {
 				return record.Draft{}, err
 			}

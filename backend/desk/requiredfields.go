@@ -38,6 +38,8 @@ func (d Transitions) KeepExistingInPreset(
 	return adapted, kept
 }
 
+// keepExisting drops, from the values that transitions set, the required fields that the record has already filled, except expired
+// reasons and the fields in replaced. kept lists the dropped values that differ from the record's.
 func (d Transitions) keepExisting(
 	state *record.State, mutations []record.Mutation, replaced []string,
 ) (adapted []record.Mutation, kept []record.Pair) {

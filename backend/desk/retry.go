@@ -39,7 +39,7 @@ func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (re
 	if err != nil {
 		return id, err
 	}
-	again := []record.Mutation{}
+	retried := []record.Mutation{}
 	for _, m := range parked.Mutations {
 		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
@@ -47,9 +47,9 @@ func (d Review) Retry(ctx context.Context, actor Actor, parked *record.Edit) (re
 		if err := rebaseMutation(d.Desk, actor, parked, state, &m); err != nil {
 			return id, err
 		}
-		again = append(again, m)
+		retried = append(retried, m)
 	}
-	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: parked.Action, Mutations: append(again, settle), Blobs: parked.Blobs})
+	_, err = d.Edit(ctx, actor, Intent{Record: id, Action: parked.Action, Mutations: append(retried, settle), Blobs: parked.Blobs})
 	return id, err
 }
 

@@ -94,11 +94,11 @@ func writeText(text *strings.Builder, field record.Field, isMarkdown bool) {
 			text.WriteByte('\n')
 		}
 	}
-	for _, held := range field.Values {
+	for _, current := range field.Values {
 		if isMarkdown {
-			write(markdown.Unescape(held.Value.AsText()))
+			write(markdown.Unescape(current.Value.AsText()))
 		} else {
-			write(held.Value.AsText())
+			write(current.Value.AsText())
 		}
 	}
 	for _, element := range field.Elements {

@@ -59,6 +59,8 @@ func (d Permissions) refuseEditOfMoved(r record.Reader, author record.ID, mutati
 	return nil, nil
 }
 
+// movedRefusal is the refusal of an edit of a ticket that was moved to a site. number is its number there, or "" if that is not known
+// yet. The edit's comments are kept.
 func movedRefusal(site, number string) *record.Reason {
 	reason := &record.Reason{Code: string(ReasonMoved), KeepComments: true, Args: map[string]string{"site": site}}
 	as := ""
@@ -144,8 +146,8 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
 		return &record.Reason{Code: "not_a_site", Sentence: "The ticket can only be moved to another site."}, nil
 	}
-	there, err := d.deviceServesSite(r, e.ID.Device, site)
-	if err != nil || there {
+	serves, err := d.deviceServesSite(r, e.ID.Device, site)
+	if err != nil || serves {
 		return nil, err
 	}
 	return &record.Reason{

@@ -27,14 +27,14 @@ func SystemDraft(space record.Space, action string, mutations []record.Mutation)
 
 // HasAllEntries reports whether all mutations append list entries that the record already has.
 func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
-	held := map[record.ID]bool{}
+	existing := map[record.ID]bool{}
 	for name := range state.Fields {
 		for _, item := range state.Fields[name].Items {
-			held[item.ID] = true
+			existing[item.ID] = true
 		}
 	}
 	for i := range mutations {
-		if mutations[i].Op != record.OpAppend || !held[mutations[i].Item] {
+		if mutations[i].Op != record.OpAppend || !existing[mutations[i].Item] {
 			return false
 		}
 	}
@@ -68,7 +68,7 @@ func isSuperseded(state *record.State, e *record.Edit) bool {
 		return state.Text(first.Field) != first.From
 	}
 	return slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		unseen := func(held record.Held) bool { return !slices.Contains(m.Seen, held.Edit) }
+		unseen := func(current record.Held) bool { return !slices.Contains(m.Seen, current.Edit) }
 		return m.Op == record.OpSet && slices.ContainsFunc(state.Fields[m.Field].Values, unseen)
 	})
 }

@@ -49,8 +49,8 @@ func (d Checklists) TasksWithMerged(of record.ID) ([]*record.State, error) {
 		return nil, err
 	}
 	var all []*record.State
-	for _, one := range merged {
-		tasks, err := d.Tasks(one.ID)
+	for _, member := range merged {
+		tasks, err := d.Tasks(member.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -73,31 +73,31 @@ func (d Checklists) CountOpenTasks(of record.ID) (int, error) {
 
 // PlannedTasks returns the mutations that create the tasks of a creation, for the edit that creates the record.
 func (d Checklists) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
-	var made []record.Mutation
-	for place, planned := range c.Tasks {
+	var mutations []record.Mutation
+	for position, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
-		one := Creation{
-			Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(place))), Site: c.Site,
+		creation := Creation{
+			Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(position))), Site: c.Site,
 			Fields: map[string]record.Value{
-				task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(place + 1)),
+				task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(position + 1)),
 				trait.FieldTitle:       record.Text(planned.Title),
 				trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam],
 				task.FieldPhase: record.Text(planned.Part),
 			},
 		}
 		if planned.Compulsory {
-			one.Fields[task.FieldCompulsory] = record.Flag(true)
+			creation.Fields[task.FieldCompulsory] = record.Flag(true)
 		}
 		if teams := d.Referenced(identity.Team, planned.File, planned.Team); len(teams) > 0 {
-			one.Fields[trait.FieldTeam] = record.Ref(teams[0])
+			creation.Fields[trait.FieldTeam] = record.Ref(teams[0])
 		}
-		draft, _, err := d.CreationDraft(actor, one)
+		draft, _, err := d.CreationDraft(actor, creation)
 		if err != nil {
 			return nil, err
 		}
-		made = append(made, draft.Mutations...)
+		mutations = append(mutations, draft.Mutations...)
 	}
-	return made, nil
+	return mutations, nil
 }
 
 // MoveTask puts a task before another one of the same record, or last where before is zero.
@@ -111,20 +111,20 @@ func (d Checklists) MoveTask(ctx context.Context, actor Actor, id, before record
 	if err != nil {
 		return err
 	}
-	places := make([]task.Position, len(tasks))
-	for i, one := range tasks {
-		places[i] = task.PositionOf(one)
+	positions := make([]task.Position, len(tasks))
+	for i, sibling := range tasks {
+		positions[i] = task.PositionOf(sibling)
 	}
 	among := func(wanted record.ID) bool {
-		return slices.ContainsFunc(places, func(p task.Position) bool { return p.Task == wanted })
+		return slices.ContainsFunc(positions, func(p task.Position) bool { return p.Task == wanted })
 	}
 	if state.Kind != task.Task || !among(id) || id == before || before != (record.ID{}) && !among(before) {
 		return fault.New(fault.Invalid, op, "Only tasks of the same record have an order among themselves.")
 	}
 	var intents []Intent
-	for _, place := range task.Move(places, id, before) {
-		intents = append(intents, Intent{Record: place.Task, Action: "edit", Mutations: []record.Mutation{
-			{Op: record.OpSet, Field: task.FieldPosition, Value: record.Integer(place.At)},
+	for _, position := range task.Move(positions, id, before) {
+		intents = append(intents, Intent{Record: position.Task, Action: "edit", Mutations: []record.Mutation{
+			{Op: record.OpSet, Field: task.FieldPosition, Value: record.Integer(position.At)},
 		}})
 	}
 	if len(intents) == 0 {
@@ -151,9 +151,9 @@ func editAllOrNone(ctx context.Context, d *Desk, actor Actor, intents []Intent) 
 const ActionFulfil = "fulfil"
 
 // IsTaskReady reports whether a task is still waiting although all its predecessors are finished.
-func (d Checklists) IsTaskReady(one *record.State, all []*record.State) bool {
-	after := one.Fields[task.FieldAfter].Elements
-	if one.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
+func (d Checklists) IsTaskReady(state *record.State, all []*record.State) bool {
+	after := state.Fields[task.FieldAfter].Elements
+	if state.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
 		return false
 	}
 	return !slices.ContainsFunc(all, func(other *record.State) bool {
@@ -161,7 +161,8 @@ func (d Checklists) IsTaskReady(one *record.State, all []*record.State) bool {
 	})
 }
 
-// openSuccessors opens the tasks that waited only for one which its author now closes, so that work also continues offline.
+// openSuccessors returns the edits that open the tasks which waited only for one that its author now closes, so that work also
+// continues offline. It skips tasks that the author may not edit.
 func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	to := ValuesSetBy(mutations)[ended.ID][trait.FieldStatus].AsText()
 	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {
@@ -171,17 +172,17 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 	if err != nil {
 		return nil, err
 	}
-	others := slices.DeleteFunc(slices.Clone(all), func(one *record.State) bool { return one.ID == ended.ID })
+	others := slices.DeleteFunc(slices.Clone(all), func(sibling *record.State) bool { return sibling.ID == ended.ID })
 	var drafts []record.Draft
-	for _, one := range others {
-		waited := slices.ContainsFunc(one.Fields[task.FieldAfter].Elements, func(e record.Element) bool {
+	for _, sibling := range others {
+		waited := slices.ContainsFunc(sibling.Fields[task.FieldAfter].Elements, func(e record.Element) bool {
 			return e.Value.AsRef() == ended.ID
 		})
-		if !waited || !d.Checklists().IsTaskReady(one, others) {
+		if !waited || !d.Checklists().IsTaskReady(sibling, others) {
 			continue
 		}
 		draft := record.Draft{
-			Space: one.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(one, task.Open)},
+			Space: sibling.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(sibling, task.Open)},
 		}
 		if d.CheckLocally("desk.openAfter", draft) == nil {
 			drafts = append(drafts, draft)

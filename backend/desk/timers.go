@@ -36,9 +36,9 @@ func (d Timers) TimedEdit(r record.Reader, state *record.State, now time.Time) (
 	if due {
 		return draft, true, 0
 	}
-	noted, next := d.Automation().inactivityEdit(r, state, now)
-	if noted != nil {
-		return *noted, true, 0
+	inactivity, next := d.Automation().inactivityEdit(r, state, now)
+	if inactivity != nil {
+		return *inactivity, true, 0
 	}
 	next = earlierNonZero(next, timerNext)
 	if at, closes := d.closesAt(state); closes {

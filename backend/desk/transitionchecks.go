@@ -11,7 +11,9 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Transition returns the reason why the record's workflow does not allow a transition, or nil.
+// Transition returns the reason why the record's workflow does not allow a transition, or nil. It checks the current state, the
+// required fields, the author's roles, and that the subject of an approval is unchanged. Imports, arrivals from another site and system
+// actions that skip the workflow are exempt.
 func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
 	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
 		return nil
@@ -33,7 +35,8 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if current == to && isIntermediateTransition(e, m) {
 		return nil // somebody has already taken this intermediate transition
 	}
-	if held := s.Fields[m.Field].Values; current == to && e.Action == ActionFulfil && len(held) > 0 && held[0].Author == (record.ID{}) {
+	if values := s.Fields[m.Field].Values; current == to && e.Action == ActionFulfil && len(values) > 0 &&
+		values[0].Author == (record.ID{}) {
 		return nil // the leader has already opened the task
 	}
 	isUndo := undoesOwnTransition(machine, s, e, m)
@@ -52,13 +55,13 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 // undoesOwnTransition reports whether a person undoes their own transition, and nobody has taken another one since. Closed records stay
 // closed.
 func undoesOwnTransition(machine *workflow.Machine, s *record.State, e *record.Edit, m *record.Mutation) bool {
-	held := s.Fields[m.Field].Values
-	if e.Action != ActionUndo || len(held) == 0 || held[0].Author != e.Author {
+	values := s.Fields[m.Field].Values
+	if e.Action != ActionUndo || len(values) == 0 || values[0].Author != e.Author {
 		return false
 	}
-	current := held[0].Value.AsText()
-	came := machine.Allowed(m.Value.AsText(), current) == nil || machine.ShortestPath(m.Value.AsText(), current, nil) != nil
-	return machine.Phase(current) != workflow.Closed && came
+	current := values[0].Value.AsText()
+	reachable := machine.Allowed(m.Value.AsText(), current) == nil || machine.ShortestPath(m.Value.AsText(), current, nil) != nil
+	return machine.Phase(current) != workflow.Closed && reachable
 }
 
 // mayHaveLackedFields reports whether a record may have been in a state without its required fields, which imports and the system can
@@ -87,11 +90,11 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 	if e.Author == (record.ID{}) {
 		return nil
 	}
-	held, err := RolesOf(r, e.Author)
+	roles, err := RolesOf(r, e.Author)
 	if err != nil {
 		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
 	}
-	if err := machine.MayTake(from, to, held); err != nil {
+	if err := machine.MayTake(from, to, roles); err != nil {
 		return &record.Reason{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
 	}
 	return nil
@@ -103,15 +106,15 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 	if isUndo && d.mayHaveLackedFields(machine, s, m.Value.AsText()) {
 		return ""
 	}
-	given := map[string]bool{}
+	provided := map[string]bool{}
 	for _, reason := range d.hooks.fields.StateReasons {
-		given[reason] = isUndo
+		provided[reason] = isUndo
 	}
 	for _, pair := range m.With {
-		given[pair.Field] = len(pair.Value) > 0
+		provided[pair.Field] = len(pair.Value) > 0
 	}
 	missing := machine.Missing(current, m.Value.AsText(), func(field string) bool {
-		return given[field] || isFilled(s, field)
+		return provided[field] || isFilled(s, field)
 	})
 	if rules := d.RulesOf(s.Kind); rules.Required != nil {
 		for _, field := range rules.Required(m.Value.AsText(), ValuesAfter(s, m.With)) {

@@ -68,13 +68,13 @@ func SplitTransition(machine *workflow.Machine, m record.Mutation, path []workfl
 		step.From, step.Value, step.With = next.From, record.Text(next.To), nil
 		if i < len(path)-1 {
 			required := machine.Required(next.From, next.To)
-			asked := func(pair record.Pair) bool { return slices.Contains(required, pair.Field) }
+			isRequired := func(pair record.Pair) bool { return slices.Contains(required, pair.Field) }
 			for _, pair := range rest {
-				if asked(pair) {
+				if isRequired(pair) {
 					step.With = append(step.With, pair)
 				}
 			}
-			rest = slices.DeleteFunc(rest, asked)
+			rest = slices.DeleteFunc(rest, isRequired)
 		} else {
 			step.With = rest
 		}
@@ -112,7 +112,7 @@ func missingOnPath(kind *record.Kind, machine *workflow.Machine, state *record.S
 	for _, step := range path {
 		for _, name := range machine.Required(step.From, step.To) {
 			definition, known := kind.Field(name)
-			named := func(one record.Definition) bool { return one.Name == name }
+			named := func(other record.Definition) bool { return other.Name == name }
 			if known && !isFilled(state, name) && !slices.ContainsFunc(required, named) {
 				required = append(required, definition)
 			}

@@ -28,7 +28,7 @@ func (d *Desk) UndoIntent(
 	}
 	before := map[string]record.Value{}
 	var order []string
-	var back []record.Mutation
+	var mutations []record.Mutation
 	for _, row := range rows {
 		field, defined := kind.Field(row.Field)
 		if row.Edit != edit || !defined || derived(state.Kind, field) {
@@ -40,7 +40,7 @@ func (d *Desk) UndoIntent(
 			if len(row.To) > 0 {
 				m = record.Mutation{Op: record.OpRemove, Field: row.Field, Value: row.To}
 			}
-			back = append(back, m)
+			mutations = append(mutations, m)
 		case record.RuleRegister, record.RuleUnique, record.RuleText, record.RuleState:
 			if _, known := before[row.Field]; !known {
 				before[row.Field] = row.From
@@ -50,35 +50,35 @@ func (d *Desk) UndoIntent(
 	}
 	if priority, reason := priorityBefore(state, edit, rows); HasText(reason) && len(priority) > 0 {
 		if _, known := before[trait.FieldPriorityReason]; !known {
-			back = append(back, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: reason})
+			mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: reason})
 		}
 		before[trait.FieldPriority] = priority
 		order = append(order, trait.FieldPriority)
 	}
-	back = append(back, retractComments(state, edit)...)
+	mutations = append(mutations, retractComments(state, edit)...)
 	var with []record.Pair
 	step := -1
 	for _, name := range order {
-		held := state.Fields[name].Values
-		if len(held) > 1 || len(held) == 1 && held[0].Edit != edit {
+		values := state.Fields[name].Values
+		if len(values) > 1 || len(values) == 1 && values[0].Edit != edit {
 			return Intent{}, name, nil
 		}
 		field, _ := kind.Field(name)
 		m := initialMutation(field, id, before[name])
 		if m.Op == record.OpTransition {
-			m.From, step = state.Shown(name).AsText(), len(back)
+			m.From, step = state.Shown(name).AsText(), len(mutations)
 		} else if len(before[name]) > 0 && m.Op == record.OpSet {
 			with = append(with, record.Pair{Field: name, Value: before[name]})
 		}
-		back = append(back, m)
+		mutations = append(mutations, m)
 	}
 	if step >= 0 { // a state may require fields, so they are set together with the transition
-		back[step].With = with
-		back = slices.DeleteFunc(back, func(m record.Mutation) bool {
+		mutations[step].With = with
+		mutations = slices.DeleteFunc(mutations, func(m record.Mutation) bool {
 			return m.Op == record.OpSet && slices.ContainsFunc(with, func(pair record.Pair) bool { return pair.Field == m.Field })
 		})
 	}
-	return Intent{Record: id, Action: ActionUndo, Mutations: back}, "", nil
+	return Intent{Record: id, Action: ActionUndo, Mutations: mutations}, "", nil
 }
 
 // priorityBefore returns the priority that an edit replaced, and its override reason. An override has to be restored, because it cannot
@@ -98,13 +98,13 @@ func priorityBefore(state *record.State, edit record.EditID, rows []record.Chang
 
 // retractComments returns the mutations that retract an edit's replies and notes. They stay readable, marked as retracted.
 func retractComments(state *record.State, edit record.EditID) []record.Mutation {
-	var back []record.Mutation
+	var mutations []record.Mutation
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
 			if item.Edit == edit {
-				back = append(back, record.Mutation{Op: record.OpAppend, Field: field, Value: trait.Retraction(item.ID)})
+				mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: field, Value: trait.Retraction(item.ID)})
 			}
 		}
 	}
-	return back
+	return mutations
 }

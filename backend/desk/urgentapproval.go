@@ -23,11 +23,11 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 	if state.Pending == 0 || !d.isUrgent(state) {
 		return state
 	}
-	asking, yes := d.editRequestingApproval(state)
-	if asking == nil {
+	request, approve := d.editRequestingApproval(state)
+	if request == nil {
 		return state
 	}
-	round := d.Decider().newRound(d.Views(), asking, state, approval.CurrentRound(state), yes)
+	round := d.Decider().newRound(d.Views(), request, state, approval.CurrentRound(state), approve)
 	if len(round.Groups) == 0 || approval.RoundByID(state, round.ID) != nil {
 		return state
 	}
@@ -41,34 +41,34 @@ func (d Approvals) withPredictedRound(state *record.State) *record.State {
 
 // editRequestingApproval returns the last tentative edit that requests approval of a record or changes its subject, or nil, and the
 // approving transition.
-func (d Approvals) editRequestingApproval(state *record.State) (asking *record.Edit, yes workflow.Transition) {
+func (d Approvals) editRequestingApproval(state *record.State) (request *record.Edit, approve workflow.Transition) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.WorkflowOf(state)
 	committed, err := d.store.Committed(state.ID)
 	if !known || !hasWorkflow || err != nil {
-		return nil, yes
+		return nil, approve
 	}
 	status := ""
 	if committed != nil {
 		status = committed.Shown(trait.FieldStatus).AsText()
 	}
 	for _, edit := range d.tentative(state.ID) {
-		matters := false
+		affectsApproval := false
 		for _, m := range edit.Mutations {
 			if m.Record != state.ID {
 				continue
 			}
 			field, _ := kind.Field(m.Field)
-			matters = matters || field.Judged || m.Op == record.OpTransition
+			affectsApproval = affectsApproval || field.Judged || m.Op == record.OpTransition
 			if m.Op == record.OpTransition {
 				status = m.Value.AsText()
 			}
 		}
-		if step, _, asks := machine.Decision(status); asks && matters {
-			asking, yes = edit, step
+		if step, _, asks := machine.Decision(status); asks && affectsApproval {
+			request, approve = edit, step
 		}
 	}
-	return asking, yes
+	return request, approve
 }
 
 // advanceIfApproved takes the approving transition of an urgent record that has enough votes, without waiting for the leader to count
@@ -79,9 +79,9 @@ func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *re
 		return state, nil
 	}
 	machine, _ := d.WorkflowOf(state)
-	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	draft := record.Draft{
-		Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)},
+		Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, approve.To)},
 	}
 	if d.CheckLocally("desk.Vote", draft) != nil {
 		return state, nil // the vote is saved, and somebody else takes the transition
@@ -102,6 +102,6 @@ func (d Approvals) repeatsUrgentApproval(state *record.State, m *record.Mutation
 	if !hasWorkflow || round == nil {
 		return false
 	}
-	yes, _, asks := machine.Decision(m.From)
-	return asks && yes.To == m.Value.AsText() && approval.Tally(round, approval.VotesOn(state)).Outcome == approval.Approved
+	approve, _, asks := machine.Decision(m.From)
+	return asks && approve.To == m.Value.AsText() && approval.Tally(round, approval.VotesOn(state)).Outcome == approval.Approved
 }

@@ -34,11 +34,11 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 	if reason, err := d.guard(WholeEdit, edit); reason != nil || err != nil {
 		return reason, err
 	}
-	given := ValuesSetBy(mutations)
+	values := ValuesSetBy(mutations)
 	edit.Records = d.RecordsFrom(r)
 	for i := range mutations {
 		m := &mutations[i]
-		edit.Mutation, edit.Given = m, given[m.Record]
+		edit.Mutation, edit.Edited = m, values[m.Record]
 		if reason, err := d.guard(EachMutation, edit); reason != nil || err != nil {
 			return reason, err
 		}
@@ -48,21 +48,21 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 			}
 		}
 		if m.Op == record.OpCreate {
-			if reason := d.validateNewRecord(m.Kind, given[m.Record]); reason != nil {
+			if reason := d.validateNewRecord(m.Kind, values[m.Record]); reason != nil {
 				return reason, nil
 			}
 		}
 		if reason, err := d.guard(Overrides, edit); reason != nil || err != nil {
 			return reason, err
 		}
-		if !overridesPriorityWithoutReason(given[m.Record]) {
+		if !overridesPriorityWithoutReason(values[m.Record]) {
 			continue
 		}
 		state, err := r.Committed(m.Record)
 		if err != nil {
 			return nil, err
 		}
-		isOverride := state != nil && d.Kinds().Has(state.Kind, trait.Prioritised) && !resolvesPriorityConflict(state, given[m.Record])
+		isOverride := state != nil && d.Kinds().Has(state.Kind, trait.Prioritised) && !resolvesPriorityConflict(state, values[m.Record])
 		if isOverride || m.Op == record.OpCreate && d.Kinds().Has(m.Kind, trait.Prioritised) {
 			return &record.Reason{Code: string(ReasonMissing), Sentence: priorityReasonMessage}, nil
 		}
@@ -72,11 +72,11 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 
 // overridesPriorityWithoutReason reports whether an edit sets the priority and gives no reason. A priority that comes with impact,
 // urgency or a cleared reason is not an override; the leader derives it again.
-func overridesPriorityWithoutReason(given map[string]record.Value) bool {
-	_, sets := given[trait.FieldPriority]
-	_, impact := given[trait.FieldImpact]
-	_, urgency := given[trait.FieldUrgency]
-	reason, reasoned := given[trait.FieldPriorityReason]
+func overridesPriorityWithoutReason(values map[string]record.Value) bool {
+	_, sets := values[trait.FieldPriority]
+	_, impact := values[trait.FieldImpact]
+	_, urgency := values[trait.FieldUrgency]
+	reason, reasoned := values[trait.FieldPriorityReason]
 	cleared := reasoned && !HasText(reason)
 	return sets && !impact && !urgency && !cleared && !HasText(reason)
 }
@@ -85,16 +85,16 @@ func overridesPriorityWithoutReason(given map[string]record.Value) bool {
 func HasText(reason record.Value) bool { return strings.TrimSpace(reason.AsText()) != "" }
 
 // validateNewRecord refuses a new record that has no initial state or lacks required fields.
-func (d validator) validateNewRecord(kindName string, given map[string]record.Value) *record.Reason {
+func (d validator) validateNewRecord(kindName string, values map[string]record.Value) *record.Reason {
 	kind, known := d.Kinds().Kind(kindName)
 	machine, hasWorkflow := d.Workflow(kindName)
 	if !known || !hasWorkflow {
 		return nil
 	}
-	if state := workflowField(kind); len(given[state]) == 0 {
+	if state := workflowField(kind); len(values[state]) == 0 {
 		return notInitialRefusal(machine)
 	}
-	if missing := d.missingOnCreation(kind, given); len(missing) > 0 {
+	if missing := d.missingOnCreation(kind, values); len(missing) > 0 {
 		return &record.Reason{Code: string(workflow.FieldMissing), Sentence: missingFieldsMessage(kind, missing)}
 	}
 	return nil
@@ -107,20 +107,20 @@ func notInitialRefusal(machine *workflow.Machine) *record.Reason {
 
 // missingOnCreation returns the lower-case labels of the fields that a new record lacks: those that its kind requires, and those that
 // the workflow requires in the initial state.
-func (d validator) missingOnCreation(kind *record.Kind, given map[string]record.Value) []string {
+func (d validator) missingOnCreation(kind *record.Kind, values map[string]record.Value) []string {
 	var needed, missing []string
 	if machine, ok := d.Workflow(kind.Name); ok {
 		needed = machine.Missing("", machine.Initial(), func(field string) bool {
-			return len(given[field]) > 0 || len(given[trait.SubstituteField(field)]) > 0
+			return len(values[field]) > 0 || len(values[trait.SubstituteField(field)]) > 0
 		})
 	}
-	asked := map[string]bool{}
+	isNeeded := map[string]bool{}
 	for _, name := range needed {
-		asked[name] = true
+		isNeeded[name] = true
 	}
 	for _, field := range kind.Fields {
-		if asked[field.Name] || field.Required && len(given[field.Name]) == 0 &&
-			field.Shown(func(name string) record.Value { return given[name] }) {
+		if isNeeded[field.Name] || field.Required && len(values[field.Name]) == 0 &&
+			field.Shown(func(name string) record.Value { return values[name] }) {
 			missing = append(missing, lower(field.Label))
 		}
 	}
@@ -136,17 +136,17 @@ func ValuesSetBy(mutations []record.Mutation) map[record.ID]map[string]record.Va
 	all := map[record.ID]map[string]record.Value{}
 	for i := range mutations {
 		m := &mutations[i]
-		given := all[m.Record]
-		if given == nil {
-			given = map[string]record.Value{}
-			all[m.Record] = given
+		values := all[m.Record]
+		if values == nil {
+			values = map[string]record.Value{}
+			all[m.Record] = values
 		}
 		switch m.Op {
 		case record.OpSet, record.OpText, record.OpTransition, record.OpClaim:
-			given[m.Field] = m.Value
+			values[m.Field] = m.Value
 		}
 		for _, pair := range m.With {
-			given[pair.Field] = pair.Value
+			values[pair.Field] = pair.Value
 		}
 	}
 	return all

@@ -35,7 +35,9 @@ type Ballot struct {
 	Alone bool
 }
 
-// Vote approves or rejects a record. The leader determines the result from all votes.
+// Vote saves the actor's approval or rejection of a record, which in a meeting also counts for the approvers whom they represent. The
+// leader determines the result from all votes, but an urgent record with enough votes advances at once. It fails if no approval is
+// pending, the round has changed, or a rejection has no reason.
 func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
 	const op = "desk.Vote"
 	state, err := d.Find(op, id)
@@ -107,14 +109,14 @@ func (d Approvals) lastTentative(space record.Space, records ...record.ID) []rec
 // requires, or else into a note.
 func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
 	machine, _ := d.WorkflowOf(state)
-	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	step, reject, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
 		return d.Edit(ctx, actor, Intent{
 			Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)},
 		})
 	}
-	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
-	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return isFilled(state, name) }) {
+	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: reject.From, Value: record.Text(reject.To)}
+	for _, name := range machine.Missing(reject.From, reject.To, func(name string) bool { return isFilled(state, name) }) {
 		refusal.With = append(refusal.With, record.Pair{Field: name, Value: record.Text(b.Reason)})
 	}
 	mutations := []record.Mutation{refusal}
@@ -139,13 +141,13 @@ func (d Approvals) RepresentedApprovers(state *record.State, meeting, person rec
 
 // representedInMeeting returns the people whom a person represents in a meeting. Only kinds with ApprovalRules.Represented have any, so
 // a CAB decides on changes and on nothing else that its members approve.
-func (d Approvals) representedInMeeting(r record.Reader, about *record.State, meeting, person record.ID) []record.ID {
-	represented := d.RulesOf(about.Kind).Approval.Represented
-	held, err := r.Committed(meeting)
-	if err != nil || held == nil || represented == nil {
+func (d Approvals) representedInMeeting(r record.Reader, subject *record.State, meeting, person record.ID) []record.ID {
+	represented := d.RulesOf(subject.Kind).Approval.Represented
+	meetingState, err := r.Committed(meeting)
+	if err != nil || meetingState == nil || represented == nil {
 		return nil
 	}
-	return represented(held, person)
+	return represented(meetingState, person)
 }
 
 // IsEscalated reports whether the deadline of a record's approval has passed, and a person may decide in place of the approvers.
@@ -156,9 +158,9 @@ func (d Approvals) IsEscalated(state *record.State, person record.ID, now time.T
 		return false
 	}
 	machine, _ := d.WorkflowOf(state)
-	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
-	held, err := RolesOf(d.Views(), person)
-	return err == nil && machine.MayTake(yes.From, yes.To, held) == nil
+	approve, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	roles, err := RolesOf(d.Views(), person)
+	return err == nil && machine.MayTake(approve.From, approve.To, roles) == nil
 }
 
 // awaitsApproval reports whether a record is in a state that waits for approval.
@@ -281,7 +283,7 @@ func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID,
 // validateVote refuses a vote that is backdated, is for the author's own request, is for an approver whom the author does not
 // represent, or rejects without a reason.
 func (d Approvals) validateVote(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
-	no := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
+	refuse := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
 	vote := approval.DecodeVote(m.Value, author, 0)
 	var round *approval.Round
 	if state != nil {
@@ -289,15 +291,15 @@ func (d Approvals) validateVote(r record.Reader, state *record.State, author rec
 	}
 	switch {
 	case round == nil:
-		return no("Nobody was asked to approve this, so there is nothing to vote on.")
+		return refuse("Nobody was asked to approve this, so there is nothing to vote on.")
 	case m.On != 0 || m.By != (record.ID{}) && m.By != author:
-		return no("A vote is given by whoever it is of, at the time when it is given.")
+		return refuse("A vote is given by whoever it is of, at the time when it is given.")
 	case round.IsOwnRequest(author):
-		return no("Nobody approves or refuses what they asked for themselves.")
+		return refuse("Nobody approves or refuses what they asked for themselves.")
 	case !round.HasSeat(vote.Seat),
 		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) &&
 			!slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
-		return no("Others are asked to decide on this.")
+		return refuse("Others are asked to decide on this.")
 	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
 		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
 	}
@@ -335,10 +337,10 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	if vote.Yes {
 		agrees = approval.Approved
 	}
-	given := approval.VotesOn(state)
+	votes := approval.VotesOn(state)
 	_, notBegun := machine.ApprovalStateBefore(state.Shown(trait.FieldStatus).AsText())
-	if approval.Tally(round, given).Outcome == agrees ||
-		notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
+	if approval.Tally(round, votes).Outcome == agrees ||
+		notBegun && (vote.Yes || approval.Tally(round, append(votes, vote)).Outcome == agrees) {
 		return nil, nil
 	}
 	return &record.Reason{

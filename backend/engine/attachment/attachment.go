@@ -142,8 +142,8 @@ const fallbackName = "file"
 
 // SanitiseName returns a name that is safe to display and to save under on every system: no folders, no control or bidirectional
 // characters, nothing that Windows reserves, and at most limit.FileNameBytesMax bytes.
-func SanitiseName(given string) string {
-	name := path.Base(strings.ReplaceAll(strings.ToValidUTF8(given, ""), `\`, "/"))
+func SanitiseName(raw string) string {
+	name := path.Base(strings.ReplaceAll(strings.ToValidUTF8(raw, ""), `\`, "/"))
 	name = strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsControl(r), unicode.Is(unicode.Cf, r), r == '\u2028', r == '\u2029':
@@ -194,8 +194,8 @@ func truncateName(name string) string {
 const OctetStream = "application/octet-stream"
 
 // NormaliseMediaType returns type and subtype in lower case without parameters, or OctetStream if the input is invalid.
-func NormaliseMediaType(given string) string {
-	media, _, err := mime.ParseMediaType(given)
+func NormaliseMediaType(raw string) string {
+	media, _, err := mime.ParseMediaType(raw)
 	kind, _, pair := strings.Cut(media, "/")
 	if err != nil || !pair || kind == "" || len(media) > limit.MediaTypeBytesMax {
 		return OctetStream

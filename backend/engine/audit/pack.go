@@ -35,6 +35,7 @@ type digest struct {
 	Hash                  [sha256.Size]byte
 }
 
+// digestOf computes the length, the byte sums and the SHA-256 hash of content.
 func digestOf(content []byte) digest {
 	d := digest{Length: int64(len(content)), Hash: sha256.Sum256(content)}
 	for at, b := range content {
@@ -49,6 +50,7 @@ func (d digest) signedMessage() []byte {
 	return fmt.Appendf(nil, "%s%d %d %d %x", sealBegins, d.Length, d.Sum, d.Weighted, d.Hash)
 }
 
+// sealLine returns the last line of a pack: the signed message, the signer's public key and the signature, as an HTML comment.
 func (d digest) sealLine(key, signature []byte) []byte {
 	return fmt.Appendf(d.signedMessage(), " %x %x%s", key, signature, commentEnds)
 }

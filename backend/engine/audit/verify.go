@@ -51,6 +51,8 @@ func newVerifier() *verifier {
 	}
 }
 
+// read verifies a history line by line, up to the first error, and returns the report of what it has verified. A file without a head,
+// or one that ends inside a space, is an error.
 func (v *verifier) read(r io.Reader) (*Report, error) {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(make([]byte, 0, 64<<10), lineBytesMax)
@@ -82,6 +84,7 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 	return v.report, nil
 }
 
+// notAHistory returns the fault.Invalid error for a file that does not start with a Head. err is the cause, and may be nil.
 func notAHistory(err error) error {
 	return fault.Wrap(
 		errors.Join(errors.New("no head"), err),
@@ -118,6 +121,7 @@ type editChain struct {
 	unsigned []record.Sealed // headers only, since the last signature
 }
 
+// verifyLine strictly decodes one line and verifies it as the head, a device, a commit or the end of a space.
 func (v *verifier) verifyLine(raw []byte) error {
 	var l line
 	decoder := json.NewDecoder(bytes.NewReader(raw))
@@ -142,6 +146,8 @@ func (v *verifier) verifyLine(raw []byte) error {
 	return v.altered("is of no known kind")
 }
 
+// verifyHead checks that the first line is a head in a supported format, and stores it in the report. err is the error from decoding
+// that line.
 func (v *verifier) verifyHead(h Head, err error) error {
 	switch {
 	case err != nil || h.Format == 0:
@@ -153,6 +159,7 @@ func (v *verifier) verifyHead(h Head, err error) error {
 	return nil
 }
 
+// addDevice checks that a device's id is derived from its public key, and keeps the key for verifying its edits.
 func (v *verifier) addDevice(d *Device) error {
 	id, err := record.ParseDevice(d.ID)
 	if err != nil || len(d.Key) != ed25519.PublicKeySize || record.DeviceOf(d.Key) != id {
@@ -163,7 +170,8 @@ func (v *verifier) addDevice(d *Device) error {
 	return nil
 }
 
-// verifyCommit checks that a commit is the next of its space and matches its signed edit.
+// verifyCommit checks that a commit is the next of its space, matches its signed edit and continues the hash chain. The first commit
+// opens the space.
 func (v *verifier) verifyCommit(c *Commit) error {
 	if v.space == nil {
 		v.space = &spaceState{name: c.Space, editChains: map[record.Incarnation]*editChain{}, removed: map[uint64]record.RedactedCommit{}}
@@ -223,6 +231,7 @@ func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	return nil
 }
 
+// editChainOf returns the chain of an incarnation's edits in this space, and starts an empty one on first use.
 func (s *spaceState) editChainOf(i record.Incarnation) *editChain {
 	if s.editChains[i] == nil {
 		s.editChains[i] = &editChain{}
@@ -252,7 +261,8 @@ func (r *editChain) extend(edit *record.Edit, key ed25519.PublicKey) string {
 	return ""
 }
 
-// verifyEnd checks that the verified commits match what the replica reported for the space.
+// verifyEnd checks that the verified commits match what the replica reported for the space, and that a later commit has confirmed each
+// erasure. It then adds the space to the report.
 func (v *verifier) verifyEnd(e *End) error {
 	s := v.space
 	switch {

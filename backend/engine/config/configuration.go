@@ -215,6 +215,7 @@ func (c *Configuration) fixedChoices(kind, field string) []Choice {
 	return choices
 }
 
+// stateChoices returns the states of a kind's configured workflow as choices, or nil if no file defines that workflow.
 func (c *Configuration) stateChoices(kind string) []Choice {
 	machine, known := c.Workflows[kind]
 	if !known {
@@ -227,6 +228,7 @@ func (c *Configuration) stateChoices(kind string) []Choice {
 	return choices
 }
 
+// roleChoices returns the roles as choices, in the order of their definition.
 func (c *Configuration) roleChoices() []Choice {
 	var choices []Choice
 	for _, r := range c.Policy.Roles() {
@@ -235,6 +237,7 @@ func (c *Configuration) roleChoices() []Choice {
 	return choices
 }
 
+// calendarChoices returns the calendars as choices, sorted by key.
 func (c *Configuration) calendarChoices() []Choice {
 	var choices []Choice
 	for key, calendar := range c.Calendars {

@@ -217,6 +217,7 @@ func firstLineAsSentence(message string) string {
 	return strings.TrimSuffix(first, ".") + "."
 }
 
+// tokenPosition returns the position of a YAML token, or the start of the file if it has none.
 func tokenPosition(t *token.Token) Position {
 	if t == nil || t.Position == nil {
 		return Position{1, 1}

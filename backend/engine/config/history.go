@@ -35,6 +35,7 @@ func (r *Repository) Version(commit Hash) (Version, error) {
 	return versionOf(c), nil
 }
 
+// versionOf converts a git commit to its metadata.
 func versionOf(c *object.Commit) Version {
 	v := Version{
 		Hash:    Hash(c.Hash.String()),

@@ -187,6 +187,8 @@ func (l *Loader) Collect(d *Document) {
 // KeyOf returns the key that a file defines, which is its name without folder and extension.
 func KeyOf(file string) string { return strings.TrimSuffix(path.Base(file), path.Ext(file)) }
 
+// loadPriorities loads the scales of impact, urgency and priority and their matrix. If the file has problems, it reports them and
+// leaves Priorities nil.
 func (l *Loader) loadPriorities() {
 	var content priority.Definition
 	d := l.Read(filePriorities, &content)
@@ -215,6 +217,7 @@ func (l *Loader) loadTicketDefaults() {
 	}
 }
 
+// loadCategories loads the ticket categories and reports duplicate keys.
 func (l *Loader) loadCategories() {
 	var content struct {
 		Categories []Category `yaml:"categories"`
@@ -234,6 +237,7 @@ func (l *Loader) loadCategories() {
 	}
 }
 
+// loadChoiceLists loads the choices of fields such as the channel, and reports duplicate keys within a list.
 func (l *Loader) loadChoiceLists() {
 	var content struct {
 		Choices map[string][]Choice `yaml:"choices"`
@@ -318,6 +322,7 @@ func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 	}
 }
 
+// checkRole is checkRoles for one role.
 func (l *Loader) checkRole(d *Document, path, role string) {
 	if len(l.roleKeys) > 0 {
 		d.CheckAllowed(path, role, l.roleKeys, "role")
@@ -325,18 +330,19 @@ func (l *Loader) checkRole(d *Document, path, role string) {
 }
 
 // resolveFieldNames translates names as written to stored field names. Files may refer to a custom field by its key alone.
-func (l *Loader) resolveFieldNames(kind string, words []string) []string {
+func (l *Loader) resolveFieldNames(kind string, written []string) []string {
 	definition, known := l.config.Kinds().Kind(kind)
 	if !known {
-		return words
+		return written
 	}
-	names := make([]string, len(words))
-	for i, word := range words {
+	names := make([]string, len(written))
+	for i, word := range written {
 		names[i] = definition.ResolveFieldName(word)
 	}
 	return names
 }
 
+// fieldNames returns the stored names of a kind's fields, including the custom ones, or nil for an unknown kind.
 func (l *Loader) fieldNames(kind string) []string {
 	definition, known := l.config.Kinds().Kind(kind)
 	if !known {

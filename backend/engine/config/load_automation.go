@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/service/automation"
 )
 
+// automationShape describes the file of an automation rule: its triggers, conditions and action.
 func automationShape() Shape {
 	conditions := func(means string) Shape {
 		return MapOf(means, List("one of them is enough", Text("a choice's key, a name, a part of a text, yes, no, or none for nothing")))
@@ -67,6 +68,7 @@ type automationFile struct {
 	Then     actionFile          `yaml:"then"`
 }
 
+// loadAutomationRule validates one automation rule and adds it to the configuration. A rule that names no kinds applies to tickets.
 func (l *Loader) loadAutomationRule(file string) {
 	var content automationFile
 	d := l.Read(file, &content)
@@ -126,21 +128,21 @@ func (l *Loader) kindsWithWorkflow() []string {
 }
 
 // parseConditions converts the conditions of a rule. Each field must exist in all of the rule's kinds.
-func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule, given map[string][]string) []record.Condition {
+func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule, written map[string][]string) []record.Condition {
 	var conditions []record.Condition
-	for _, word := range slices.Sorted(maps.Keys(given)) {
-		name := l.resolveFieldNames(rule.Kinds[0], []string{word})[0]
+	for _, fieldKey := range slices.Sorted(maps.Keys(written)) {
+		name := l.resolveFieldNames(rule.Kinds[0], []string{fieldKey})[0]
 		for _, kind := range rule.Kinds {
-			if !d.CheckAllowed(path+"."+word, name, l.fieldNames(kind), "field") {
+			if !d.CheckAllowed(path+"."+fieldKey, name, l.fieldNames(kind), "field") {
 				return nil
 			}
 		}
-		for _, value := range given[word] {
+		for _, value := range written[fieldKey] {
 			if value != automation.EmptyValue {
-				l.checkValue(d, path+"."+word, rule.Kinds[0], name, value)
+				l.checkValue(d, path+"."+fieldKey, rule.Kinds[0], name, value)
 			}
 		}
-		conditions = append(conditions, record.Condition{Field: name, Values: given[word]})
+		conditions = append(conditions, record.Condition{Field: name, Values: written[fieldKey]})
 	}
 	return conditions
 }

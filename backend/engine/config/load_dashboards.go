@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
+// dashboardShape describes a dashboard file, whose tiles may show the known metrics.
 func dashboardShape(known metrics.Catalogue) Shape {
 	return Object("",
 		Required("label", Text("what people look for")),
@@ -24,6 +25,7 @@ func dashboardShape(known metrics.Catalogue) Shape {
 	)
 }
 
+// loadDashboard loads one dashboard, and reports too many tiles or an unknown period, metric or dimension.
 func (l *Loader) loadDashboard(file string) {
 	dashboard := metrics.Dashboard{Key: KeyOf(file)}
 	d := l.Read(file, &dashboard)

@@ -44,6 +44,7 @@ var customFieldTypes = map[string]record.Type{
 // customFieldKey restricts keys to what can be used in filters, columns and commands.
 var customFieldKey = regexp.MustCompile(`^[a-z][a-z0-9_]{0,40}$`)
 
+// fieldsShape describes a file of custom fields and the kinds that have them.
 func (s *Schema) fieldsShape() Shape {
 	return Object("",
 		Required("kinds", List("the kinds of records that have the fields", Text("one of "+strings.Join(s.KindNames(), ", ")))),
@@ -189,7 +190,7 @@ func (l *Loader) resolveFieldConditions() {
 		at := slices.IndexFunc(l.config.Fields[dependency.kind], func(f record.Definition) bool { return f.Name == dependency.field })
 		field := &l.config.Fields[dependency.kind][at]
 		name := kind.ResolveFieldName(dependency.on)
-		if _, there := kind.Field(name); !there {
+		if _, exists := kind.Field(name); !exists {
 			notice := dependency.at
 			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, dependency.on, field.Label)
 			l.config.Notices = append(l.config.Notices, notice)

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/service/form"
 )
 
+// formShape describes the file of a request form: its questions, prices, approval policy and fulfilment tasks.
 func formShape() Shape {
 	when := MapOf("only when each question named has one of the answers", List("", Text("a choice's key, yes, or * for any answer")))
 	once, monthly := Optional("price", Text("what it costs once, such as 900 or 12.50")),
@@ -97,6 +98,8 @@ type formFile struct {
 	Done string `yaml:"done"`
 }
 
+// loadForm converts one request form with its questions, prices, approval policy and tasks, reports its defects, and adds it to the
+// configuration.
 func (l *Loader) loadForm(file string) {
 	var content formFile
 	d := l.Read(file, &content)

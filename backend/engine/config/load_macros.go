@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/service/automation"
 )
 
+// macroShape describes a macro file.
 func macroShape() Shape {
 	return Object("",
 		Required("label", Text("what people look for")),
@@ -24,6 +25,8 @@ type macroFile struct {
 	Then  actionFile `yaml:"then"`
 }
 
+// loadMacro validates one macro and adds it to the configuration. A macro that names no kinds applies to tickets. Its shortcut digit
+// must differ from those of other macros for the same kinds.
 func (l *Loader) loadMacro(file string) {
 	var content macroFile
 	d := l.Read(file, &content)

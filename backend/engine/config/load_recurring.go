@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/service/automation"
 )
 
+// recurringShape describes the file of a recurring record: its schedule and the fields that it is created with.
 func (s *Schema) recurringShape() Shape {
 	return Object("",
 		Required("label", Text("what people call it")),
@@ -40,6 +41,8 @@ type recurringFile struct {
 	Tags     []string          `yaml:"tags"`
 }
 
+// loadRecurring builds the schedule and the field values of one recurring record, reports their problems, and adds it to the
+// configuration.
 func (l *Loader) loadRecurring(file string) {
 	content := recurringFile{Kind: l.schema.DefaultRecurringKind, Closed: string(automation.ShiftAfter)}
 	d := l.Read(file, &content)
@@ -64,11 +67,11 @@ func (l *Loader) loadRecurring(file string) {
 	if calendar == nil && content.Calendar == noCalendar {
 		d.AddProblem("calendar", "A time of day needs a calendar with its time zone.", l.CalendarKeys())
 	}
-	plan, err := automation.NewSchedule(when, calendar)
+	schedule, err := automation.NewSchedule(when, calendar)
 	d.AddError("days", err)
 	recurring := automation.Recurring{
 		File: d.path,
-		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Schedule: plan,
+		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Schedule: schedule,
 		Fields: l.parseFieldValues(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
 	if recurring.Fields[trait.FieldTitle] == "" {

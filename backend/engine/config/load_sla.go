@@ -63,6 +63,8 @@ func (l *Loader) loadCalendar(file string) {
 	l.config.Calendars[KeyOf(file)] = loaded
 }
 
+// parseZone returns the IANA time zone with a name. For an unknown or empty name, and for "Local", it reports a problem at path and
+// returns nil.
 func (d *Document) parseZone(path, name string) *time.Location {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {
@@ -72,6 +74,7 @@ func (d *Document) parseZone(path, name string) *time.Location {
 	return zone
 }
 
+// parseDate parses a date such as "2026-12-24". If it is invalid, it reports a problem at path and returns the zero date.
 func (d *Document) parseDate(path, text string) sla.Date {
 	date, err := sla.ParseDate(text)
 	if err != nil {
@@ -144,6 +147,8 @@ type targetsFile struct {
 // noCalendar is the calendar key that means "always open". It lets one priority override its policy's calendar.
 const noCalendar = "none"
 
+// loadSLA loads one SLA policy with its targets for each priority. It reports unknown or repeated priorities, unknown calendars and
+// invalid targets.
 func (l *Loader) loadSLA(file string) {
 	var content slaFile
 	d := l.Read(file, &content)
@@ -196,6 +201,7 @@ func (l *Loader) ResolveCalendar(d *Document, path, key string) *sla.Calendar {
 	return calendar
 }
 
+// checkPriority reports a priority that does not exist, unless the priorities themselves could not be loaded.
 func (l *Loader) checkPriority(d *Document, path, key string) {
 	if l.config.Priorities == nil {
 		return

@@ -38,6 +38,7 @@ const (
 // defaultApprovalState is the state in which requests wait for approval in the starter configuration.
 const defaultApprovalState = "awaiting_approval"
 
+// slaOptionsShape describes the file with an SLA policy's further options; see slaOptionsFile.
 func slaOptionsShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	return Object("",
@@ -66,6 +67,7 @@ func slaOptionsShape() Shape {
 	)
 }
 
+// clockNames returns the names of the SLA clocks, as configuration files write them.
 func clockNames() []string {
 	var names []string
 	for _, metric := range sla.Metrics() {
@@ -89,12 +91,12 @@ func (l *Loader) loadSLAOptions(file string) {
 		)
 		return
 	}
-	manner := sla.ClockOptions{
+	options := sla.ClockOptions{
 		KeepInformed: content.KeepInformed, RestartOnReopen: content.WhenReopened == reopenRestarts, ApprovalState: content.ApprovalState,
 		Steps: d.parseReminders(&content),
 	}
-	if manner.ApprovalState == "" {
-		manner.ApprovalState = defaultApprovalState
+	if options.ApprovalState == "" {
+		options.ApprovalState = defaultApprovalState
 	}
 	approval := d.parseTarget("approval", content.Approval)
 	agreements := make([]sla.PartyTarget, len(content.Agreements))
@@ -108,12 +110,12 @@ func (l *Loader) loadSLAOptions(file string) {
 			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)
 		}
 	}
-	promises := l.config.SLA[at].TargetSets
-	for i := range promises {
-		promises[i].Options, promises[i].Approval = manner, approval
+	targetSets := l.config.SLA[at].TargetSets
+	for i := range targetSets {
+		targetSets[i].Options, targetSets[i].Approval = options, approval
 		for n, agreement := range agreements {
-			if only := content.Agreements[n].Priorities; len(only) == 0 || slices.Contains(only, promises[i].Priority) {
-				promises[i].Agreements = append(promises[i].Agreements, agreement)
+			if only := content.Agreements[n].Priorities; len(only) == 0 || slices.Contains(only, targetSets[i].Priority) {
+				targetSets[i].Agreements = append(targetSets[i].Agreements, agreement)
 			}
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
+// loadTemplate loads one record template with its tasks, validates its field values and lets the sections complete it. A template
+// cannot set the number, status, priority or source.
 func (l *Loader) loadTemplate(file string) {
 	content := Template{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
@@ -38,6 +40,7 @@ func (l *Loader) loadTemplate(file string) {
 	l.config.Templates = append(l.config.Templates, content)
 }
 
+// loadReply loads one canned response, and validates the status and the field values that it sets.
 func (l *Loader) loadReply(file string) {
 	content := Reply{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
@@ -63,19 +66,19 @@ func (l *Loader) loadLetterhead(file string) {
 }
 
 // parseFieldValues is parseFieldValuesAt for the entry "fields".
-func (l *Loader) parseFieldValues(d *Document, kind string, given map[string]string, known []string) map[string]string {
-	return l.parseFieldValuesAt(d, "fields", kind, given, known)
+func (l *Loader) parseFieldValues(d *Document, kind string, written map[string]string, known []string) map[string]string {
+	return l.parseFieldValuesAt(d, "fields", kind, written, known)
 }
 
 // parseFieldValuesAt validates the field values at a path and returns them by stored field name. Fields that are not among known are
 // dropped with a notice.
-func (l *Loader) parseFieldValuesAt(d *Document, at, kind string, given map[string]string, known []string) map[string]string {
-	values := make(map[string]string, len(given))
-	for _, word := range sortedKeys(given) {
-		path := at + "." + word
-		for _, name := range d.DropUnknown(path, l.resolveFieldNames(kind, []string{word}), known, "field") {
-			values[name] = given[word]
-			l.checkValue(d, path, kind, name, given[word])
+func (l *Loader) parseFieldValuesAt(d *Document, at, kind string, written map[string]string, known []string) map[string]string {
+	values := make(map[string]string, len(written))
+	for _, fieldKey := range sortedKeys(written) {
+		path := at + "." + fieldKey
+		for _, name := range d.DropUnknown(path, l.resolveFieldNames(kind, []string{fieldKey}), known, "field") {
+			values[name] = written[fieldKey]
+			l.checkValue(d, path, kind, name, written[fieldKey])
 		}
 	}
 	return values
@@ -116,6 +119,8 @@ type mappingFile struct {
 	Facts      []string          `yaml:"facts"`
 }
 
+// loadMapping loads one import mapping. It validates the time zone and date format, and the states, fields and values that it maps to,
+// against the default ticket kind.
 func (l *Loader) loadMapping(file string) {
 	var m mappingFile
 	d := l.Read(file, &m)

@@ -73,7 +73,7 @@ func (r *Repository) MergePreferringOurs(ctx context.Context, ours, theirs Hash,
 	}
 	kept, _ := mergeTrees(trees[0], trees[1], trees[2])
 	for _, conflict := range merged.Conflicts {
-		if _, there := trees[1][conflict.Path]; there {
+		if _, exists := trees[1][conflict.Path]; exists {
 			kept[conflict.Path] = conflict.Merged
 		}
 	}
@@ -198,10 +198,10 @@ func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 			merged[path] = content
 		}
 	}
-	if one, other, found := findCollision(sortedKeys(merged)); found && len(conflicts) == 0 {
+	if file, other, found := findCollision(sortedKeys(merged)); found && len(conflicts) == 0 {
 		conflicts = append(conflicts, FileConflict{
-			Path: strings.TrimSuffix(one, "/"), What: "It cannot be kept beside " + other + " on every computer. Rename one of them.",
-			Base: base[one], Ours: ours[one], Theirs: theirs[one], Missing: missingSides(one, base, ours, theirs), Merged: merged[one],
+			Path: strings.TrimSuffix(file, "/"), What: "It cannot be kept beside " + other + " on every computer. Rename one of them.",
+			Base: base[file], Ours: ours[file], Theirs: theirs[file], Missing: missingSides(file, base, ours, theirs), Merged: merged[file],
 		})
 	}
 	return merged, conflicts
@@ -239,7 +239,7 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 func missingSides(path string, base, ours, theirs Tree) []string {
 	var names []string
 	for i, tree := range []Tree{base, ours, theirs} {
-		if _, there := tree[path]; !there {
+		if _, exists := tree[path]; !exists {
 			names = append(names, []string{"base", "ours", "theirs"}[i])
 		}
 	}

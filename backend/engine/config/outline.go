@@ -14,6 +14,7 @@ func (s FileShape) Outline() string {
 	return strings.Join(lines, "\n")
 }
 
+// outlineFields returns the outline lines of all fields of an object, and marks the optional ones.
 func outlineFields(shape Shape, indent string) []string {
 	var lines []string
 	for _, field := range shape.Fields {
@@ -26,6 +27,8 @@ func outlineFields(shape Shape, indent string) []string {
 	return lines
 }
 
+// outlineEntry returns the outline lines of one entry, including those of what is nested in it. optional is the suffix of its first
+// line.
 func outlineEntry(name string, shape Shape, indent, optional string) []string {
 	head := indent + name + ":"
 	switch shape.Type {
@@ -46,6 +49,7 @@ func outlineEntry(name string, shape Shape, indent, optional string) []string {
 	return []string{head + " " + outlineValue(shape) + optional}
 }
 
+// outlineValue returns the placeholder for a value in an outline, such as its choices or "true | false".
 func outlineValue(shape Shape) string {
 	switch shape.Type {
 	case ShapeChoice:

@@ -150,6 +150,7 @@ func (r *Repository) Head(branch string) (Hash, error) {
 	return r.head(branch)
 }
 
+// head is Head for callers that hold the lock. It reads the branch's file, or else packed-refs.
 func (r *Repository) head(branch string) (Hash, error) {
 	const op = "config.Head"
 	if !branchName.MatchString(branch) {
@@ -204,6 +205,7 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 	return r.setHead(branch, to)
 }
 
+// setHead is SetHead for callers that hold the lock.
 func (r *Repository) setHead(branch string, commit Hash) error {
 	const op = "config.SetHead"
 	if !branchName.MatchString(branch) {

@@ -254,6 +254,7 @@ func namesInOrder(value map[string]any, shape Shape) []string {
 	return names
 }
 
+// renderMap renders the entries of a mapping as YAML lines in block style, in the order of the shape.
 func renderMap(value map[string]any, shape Shape, indent string) []string {
 	var out []string
 	for _, name := range namesInOrder(value, shape) {
@@ -263,6 +264,8 @@ func renderMap(value map[string]any, shape Shape, indent string) []string {
 	return out
 }
 
+// renderEntry renders one name and its value as YAML lines. Mappings, lists of mappings and multi-line texts get block style;
+// everything else stays on one line.
 func renderEntry(name string, value any, shape Shape, indent string) []string {
 	key := indent + renderText(name, false) + ":"
 	switch v := value.(type) {
@@ -320,6 +323,7 @@ func renderBlockScalar(key, text, indent string) []string {
 	return lines
 }
 
+// renderItem renders one list item as YAML lines, indented by lead. A mapping gets block style unless flow is true.
 func renderItem(value any, shape Shape, lead string, flow bool) []string {
 	inner, isMap := value.(map[string]any)
 	if !isMap || flow || len(inner) == 0 {

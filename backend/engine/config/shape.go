@@ -63,6 +63,7 @@ func Required(name string, shape Shape) Field { return Field{name, true, shape} 
 // Optional returns a field that an object may leave out.
 func Optional(name string, shape Shape) Field { return Field{name, false, shape} }
 
+// field returns the shape of an object's field, or false if it has no field with that name.
 func (s *Shape) field(name string) (Shape, bool) {
 	for _, f := range s.Fields {
 		if f.Name == name {
@@ -72,6 +73,7 @@ func (s *Shape) field(name string) (Shape, bool) {
 	return Shape{}, false
 }
 
+// names returns the names of an object's fields, in order.
 func (s *Shape) names() []string {
 	names := make([]string, len(s.Fields))
 	for i, f := range s.Fields {

@@ -166,6 +166,7 @@ func WorkflowShape() Shape {
 	)
 }
 
+// prioritiesShape describes the file with the scales of impact, urgency and priority, and the priority matrix.
 func prioritiesShape() Shape {
 	scale := func(means string) Shape {
 		return List(means+", the most serious first", Object("",
@@ -182,6 +183,7 @@ func prioritiesShape() Shape {
 	)
 }
 
+// ticketDefaultsShape describes the file with the default impact and urgency of new tickets.
 func ticketDefaultsShape() Shape {
 	return Object("",
 		Optional("impact", Text("an impact's key; left out: the least serious one")),
@@ -189,6 +191,7 @@ func ticketDefaultsShape() Shape {
 	)
 }
 
+// categoriesShape describes the file with the ticket categories and their subcategories.
 func categoriesShape() Shape {
 	return Object("", Required("categories", List("", Object("",
 		Required("key", Text("stable: tickets hold it")),
@@ -197,6 +200,7 @@ func categoriesShape() Shape {
 	))))
 }
 
+// choicesShape describes the file with the lists of choices, by field name.
 func choicesShape() Shape {
 	return Object("", Required("choices", MapOf("by the name of the field", List("", Object("",
 		Required("key", Text("stable: records hold it")),
@@ -205,6 +209,7 @@ func choicesShape() Shape {
 	)))))
 }
 
+// rolesShape describes the roles file, which grants the built-in actions.
 func rolesShape() Shape {
 	actions := policy.Everything
 	for _, a := range policy.Actions() {
@@ -218,6 +223,7 @@ func rolesShape() Shape {
 	))))
 }
 
+// rightsShape describes a file that grants the schema's further actions to existing roles.
 func (s *Schema) rightsShape() Shape {
 	actions := make([]string, 0, len(s.Actions))
 	for _, a := range s.Actions {
@@ -229,6 +235,7 @@ func (s *Schema) rightsShape() Shape {
 	))))
 }
 
+// calendarShape describes the file of a business calendar: its time zone, weekly hours, exceptions and yearly closures.
 func calendarShape() Shape {
 	windows := List("none: closed", Text("a time of opening such as 08:00-18:00; it may end the next day, as 22:00-06:00"))
 	week := make([]Field, 0, len(weekdays()))
@@ -252,6 +259,7 @@ func calendarShape() Shape {
 	)
 }
 
+// slaShape describes the file of an SLA policy, with its targets for each priority.
 func (s *Schema) slaShape() Shape {
 	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
 	calendar := Text("a calendar's key; left out: open all the time")
@@ -273,6 +281,7 @@ func (s *Schema) slaShape() Shape {
 	)
 }
 
+// templateShape describes the file of a record template for one of the given kinds.
 func templateShape(kinds ...string) Shape {
 	return Object("",
 		Required("label", Text("what people call it")),
@@ -290,6 +299,7 @@ func templateShape(kinds ...string) Shape {
 	)
 }
 
+// replyShape describes the file of a canned response.
 func replyShape() Shape {
 	return Object("",
 		Required("label", Text("what people look for")),
@@ -302,6 +312,7 @@ func replyShape() Shape {
 	)
 }
 
+// letterheadShape describes the file with the letterhead of printed documents.
 func letterheadShape() Shape {
 	return Object("",
 		Required("organisation", Text("the name that customers know")),
@@ -309,6 +320,7 @@ func letterheadShape() Shape {
 	)
 }
 
+// mappingShape describes the file of an import mapping for another system's incident log.
 func mappingShape() Shape {
 	column := Text("a column's name")
 	return Object("",
@@ -332,6 +344,7 @@ func mappingShape() Shape {
 	)
 }
 
+// runbookShape describes the front matter of a runbook.
 func runbookShape() Shape {
 	return Object("",
 		Required("title", Text("what people call it")),

@@ -92,7 +92,8 @@ func describeExpected(shape Shape) string {
 	}
 }
 
-// validateMapping checks an object or a map.
+// validateMapping checks an object or a map and returns its valid entries. Repeated and missing required names are problems; an unknown
+// name is only a notice.
 func (w *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, depth int) any {
 	values, ok := mappingEntries(n)
 	if !ok {
@@ -145,6 +146,7 @@ func mappingEntries(n ast.Node) ([]*ast.MappingValueNode, bool) {
 	return nil, false
 }
 
+// validateList checks a list and returns its items. An invalid item is replaced by a zero value, so that the others keep their indexes.
 func (w *shapeValidator) validateList(n ast.Node, path string, shape Shape, depth int) any {
 	sequence, ok := n.(*ast.SequenceNode)
 	if !ok {
@@ -159,6 +161,8 @@ func (w *shapeValidator) validateList(n ast.Node, path string, shape Shape, dept
 	return valid
 }
 
+// validateScalar returns the value of a text, number, flag or choice. A number is also accepted as text. If the value does not fit the
+// shape, it reports a problem and returns nil.
 func (w *shapeValidator) validateScalar(n ast.Node, path string, shape Shape) any {
 	var valid any
 	switch v := n.(type) {

@@ -21,7 +21,7 @@ func (s *Schema) StarterAdditions(tree Tree) (Tree, error) {
 	}
 	additions := Tree{}
 	for file, text := range starter {
-		if _, there := tree[file]; !there && slices.Contains(extensibleFolders, path.Dir(file)) {
+		if _, exists := tree[file]; !exists && slices.Contains(extensibleFolders, path.Dir(file)) {
 			additions[file] = text
 		}
 	}

@@ -32,6 +32,7 @@ func (r *Repository) ReadTree(ctx context.Context, commit Hash) (Tree, error) {
 	return readTree(ctx, r.storage(), commit)
 }
 
+// readTree returns the content of every file of a commit, by path. The caller holds the repository's lock.
 func readTree(ctx context.Context, s *filesystem.Storage, commit Hash) (Tree, error) {
 	files, err := readBlobs(s, commit)
 	if err != nil {
@@ -49,6 +50,7 @@ func readTree(ctx context.Context, s *filesystem.Storage, commit Hash) (Tree, er
 	return tree, nil
 }
 
+// readText returns the content of a git blob. The error is a Corrupt fault if it is missing or unreadable.
 func readText(s *filesystem.Storage, hash plumbing.Hash) (string, error) {
 	o, err := s.EncodedObject(plumbing.BlobObject, hash)
 	if err != nil {

@@ -49,7 +49,8 @@ type entry struct {
 	note bool
 }
 
-// Of builds the index of a record.
+// Of builds the index of a record. A file belongs to an entry that lists it or arrived with it. An entry without a list also gets the
+// files of its author that its text embeds or, for a reply, names.
 func Of(state *record.State) *Index {
 	x := &Index{
 		files: attachment.Of(state), byEntry: map[record.ID][]attachment.File{},
@@ -125,6 +126,8 @@ func (x *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
 	return ids
 }
 
+// assign adds a file to an entry. The first assignment decides whether the file is public, and an internal file is never added to a
+// reply.
 func (x *Index) assign(entry record.ID, f attachment.File, note bool) {
 	if _, decided := x.public[f.ID]; !decided {
 		x.public[f.ID] = !note
@@ -158,7 +161,8 @@ func Size(files []attachment.File) (bytes int64) {
 	return bytes
 }
 
-// Validate refuses a new reply or note whose list of files could not be honoured.
+// Validate refuses a new reply or note that lists a file which is not attached to the record. It also refuses a reply with a file of an
+// internal note, or with more than BytesMax in total.
 func Validate(state *record.State, m *record.Mutation) error {
 	const op = "enclosure.Validate"
 	if m.Field != trait.FieldReplies && m.Field != trait.FieldNotes {

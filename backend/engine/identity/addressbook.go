@@ -26,6 +26,8 @@ const German = "de"
 // LanguageField returns the field for the language in which a person receives messages.
 func LanguageField() record.Definition { return contactFields()[0] }
 
+// contactFields defines a person's language, further addresses, place in the organisation, external ids and notification preferences.
+// The language comes first.
 func contactFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldLanguage, Label: "Language", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
@@ -78,6 +80,7 @@ func NewAddressBook(all []*record.State) AddressBook {
 	return book
 }
 
+// add files a person under a key, unless an active person has it already.
 func (b AddressBook) add(key string, person *record.State) {
 	if first := b[key]; first == nil || !IsActive(first) {
 		b[key] = person

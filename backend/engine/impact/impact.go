@@ -18,7 +18,7 @@ const (
 
 // followedLinks lists the link types that each direction follows, as seen from the current record. Hard links propagate a failure. The
 // others are shown but not followed further, because a record that loses a backup or one connection still works.
-var followedLinks = map[Direction]map[string]struct{ firm bool }{
+var followedLinks = map[Direction]map[string]struct{ hard bool }{
 	Breaks: {link.Hosts: {true}, link.NeededBy: {true}, link.HasPart: {true}, link.BacksUp: {}, link.ConnectedTo: {}},
 	Needs: {
 		link.RunsOn:     {true},
@@ -31,9 +31,9 @@ var followedLinks = map[Direction]map[string]struct{ firm bool }{
 // FollowedLinks returns the link types that a walk in the direction follows, in a stable order.
 func FollowedLinks(direction Direction) []string {
 	var keys []string
-	for _, meaning := range link.Types() {
-		if _, leads := followedLinks[direction][meaning.Key]; leads {
-			keys = append(keys, meaning.Key)
+	for _, linkType := range link.Types() {
+		if _, leads := followedLinks[direction][linkType.Key]; leads {
+			keys = append(keys, linkType.Key)
 		}
 	}
 	return keys
@@ -93,20 +93,20 @@ func Walk(from []record.ID, direction Direction, relations Relations, limits Lim
 		w.addNode(id, 0, false)
 	}
 	linkTypes := FollowedLinks(direction)
-	var loose []Edge
+	var soft []Edge
 	for at := 0; at < len(w.graph.Nodes); at++ {
 		node := w.graph.Nodes[at]
 		for _, relation := range relations(node.ID, linkTypes) {
 			edge := Edge{From: node.ID, To: relation.To, As: relation.As}
-			if edge.Soft = !followedLinks[direction][relation.As].firm; edge.Soft {
-				loose = append(loose, edge)
+			if edge.Soft = !followedLinks[direction][relation.As].hard; edge.Soft {
+				soft = append(soft, edge)
 			} else {
 				w.follow(edge, node.Steps+1)
 			}
 		}
 	}
 	w.markCycles()
-	w.addSoftEdges(loose)
+	w.addSoftEdges(soft)
 	return w.graph
 }
 
@@ -124,7 +124,7 @@ func (w *walk) follow(edge Edge, steps int) {
 }
 
 // addNode adds a record unless it is already present, and reports whether it is in the graph.
-func (w *walk) addNode(id record.ID, steps int, loose bool) bool {
+func (w *walk) addNode(id record.ID, steps int, soft bool) bool {
 	if _, known := w.nodeIndex[id]; known {
 		return true
 	}
@@ -137,7 +137,7 @@ func (w *walk) addNode(id record.ID, steps int, loose bool) bool {
 		return false
 	}
 	w.nodeIndex[id] = len(w.graph.Nodes)
-	w.graph.Nodes = append(w.graph.Nodes, Node{ID: id, Steps: steps, Degraded: loose})
+	w.graph.Nodes = append(w.graph.Nodes, Node{ID: id, Steps: steps, Degraded: soft})
 	return true
 }
 

@@ -89,21 +89,21 @@ func (p *Policy) Roles() []Role { return slices.Clone(p.roles) }
 // Has reports whether there is a role with the key.
 func (p *Policy) Has(key string) bool { _, known := p.labels[key]; return known }
 
-// May decides whether a person with the held roles may perform the action. Unknown roles grant nothing, and an unknown action is
+// May decides whether a person with the given roles may perform the action. Unknown roles grant nothing, and an unknown action is
 // granted only by wildcards.
-func (p *Policy) May(held []string, action string) Decision {
+func (p *Policy) May(roleKeys []string, action string) Decision {
 	var others []string
-	asked := p.effectiveAction(action)
+	requested := p.effectiveAction(action)
 	for _, r := range p.roles {
-		if !slices.ContainsFunc(r.May, func(granted string) bool { return covers(granted, asked) }) {
+		if !slices.ContainsFunc(r.May, func(granted string) bool { return covers(granted, requested) }) {
 			continue
 		}
-		if slices.Contains(held, r.Key) {
+		if slices.Contains(roleKeys, r.Key) {
 			return Decision{true, fmt.Sprintf("The role %s may %s.", p.labels[r.Key], actionLabel(p.actions, action))}
 		}
 		others = append(others, p.labels[r.Key])
 	}
-	return Decision{false, p.denialMessage(held, action, others)}
+	return Decision{false, p.denialMessage(roleKeys, action, others)}
 }
 
 // effectiveAction returns the action whose grants decide: the action itself, or its Like action if no role mentions its area.
@@ -121,10 +121,12 @@ func (p *Policy) effectiveAction(action string) string {
 	return p.actions[at].Like
 }
 
-func (p *Policy) denialMessage(held []string, action string, others []string) string {
+// denialMessage returns the sentence that names the person's roles, the action that they may not perform, and the roles that may, whose
+// labels are in others.
+func (p *Policy) denialMessage(roleKeys []string, action string, others []string) string {
 	who := "You have no role that this site knows"
 	var labels []string
-	for _, key := range held {
+	for _, key := range roleKeys {
 		if name, known := p.labels[key]; known {
 			labels = append(labels, name)
 		}
@@ -136,6 +138,7 @@ func (p *Policy) denialMessage(held []string, action string, others []string) st
 	return fmt.Sprintf("%s, so you may not %s; this needs %s.", who, actionLabel(p.actions, action), joinWithOr(others))
 }
 
+// joinWithOr joins role labels with "or" for a denial message. Without any, it says that no such role is defined.
 func joinWithOr(labels []string) string {
 	if len(labels) == 0 {
 		return "a role that nobody defined yet"
@@ -143,13 +146,13 @@ func joinWithOr(labels []string) string {
 	return strings.Join(labels, " or ")
 }
 
-// covers reports whether a granted action, which may be a wildcard, includes the asked one.
-func covers(granted, asked string) bool {
-	if granted == Everything || granted == asked {
+// covers reports whether a granted action, which may be a wildcard, includes the requested one.
+func covers(granted, requested string) bool {
+	if granted == Everything || granted == requested {
 		return true
 	}
 	area, wild := strings.CutSuffix(granted, "."+Everything)
-	return wild && strings.HasPrefix(asked, area+".")
+	return wild && strings.HasPrefix(requested, area+".")
 }
 
 // matchesKnownAction reports whether an entry of a role covers at least one known action.
@@ -165,6 +168,7 @@ func actionNames(actions []Action) []string {
 	return list
 }
 
+// actionLabel returns the label of an action, or "do" followed by its name if it is unknown.
 func actionLabel(actions []Action, action string) string {
 	for _, a := range actions {
 		if a.Name == action {

@@ -57,6 +57,7 @@ func Check(d Definition) []finding.Finding {
 	return checkMonotone(d)
 }
 
+// checkScale reports an empty scale, and levels with a missing or duplicate key.
 func checkScale(name string, levels []Level) []finding.Finding {
 	if len(levels) == 0 {
 		return []finding.Finding{{Path: name, What: fmt.Sprintf("The scale of %s is empty.", name)}}
@@ -74,6 +75,7 @@ func checkScale(name string, levels []Level) []finding.Finding {
 	return findings
 }
 
+// checkShape reports a matrix that lacks a row for each impact or a column for each urgency, and cells that name an unknown priority.
 func checkShape(d Definition) []finding.Finding {
 	var findings []finding.Finding
 	if len(d.Matrix) != len(d.Impacts) {
@@ -105,6 +107,8 @@ func checkShape(d Definition) []finding.Finding {
 	return findings
 }
 
+// checkMonotone reports each cell at which raising the impact or the urgency would lower the priority. The matrix must have passed
+// checkShape.
 func checkMonotone(d Definition) []finding.Finding {
 	var findings []finding.Finding
 	rank := func(i, j int) int { return indexOfLevel(d.Priorities, d.Matrix[i][j]) }

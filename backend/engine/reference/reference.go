@@ -86,6 +86,7 @@ func nearest(tenures []Tenure, at clock.Stamp) Tenure {
 	return slices.MaxFunc(tenures, func(a, b Tenure) int { return cmp.Or(cmp.Compare(a.To, b.To), byID(a.Record, b.Record)) })
 }
 
+// recordsOf returns the sorted, distinct ids of the records whose tenures counts accepts.
 func recordsOf(tenures []Tenure, counts func(Tenure) bool) (ids []record.ID) {
 	for _, tenure := range tenures {
 		if counts(tenure) {

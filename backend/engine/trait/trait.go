@@ -82,6 +82,7 @@ const (
 	ItemMinutes  = "minutes"
 )
 
+// fieldsOf returns the definitions of the fields that a trait adds to a kind, or nil if this package defines none for it.
 func fieldsOf(trait record.Trait) []record.Definition {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
 	switch trait {

@@ -24,6 +24,7 @@ func Check(d Definition) []finding.Finding {
 // CheckParts is Check for a workflow that could only be partly read. It checks each state and transition, but not reachability.
 func CheckParts(d Definition) []finding.Finding { return checkParts(d).findings }
 
+// checkParts checks each state and transition on its own, and returns the checker with its findings.
 func checkParts(d Definition) *checker {
 	c := &checker{definition: d, keys: make([]string, 0, len(d.States))}
 	c.checkStates()
@@ -41,6 +42,8 @@ func (c *checker) add(path string, allowed []string, format string, args ...any)
 	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...), Allowed: allowed})
 }
 
+// checkStates reports missing or duplicate keys, unknown phases, and no or several initial states. It also collects the keys for
+// checkTransitions.
 func (c *checker) checkStates() {
 	initial := 0
 	for i, s := range c.definition.States {
@@ -91,6 +94,7 @@ func (c *checker) checkAutoClosingState(path string, s State) {
 	}
 }
 
+// phase returns the phase of the state with a key, or "" if there is none.
 func (c *checker) phase(key string) Phase {
 	for _, s := range c.definition.States {
 		if s.Key == key {
@@ -100,6 +104,7 @@ func (c *checker) phase(key string) Phase {
 	return ""
 }
 
+// checkTransitions reports transitions that name an unknown state, lead from a state to itself, or are defined twice.
 func (c *checker) checkTransitions() {
 	seen := map[[2]string]bool{}
 	for i, t := range c.definition.Transitions {
@@ -120,6 +125,7 @@ func (c *checker) checkTransitions() {
 	}
 }
 
+// checkReachable reports the states to which no transitions lead from the initial state.
 func (c *checker) checkReachable() {
 	var starts []string
 	for _, s := range c.definition.States {
@@ -138,6 +144,7 @@ func (c *checker) checkReachable() {
 	}
 }
 
+// checkClosable reports the states from which no transitions lead to a closed state.
 func (c *checker) checkClosable() {
 	var ends []string
 	for _, s := range c.definition.States {

@@ -215,19 +215,19 @@ func (m *Machine) IsDecision(from, to string) bool {
 }
 
 // Decision returns the role-restricted transitions that approve and reject a record in a state. A rejection leaves the open phase or
-// returns to the initial state; no.To is empty if there is none. asks is false if the state has no approving transition.
-func (m *Machine) Decision(key string) (yes, no Transition, asks bool) {
+// returns to the initial state; reject.To is empty if there is none. asks is false if the state has no approving transition.
+func (m *Machine) Decision(key string) (approve, reject Transition, asks bool) {
 	for _, t := range m.transitions[key] {
 		refuses := m.Phase(t.To) != Open || t.To == m.initial
 		switch {
 		case len(t.Roles) == 0:
-		case !refuses && yes.To == "":
-			yes = t
-		case refuses && no.To == "":
-			no = t
+		case !refuses && approve.To == "":
+			approve = t
+		case refuses && reject.To == "":
+			reject = t
 		}
 	}
-	return yes, no, yes.To != ""
+	return approve, reject, approve.To != ""
 }
 
 // ApprovalStateBefore returns the state from which an approval leads to the given open state. ok is false if there is none.
@@ -249,14 +249,14 @@ func (m *Machine) ApprovalStateBefore(key string) (from string, ok bool) {
 func (m *Machine) IsPastApproval(key string) bool {
 	asked := false
 	for _, s := range m.states {
-		yes, _, asks := m.Decision(s.Key)
+		approve, _, asks := m.Decision(s.Key)
 		if !asks {
 			continue
 		}
 		if asked = true; key == s.Key || key == m.initial {
 			return false
 		}
-		if key == yes.To || m.ShortestPath(yes.To, key, nil) != nil {
+		if key == approve.To || m.ShortestPath(approve.To, key, nil) != nil {
 			return true
 		}
 	}
@@ -289,6 +289,7 @@ func (m *Machine) findTransition(from, to string) (Transition, bool) {
 	return Transition{From: from, To: to}, !fromKnown && toKnown && from != ""
 }
 
+// labelOf returns a transition's label, or else that of its target state.
 func (m *Machine) labelOf(t Transition) string {
 	if t.Label != "" {
 		return t.Label

@@ -8,7 +8,7 @@ import (
 
 // refuseNegativeDeposit is a guard. Guards see the edits of every kind, so it checks the field and not only the value.
 func refuseNegativeDeposit(c *desk.GuardContext) (*record.Reason, error) {
-	if c.Given[fieldDeposit].AsInteger() < 0 {
+	if c.Edited[fieldDeposit].AsInteger() < 0 {
 		return desk.Invalid("A deposit cannot be negative. Enter the amount that the borrower paid."), nil
 	}
 	return nil, nil
@@ -16,7 +16,7 @@ func refuseNegativeDeposit(c *desk.GuardContext) (*record.Reason, error) {
 
 // watchAsBorrower is an effect: whoever is named as the borrower watches the loan, and so is notified of its replies.
 func watchAsBorrower(c *desk.EffectContext) []record.Mutation {
-	borrower := c.Given[fieldBorrower]
+	borrower := c.Edited[fieldBorrower]
 	if c.State.Kind != Kind || len(borrower) == 0 || c.Edit.Action == desk.ActionImport {
 		return nil
 	}

@@ -52,6 +52,7 @@ func (r *Round) Encode() record.Value {
 	return record.Named(named)
 }
 
+// encodeRefs returns the stored form of a list of ids: a map keyed by indexKey.
 func encodeRefs(ids []record.ID) record.Value {
 	named := map[string]record.Value{}
 	for i, id := range ids {
@@ -60,6 +61,7 @@ func encodeRefs(ids []record.ID) record.Value {
 	return record.Named(named)
 }
 
+// decodeRefs is the inverse of encodeRefs.
 func decodeRefs(list record.Value) (ids []record.ID) {
 	for _, value := range listValues(list.AsNamed()) {
 		ids = append(ids, value.AsRef())

@@ -84,6 +84,8 @@ func (r *Rule) Fires(kind *record.Kind, m *Moment, refers func(id record.ID, nam
 	return !slices.ContainsFunc(r.Unless, holds)
 }
 
+// isTriggered reports whether an event occurs at a moment. Changed occurs only if a field that the rule's conditions name was edited on
+// an existing record.
 func (r *Rule) isTriggered(on Event, m *Moment) bool {
 	switch on {
 	case Created:

@@ -45,67 +45,69 @@ type Submission struct {
 
 // Fill validates answers against a form and computes the request's title, text and price. Answers to hidden questions are dropped.
 func (f *Form) Fill(answers map[string]string) Submission {
-	given := map[string]string{}
+	accepted := map[string]string{}
 	if requester := strings.TrimSpace(answers[RequesterKey]); requester != "" {
-		given[RequesterKey] = requester
+		accepted[RequesterKey] = requester
 	}
-	filled := Submission{Errors: map[string]AnswerError{}, Answers: given, form: f}
+	submission := Submission{Errors: map[string]AnswerError{}, Answers: accepted, form: f}
 	var lines, unescaped []string
 	for i := range f.Questions {
 		q := &f.Questions[i]
-		if !conditionsMet(q.When, given) {
+		if !conditionsMet(q.When, accepted) {
 			continue
 		}
-		filled.Asked = append(filled.Asked, q.Key)
+		submission.Asked = append(submission.Asked, q.Key)
 		answer := strings.TrimSpace(answers[q.Key])
 		if q.Type == Flag && answer != Yes {
 			answer = ""
 		}
-		if wrong := q.validateAnswer(answer); wrong != "" {
-			filled.Errors[q.Key] = wrong
+		if problem := q.validateAnswer(answer); problem != "" {
+			submission.Errors[q.Key] = problem
 			continue
 		}
 		if answer != "" {
-			given[q.Key] = answer
+			accepted[q.Key] = answer
 		}
-		words, price := q.describe(answer)
-		filled.Price = filled.Price.plus(price)
-		if words != "" {
-			line := func(words string) string {
-				return "- **" + q.Label + ":** " + strings.ReplaceAll(words, "\n", "\n  ") + f.priceSuffix(price)
+		display, price := q.describe(answer)
+		submission.Price = submission.Price.plus(price)
+		if display != "" {
+			line := func(display string) string {
+				return "- **" + q.Label + ":** " + strings.ReplaceAll(display, "\n", "\n  ") + f.priceSuffix(price)
 			}
-			lines, unescaped = append(lines, line(markdown.Escape(words))), append(unescaped, line(words))
+			lines, unescaped = append(lines, line(markdown.Escape(display))), append(unescaped, line(display))
 		}
 	}
-	if total := f.FormatPrice(filled.Price); total != "" {
+	if total := f.FormatPrice(submission.Price); total != "" {
 		lines, unescaped = append(lines, "", "**"+total+"**"), append(unescaped, "", "**"+total+"**")
 	}
-	filled.Title = filled.expand(f.Title)
-	filled.Text = textmerge.Normalise(strings.Join(lines, "\n")) // as a record stores it
-	filled.unescaped = textmerge.Normalise(strings.Join(unescaped, "\n"))
-	return filled
+	submission.Title = submission.expand(f.Title)
+	submission.Text = textmerge.Normalise(strings.Join(lines, "\n")) // as a record stores it
+	submission.unescaped = textmerge.Normalise(strings.Join(unescaped, "\n"))
+	return submission
 }
 
 // expand replaces each {key} in a line with the answer to that question.
 func (f *Submission) expand(line string) string {
 	for i := range f.form.Questions {
 		q := &f.form.Questions[i]
-		words, _ := q.describe(f.Answers[q.Key])
-		line = strings.ReplaceAll(line, "{"+q.Key+"}", words)
+		display, _ := q.describe(f.Answers[q.Key])
+		line = strings.ReplaceAll(line, "{"+q.Key+"}", display)
 	}
 	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+RequesterKey+"}", f.Answers[RequesterKey])), " ")
 }
 
 // conditionsMet reports whether each named question has one of the listed answers.
-func conditionsMet(when map[string][]string, given map[string]string) bool {
+func conditionsMet(when map[string][]string, accepted map[string]string) bool {
 	for key, answers := range when {
-		if !slices.Contains(answers, given[key]) && (given[key] == "" || !slices.Contains(answers, Any)) {
+		if !slices.Contains(answers, accepted[key]) && (accepted[key] == "" || !slices.Contains(answers, Any)) {
 			return false
 		}
 	}
 	return true
 }
 
+// validateAnswer returns why an answer is rejected, or "" if it is valid: it is required but empty, is too long, or does not fit the
+// question's type, choices or bounds.
 func (q *Question) validateAnswer(answer string) AnswerError {
 	if answer == "" {
 		if q.Required {
@@ -139,7 +141,7 @@ func (q *Question) validateAnswer(answer string) AnswerError {
 }
 
 // describe returns the display text and the price of a valid answer.
-func (q *Question) describe(answer string) (words string, price Price) {
+func (q *Question) describe(answer string) (display string, price Price) {
 	switch {
 	case answer == "":
 		return "", Price{}

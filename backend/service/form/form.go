@@ -82,6 +82,7 @@ const RequesterKey = "caller"
 // ForAllServices reports whether every service offers the form.
 func (f *Form) ForAllServices() bool { return slices.Contains(f.Services, Any) }
 
+// option returns the choice with a key, or nil.
 func (q *Question) option(key string) *Option {
 	for i := range q.Options {
 		if q.Options[i].Key == key {

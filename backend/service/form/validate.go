@@ -9,7 +9,7 @@ import (
 
 // Validate returns the defects of a form definition.
 func (f *Form) Validate() []finding.Finding {
-	c := validator{before: map[string]*Question{}}
+	c := validator{earlier: map[string]*Question{}}
 	for i := range f.Questions {
 		c.checkQuestion(fmt.Sprintf("questions[%d]", i), &f.Questions[i])
 	}
@@ -23,21 +23,23 @@ func (f *Form) Validate() []finding.Finding {
 		c.checkTask(fmt.Sprintf("tasks[%d]", i), &f.Tasks[i], tasks)
 		tasks = append(tasks, f.Tasks[i].Key)
 	}
-	return c.found
+	return c.findings
 }
 
 // validator collects findings and remembers the questions that it has seen.
 type validator struct {
-	before map[string]*Question
-	found  []finding.Finding
+	earlier  map[string]*Question
+	findings []finding.Finding
 }
 
 func (c *validator) add(path, format string, args ...any) {
-	c.found = append(c.found, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
+	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
 }
 
+// checkQuestion reports a duplicate key, misplaced or missing choices, inverted bounds and an invalid condition. It then remembers the
+// question, so that later conditions may refer to it.
 func (c *validator) checkQuestion(path string, q *Question) {
-	if c.before[q.Key] != nil {
+	if c.earlier[q.Key] != nil {
 		c.add(path+".key", "%q is asked twice.", q.Key)
 	}
 	if (q.Type == Choice) != (len(q.Options) > 0) {
@@ -47,12 +49,13 @@ func (c *validator) checkQuestion(path string, q *Question) {
 		c.add(path+".max", "The largest number is smaller than the smallest.")
 	}
 	c.checkCondition(path, q.When)
-	c.before[q.Key] = q
+	c.earlier[q.Key] = q
 }
 
+// checkCondition reports a condition that names no earlier question, or an answer that is not among that question's choices.
 func (c *validator) checkCondition(path string, when map[string][]string) {
 	for key, answers := range when {
-		other := c.before[key]
+		other := c.earlier[key]
 		if other == nil {
 			c.add(path+".when", "No question before this one has the key %q.", key)
 			continue

@@ -32,6 +32,7 @@ type aggregate struct {
 	values      []int64
 }
 
+// add counts a point and adds its value and weight to the sums. keepValues also stores the value, for medians and distributions.
 func (t *aggregate) add(p *Point, keepValues bool) {
 	t.count++
 	t.sum, t.weight = t.sum+p.Value, t.weight+p.Weight
@@ -53,6 +54,8 @@ func percentage(part, whole int64, decimals int) *float64 {
 	return &percent
 }
 
+// result computes the metric's value in a unit: a count, a sum of money, a duration statistic, a survey score or a percentage. Without
+// points, only counts and money have a value.
 func (t *aggregate) result(q *Query, unit string) Result {
 	r := Result{Count: t.count}
 	switch {
@@ -74,6 +77,8 @@ func (t *aggregate) result(q *Query, unit string) Result {
 	return r
 }
 
+// durationStatistics returns the median, mean and 90th percentile, in minutes or milliseconds. It sorts the values in place; there must
+// be at least one.
 func (t *aggregate) durationStatistics(unit string) map[string]float64 {
 	slices.Sort(t.values)
 	n, per := t.count, 1.0

@@ -62,18 +62,18 @@ func (s *Facts) Pack(f *Fact) Packed {
 }
 
 // intern returns the index of a string in Strings, adding it if necessary.
-func (s *Facts) intern(word string) uint64 {
+func (s *Facts) intern(text string) uint64 {
 	if s.codes == nil {
 		s.codes = make(map[string]uint64, len(s.Strings))
 		for code, known := range s.Strings {
 			s.codes[known] = uint64(code)
 		}
 	}
-	code, known := s.codes[word]
+	code, known := s.codes[text]
 	if !known {
-		word = strings.Clone(word) // a substring would keep the whole encoded record in memory
+		text = strings.Clone(text) // a substring would keep the whole encoded record in memory
 		code = uint64(len(s.Strings))
-		s.codes[word], s.Strings = code, append(s.Strings, word)
+		s.codes[text], s.Strings = code, append(s.Strings, text)
 	}
 	return code
 }
@@ -101,6 +101,7 @@ func (s *Facts) Points(f *Packed, of Event) iter.Seq[Point] {
 	}
 }
 
+// decodePoint decodes one point that Pack has encoded, and restores its absolute times and its label.
 func (s *Facts) decodePoint(f *Packed, packed []byte) Point {
 	var numbers [3]int64
 	rest := packed[2:]

@@ -116,6 +116,7 @@ func (p Period) Buckets(interval string) (buckets []Bucket, err error) {
 	return buckets, nil
 }
 
+// bucketKey returns the row key of the interval that contains at, such as 2026-03-09, 2026-W11, 2026-03, 2026-Q1 or 2026.
 func bucketKey(at time.Time, interval string) string {
 	switch year, week := at.ISOWeek(); interval {
 	case "week":

@@ -50,6 +50,8 @@ type scanner struct {
 	factFilters, pointFilters []Filter
 }
 
+// newScanner prepares a scan of the facts for the query: its filters, time buckets and age bands. The scan ends at Now, except for a
+// forecast, which starts there.
 func (q *Query) newScanner(facts *Facts) *scanner {
 	w := &scanner{Query: q, facts: facts, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
 	if q.IsForecast() {
@@ -62,8 +64,8 @@ func (q *Query) newScanner(facts *Facts) *scanner {
 			w.pointFilters = append(w.pointFilters, filter)
 		}
 	}
-	for _, part := range q.Buckets {
-		w.bucketEnds = append(w.bucketEnds, min(part.To.UnixMilli(), w.to))
+	for _, bucket := range q.Buckets {
+		w.bucketEnds = append(w.bucketEnds, min(bucket.To.UnixMilli(), w.to))
 	}
 	for i, days := range []int{7, 30, 90} {
 		w.ageBandStarts[i] = startOfInterval(time.UnixMilli(w.to-1).In(q.To.Location()), "day").AddDate(0, 0, -days).UnixMilli()
@@ -107,6 +109,7 @@ func (w *scanner) each(take func(row string, f *Packed, p *Point)) {
 	}
 }
 
+// matches reports whether a fact and its point pass all filters. p may be nil for filters on the fact alone.
 func (w *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
 	for _, filter := range filters {
 		if !slices.Contains(filter.Keys, w.key(filter.Dimension, f, p)) {
@@ -124,19 +127,19 @@ func (w *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *
 			take(w.key(*w.By, f, p), f, p)
 		}
 	}
-	part, _ := slices.BinarySearch(w.bucketEnds, p.At+1)
-	if p.Event != Open && part < len(w.bucketEnds) {
-		take(w.Buckets[part].Key, f, p)
+	bucket, _ := slices.BinarySearch(w.bucketEnds, p.At+1)
+	if p.Event != Open && bucket < len(w.bucketEnds) {
+		take(w.Buckets[bucket].Key, f, p)
 	}
-	for ; p.Event == Open && part < len(w.bucketEnds) && w.bucketEnds[part] <= p.Value; part++ {
-		take(w.Buckets[part].Key, f, p)
+	for ; p.Event == Open && bucket < len(w.bucketEnds) && w.bucketEnds[bucket] <= p.Value; bucket++ {
+		take(w.Buckets[bucket].Key, f, p)
 	}
 }
 
 // fixedRowKeys returns, in order, the rows that are shown even when empty. It returns nil if the rows depend on the data.
 func (q *Query) fixedRowKeys() (keys []string) {
-	for _, part := range q.Buckets {
-		keys = append(keys, part.Key)
+	for _, bucket := range q.Buckets {
+		keys = append(keys, bucket.Key)
 	}
 	switch {
 	case q.By != nil && *q.By == Age:

@@ -75,6 +75,8 @@ func (l *TicketHistory) AddPointsTo(f *Fact) {
 // reopenWindow is how long a ticket must stay resolved to count as resolved at first contact.
 const reopenWindow = 7 * 24 * time.Hour
 
+// addFirstContactPoint adds whether the first resolution was one at first contact: no reassignment, at most one response, and no
+// reopening within reopenWindow. Alerts, cancelled tickets and tickets that were never resolved get no point.
 func (l *TicketHistory) addFirstContactPoint(f *Fact) {
 	if l.Alert || len(l.Transitions) == 0 || l.Transitions[0].To != Resolved || l.LastTransition().To == Cancelled {
 		return

@@ -206,6 +206,7 @@ func (c *Calendar) Holiday(d Date) string {
 	return ""
 }
 
+// closureOn returns the first yearly closure that covers a date, or false if there is none.
 func (c *Calendar) closureOn(d Date) (Closure, bool) {
 	today := YearDay{d.Month, d.Day}
 	for _, closure := range c.rules.Closures {

@@ -114,6 +114,7 @@ func Deadlines(events []Event, now time.Time) ([]Clock, error) {
 	return s.clocks()
 }
 
+// clocks computes the clock of each cycle, and leaves out those that have neither a target nor a breach.
 func (s *timeline) clocks() ([]Clock, error) {
 	var clocks []Clock
 	for _, c := range s.cycles {
@@ -206,6 +207,7 @@ type timeline struct {
 	dueOverride Event          // the latest DueOverridden event; no override applies if its Due is zero
 }
 
+// newTimeline sorts the events and replays those up to now.
 func newTimeline(events []Event, now time.Time) *timeline {
 	ordered := slices.Clone(events)
 	slices.SortStableFunc(ordered, func(a, b Event) int {
@@ -226,6 +228,7 @@ func newTimeline(events []Event, now time.Time) *timeline {
 	return s
 }
 
+// add replays one event: it starts and stops the cycles that the event affects, and updates the terms and the pause.
 func (s *timeline) add(e Event) {
 	switch e.Type {
 	case Created:
@@ -284,6 +287,7 @@ func (s *timeline) restartNextUpdate(at time.Time) {
 	}
 }
 
+// beginAgreement starts the Agreement clock if the ticket is assigned to a party and is not done.
 func (s *timeline) beginAgreement(at time.Time) {
 	if s.party.name != "" && !s.done {
 		s.begin(Agreement, at)
@@ -340,12 +344,14 @@ func (s *timeline) begin(m Metric, at time.Time) {
 	s.cycles = append(s.cycles, begun)
 }
 
+// end stops a metric's running cycle, if any, as met.
 func (s *timeline) end(m Metric, at time.Time) {
 	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
 		s.cycles[i].to = at
 	}
 }
 
+// cancel stops a metric's running cycle, if any, without meeting it.
 func (s *timeline) cancel(m Metric, at time.Time) {
 	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
 		s.cycles[i].to, s.cycles[i].unmet = at, true

@@ -17,6 +17,8 @@ const (
 	easternmost = 11 * time.Hour
 )
 
+// windowLead returns how long before midnight UTC a date's window opens for a reader in a zone. It differs from defaultLead only at
+// -11:00 and +14:00.
 func windowLead(at time.Time, zone *time.Location) time.Duration {
 	_, seconds := at.In(zone).Zone()
 	switch offset := time.Duration(seconds) * time.Second; {

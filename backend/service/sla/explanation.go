@@ -31,6 +31,7 @@ type PausedTime struct {
 	Open time.Duration // for an ongoing pause, the time so far, or zero if the current time is unknown
 }
 
+// addUsed lists a non-empty span of open time that counted. Beyond maxUsedSpans it only counts them.
 func (e *Explanation) addUsed(s Span) {
 	if !s.From.Before(s.To) {
 		return
@@ -42,6 +43,7 @@ func (e *Explanation) addUsed(s Span) {
 	e.Used = append(e.Used, s)
 }
 
+// addSkipped lists a special date, unless it repeats the last one.
 func (e *Explanation) addSkipped(s Skipped) {
 	if n := len(e.Skipped); n == 0 || e.Skipped[n-1] != s {
 		e.Skipped = append(e.Skipped, s)

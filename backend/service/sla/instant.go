@@ -32,6 +32,8 @@ func ParseInstant(text string, zone *time.Location) (at time.Time, warning strin
 		"%q is not a time like 2026-03-10T10:00 or 2026-03-10T10:00:00+01:00.", text)
 }
 
+// checkYearRange rejects a time outside the accepted years. Otherwise it returns the time truncated to seconds, and the warning
+// unchanged.
 func checkYearRange(text string, at time.Time, warning string) (time.Time, string, error) {
 	if year := at.Year(); year < firstYear || year > lastYear {
 		return time.Time{}, "", fault.Newf(

@@ -100,6 +100,8 @@ func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time
 	return reached, next, nil
 }
 
+// reminderTime returns when a clock reaches a reminder step: at an offset from its due time, or when a percentage of its target is used
+// up. With a manual due time, the percentage is of calendar time and not of open time.
 func (s *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) {
 	if step.Percent == 0 {
 		return clock.Deadline.Due.Add(step.Offset), nil

@@ -99,6 +99,7 @@ func (c *Calendar) OpenBetween(from, to time.Time) time.Duration {
 	return total
 }
 
+// neverDueError returns the error for a target that is not reached within horizonYears.
 func neverDueError() error {
 	return fault.Newf(
 		fault.Invalid,

@@ -12,9 +12,9 @@ import (
 // applyCustomerSLA gives a ticket the SLA of its requester's customer when an edit sets the requester. The SLA is stored on the ticket,
 // so that its clocks follow from the record alone and do not change when the customer later agrees on another one.
 func applyCustomerSLA(c *desk.EffectContext) []record.Mutation {
-	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given
-	_, setsRequester := given[trait.FieldCaller]
-	_, setsSLA := given[ticket.FieldAgreedLevel]
+	d, r, e, state, edited := c.Desk, c.Reader, c.Edit, c.State, c.Edited
+	_, setsRequester := edited[trait.FieldCaller]
+	_, setsSLA := edited[ticket.FieldAgreedLevel]
 	if !setsRequester || setsSLA || e.Action == desk.ActionImport || !ticket.IsTicket(state.Kind) {
 		return nil
 	}

@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-// SLAAssignments describes which service uses which SLA. Cached report data is recomputed when the result changes.
+// SLAAssignments returns one line, with its id and SLA, for each service that names an SLA. Cached report data is recomputed when the
+// result changes.
 func SLAAssignments(tables *query.Tables) []string {
 	var assignments []string
 	services := tables.For(catalog.Service)

@@ -44,6 +44,8 @@ func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) 
 	return nil, nil
 }
 
+// reschedules reports whether a mutation edits a field that decides whether a change lies in a blackout: its start, end, assets or
+// type.
 func reschedules(m record.Mutation) bool {
 	return slices.Contains([]string{trait.FieldStart, trait.FieldEnd, change.FieldAssets, change.FieldType}, m.Field)
 }
@@ -55,10 +57,10 @@ func approves(m record.Mutation) bool {
 // movedIntoBlackout reports whether mutations leave a planned change in a blackout without reducing the overlap, and returns the
 // blackout's label.
 func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mutation) (label string, blocked bool) {
-	given := desk.ValuesSetBy(mutations)[state.ID]
+	edited := desk.ValuesSetBy(mutations)[state.ID]
 	var with []record.Pair
-	for _, field := range slices.Sorted(maps.Keys(given)) {
-		with = append(with, record.Pair{Field: field, Value: given[field]})
+	for _, field := range slices.Sorted(maps.Keys(edited)) {
+		with = append(with, record.Pair{Field: field, Value: edited[field]})
 	}
 	value := desk.ValuesAfter(state, with)
 	if !change.NeedsConflictCheck(value(trait.FieldStatus).AsText()) {
@@ -129,12 +131,15 @@ func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, planning)
 }
 
-// unscheduleWhenDue is Unschedule as a timer. It cannot know in advance when a blackout will be published.
+// unscheduleWhenDue is unschedule as a timer. It names no next due time, because it cannot know in advance when a blackout will be
+// published.
 func unscheduleWhenDue(d *desk.Desk, _ record.Reader, state *record.State, now time.Time) (record.Draft, bool, clock.Stamp) {
 	draft, due := unschedule(d, state, now)
 	return draft, due, 0
 }
 
+// isUnschedulingObsolete reports whether a proposed unscheduling is no longer due when the leader decides it, because the change no
+// longer exists, is not scheduled or has left the blackout.
 func isUnschedulingObsolete(c *desk.ProposalContext) (bool, error) {
 	if c.State == nil {
 		return true, nil

@@ -12,7 +12,9 @@ import (
 	"holdfast/backend/itsm/change/release"
 )
 
-// changeObjection checks a transition of a change against the calendar and the other planned changes.
+// changeObjection checks the scheduling or the start of a change against the blackouts and the other planned changes. It returns the
+// reason fields that a conflict or a start outside the approved time requires, or why the transition is refused. It checks nothing
+// while the lists are not loaded.
 func changeObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
 	switch {
 	case d.Tables() == nil:
@@ -29,8 +31,8 @@ func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string
 	if !planned.End.IsZero() && planned.End.Before(planned.Start) {
 		return nil, desk.EndsBeforeItBegins
 	}
-	around := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
-	for _, conflict := range around.Conflicts(planned) {
+	schedule := ScheduleContextOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
+	for _, conflict := range schedule.Conflicts(planned) {
 		if conflict.Reason == change.InBlackout && !conflict.Overridable {
 			return nil, change.BlackoutRefusal(conflict.Label)
 		}
@@ -63,8 +65,9 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.Field
 	}
 	var titles []string
 	for _, id := range state.Refs(release.FieldChanges) {
-		if one, err := d.Store().View(id); err == nil && one != nil && change.IsBeforeApproval(one.Shown(trait.FieldStatus).AsText()) {
-			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
+		if member, err := d.Store().View(id); err == nil && member != nil &&
+			change.IsBeforeApproval(member.Shown(trait.FieldStatus).AsText()) {
+			titles = append(titles, member.Shown(trait.FieldTitle).AsText())
 		}
 	}
 	if len(titles) == 0 {

@@ -24,18 +24,18 @@ const conflictDistance = 2
 // ScheduleContextOf returns what a change is checked against for schedule conflicts: the other planned changes that end after from, the
 // maintenance windows and blackouts, and the relations between assets.
 func ScheduleContextOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Schedule {
-	around := &change.Schedule{RelatedAssets: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
+	schedule := &change.Schedule{RelatedAssets: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Matching(map[string][]string{query.FacetPhase: underWay}) {
 		row, listed := table.Row(id)
 		if listed && clock.TimeOrZero(table.Date(&row, trait.FieldEnd)).After(from) &&
 			!slices.Contains(table.Values(&row, trait.FieldStatus), change.Review) {
-			around.Others = append(around.Others, PlannedRow(table, &row))
+			schedule.Others = append(schedule.Others, PlannedRow(table, &row))
 		}
 	}
-	around.Windows = WindowsOf(d, tables, rules)
-	return around
+	schedule.Windows = WindowsOf(d, tables, rules)
+	return schedule
 }
 
 // WindowsOf returns the configured maintenance windows and blackouts, in order, each with a test for the assets that it applies to.

@@ -36,7 +36,7 @@ func StartEvent(
 	records := d.Records()
 	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
-			return event[slices.IndexFunc(event, func(one *record.State) bool { return plan.EndOf([]*record.State{one}).IsZero() })], nil
+			return event[slices.IndexFunc(event, func(state *record.State) bool { return plan.EndOf([]*record.State{state}).IsZero() })], nil
 		}
 	}
 	steps, _ := plan.ExpandSteps(records, of)
@@ -65,28 +65,29 @@ func StartEvent(
 // AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
 // entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
 func AddTimelineEntry(
-	ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.TimelineEntry, now time.Time,
+	ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, entry plan.TimelineEntry, now time.Time,
 ) error {
-	if slices.ContainsFunc(event.Timeline, func(known plan.TimelineEntry) bool { return known.ID == tick.ID }) {
+	if slices.ContainsFunc(event.Timeline, func(known plan.TimelineEntry) bool { return known.ID == entry.ID }) {
 		return nil
 	}
-	tick.Text = strings.TrimSpace(tick.Text)
-	if why := event.PrepareEntry(&tick, now); why != "" {
+	entry.Text = strings.TrimSpace(entry.Text)
+	if why := event.PrepareEntry(&entry, now); why != "" {
 		return fault.New(fault.Invalid, "desk.Tick", why)
 	}
 	_, err := d.Edit(ctx, actor, desk.Intent{
 		Record: event.Records[0].ID, Action: "tick",
-		Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTimeline, Item: tick.ID, Value: tick.Value()}},
+		Mutations: []record.Mutation{{Op: record.OpAppend, Field: plan.FieldTimeline, Item: entry.ID, Value: entry.Value()}},
 	})
 	return err
 }
 
-// cascadeEventStatus returns the edits that move the other records of an event to the same new state.
+// cascadeEventStatus returns the edits that move the other records of an event to the same new state, if they had the same state
+// before. A cancellation is not passed on.
 func cascadeEventStatus(
 	d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation,
 ) (drafts []record.Draft, err error) {
-	given := desk.ValuesSetBy(mutations)[state.ID]
-	if to := given[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
+	edited := desk.ValuesSetBy(mutations)[state.ID]
+	if to := edited[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
 		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates
 	}
 	records := d.Records()
@@ -94,9 +95,9 @@ func cascadeEventStatus(
 		if other.ID == state.ID || !other.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
 			continue
 		}
-		step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: given[trait.FieldStatus]}
+		step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: edited[trait.FieldStatus]}
 		if step.Value.AsText() == plan.Closed && len(other.Shown(plan.FieldResult)) == 0 {
-			result := cmp.Or(given[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
+			result := cmp.Or(edited[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
 			step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
 		}
 		prepared, err := d.PrepareMutations(other, actor.Person, "edit", []record.Mutation{step})

@@ -30,8 +30,8 @@ func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident 
 	}})
 }
 
-// cascadeMajorFlag sets the major flag on the ticket of a major incident, so that it never closes automatically, and clears it if the
-// proposal is rejected.
+// cascadeMajorFlag returns the edit that follows from a major incident's change of status. It sets the major flag on its ticket, so
+// that the ticket never closes automatically, or clears it if the proposal is rejected.
 func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	to := desk.ValuesSetBy(mutations)[state.ID][trait.FieldStatus].AsText()
 	if to == "" {
@@ -99,37 +99,37 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	if incident == nil {
 		return nil, err
 	}
-	reports, seen := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
+	tickets, seen := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
 	for _, parent := range []*record.State{incident, state} {
-		parts, err := ticketservice.ChildTickets(d, parent)
+		children, err := ticketservice.ChildTickets(d, parent)
 		if err != nil {
 			return nil, err
 		}
-		for _, part := range parts {
-			if !seen[part.ID] {
-				seen[part.ID] = true
-				reports = append(reports, part)
+		for _, child := range children {
+			if !seen[child.ID] {
+				seen[child.ID] = true
+				tickets = append(tickets, child)
 			}
 		}
 	}
-	return reports, nil
+	return tickets, nil
 }
 
 // requesterReplies returns a reply with the text for each active ticket of a major incident.
 func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
-	reports, err := MajorTickets(d, state)
+	tickets, err := MajorTickets(d, state)
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range reports {
-		if !d.IsActive(one) {
+	for _, related := range tickets {
+		if !d.IsActive(related) {
 			continue
 		}
-		entry, err := d.NewEntry(one, trait.FieldReplies, text)
+		entry, err := d.NewEntry(related, trait.FieldReplies, text)
 		if err != nil {
 			return nil, err
 		}
-		reply, err := d.EditDrafts(actor, desk.Intent{Record: one.ID, Action: "reply", Mutations: []record.Mutation{entry}})
+		reply, err := d.EditDrafts(actor, desk.Intent{Record: related.ID, Action: "reply", Mutations: []record.Mutation{entry}})
 		if err != nil {
 			return nil, err
 		}
@@ -152,15 +152,15 @@ func statusPageDrafts(
 	}
 	records := d.Records()
 	known := records.Linked(outage.Kind, state)
-	for _, one := range known {
-		over := len(one.Shown(trait.FieldEnd)) > 0
+	for _, related := range known {
+		over := len(related.Shown(trait.FieldEnd)) > 0
 		if over && resolved.IsZero() {
 			continue
 		}
-		intent := desk.Intent{Record: one.ID, Action: "update"}
+		intent := desk.Intent{Record: related.ID, Action: "update"}
 		for _, name := range slices.Sorted(maps.Keys(fields)) {
 			if !over || name == outage.FieldMessage {
-				intent.Mutations = append(intent.Mutations, one.SetMutation(name, fields[name]))
+				intent.Mutations = append(intent.Mutations, related.SetMutation(name, fields[name]))
 			}
 		}
 		edits, err := d.EditDrafts(actor, intent)
@@ -184,9 +184,9 @@ func statusPageDrafts(
 	if service := incident.Shown(trait.FieldService); len(service) > 0 {
 		elements[outage.FieldServices] = []record.Value{service}
 	}
-	made, _, err := d.CreationDraft(actor, desk.Creation{Kind: outage.Kind, Fields: fields, Elements: elements})
+	draft, _, err := d.CreationDraft(actor, desk.Creation{Kind: outage.Kind, Fields: fields, Elements: elements})
 	if err != nil {
 		return nil, err
 	}
-	return []record.Draft{made}, d.CheckLocally("desk.Tell", made)
+	return []record.Draft{draft}, d.CheckLocally("desk.Tell", draft)
 }

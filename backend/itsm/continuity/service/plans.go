@@ -75,7 +75,7 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 	}
 	var before []record.Value
 	for _, step := range steps {
-		part, made, err := d.CreationDraft(actor, desk.Creation{
+		part, stepID, err := d.CreationDraft(actor, desk.Creation{
 			Kind: plan.KindStep, Elements: map[string][]record.Value{plan.FieldAfter: before},
 			Fields: map[string]record.Value{
 				trait.FieldTitle: record.Text(step.Title), trait.FieldDescription: record.Text(step.Text),
@@ -86,7 +86,7 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 			return nil, err
 		}
 		draft.Mutations = append(draft.Mutations, part.Mutations...)
-		before = []record.Value{record.Ref(made)}
+		before = []record.Value{record.Ref(stepID)}
 	}
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err

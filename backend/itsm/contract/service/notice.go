@@ -12,9 +12,9 @@ import (
 
 // endAfterNotice returns the mutation that moves a running contract's end to where the notice in an edit puts it. It takes back automatic
 // renewals that happened only because the notice had not been entered or synced yet. before is the contract without the edit.
-func endAfterNotice(d *desk.Desk, r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
-	notice := given[contract.FieldNoticeGiven]
-	_, setsEnd := given[contract.FieldEnd]
+func endAfterNotice(d *desk.Desk, r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
+	notice := edited[contract.FieldNoticeGiven]
+	_, setsEnd := edited[contract.FieldEnd]
 	if before.Kind != contract.Contract || len(notice) == 0 || setsEnd {
 		return nil
 	}

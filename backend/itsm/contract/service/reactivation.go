@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// reactivateContracts makes an expired contract active again if an edit shows that it is still running.
+// reactivateContracts returns the mutations that make an expired contract active again if an edit shows that it is still running.
 func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 	d, r, e, touched, derived, received := c.Desk, c.Reader, c.Edit, c.Touched, c.Derived, c.Received
 	for _, id := range desk.RecordsUpdatedBy(e) {

@@ -20,7 +20,7 @@ import (
 // history.
 // The leader does this, so it holds for every source of edits, including imports and devices of older releases.
 func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
-	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given
+	d, r, e, state, edited := c.Desk, c.Reader, c.Edit, c.State, c.Edited
 	inputs := finance.InputsOf(state.Kind)
 	if len(inputs) == 0 {
 		return nil
@@ -41,7 +41,7 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	}
 	var derived []record.Mutation
 	for _, input := range inputs {
-		_, dated := given[input.Date]
+		_, dated := edited[input.Date]
 		previous, revision, revised := b.revise(input, dated)
 		if revision.KeepPrevious {
 			derived = append(derived, record.Mutation{
@@ -105,7 +105,7 @@ func (b billingEdit) newLinksToUnknown() (ids []record.ID) {
 func (b billingEdit) settlesConflict(input finance.Input) bool {
 	return slices.ContainsFunc(append([]string{input.Start, input.End}, input.Fields...), func(name string) bool {
 		before, after := b.before.Fields[name], b.after.Fields[name]
-		picked := func(held record.Held) bool { return held.Value.Equal(b.after.Shown(name)) }
+		picked := func(candidate record.Held) bool { return candidate.Value.Equal(b.after.Shown(name)) }
 		return len(after.Conflicts()) == 0 && slices.ContainsFunc(before.Conflicts(), picked)
 	})
 }
@@ -118,8 +118,8 @@ func paidServices(s *desk.RecordCache, state *record.State, further []record.ID)
 	links, err := s.Desk().Links(state)
 	s.Fail(err)
 	ids := slices.Clone(further)
-	for _, one := range links {
-		ids = append(ids, one.To)
+	for _, linked := range links {
+		ids = append(ids, linked.To)
 	}
 	for _, service := range slices.Compact(s.OfKind(catalog.Service, ids)) {
 		services = append(services, service.ID)

@@ -10,14 +10,16 @@ import (
 // invalidRateMessage explains the format of an exchange rate.
 const invalidRateMessage = "Write the exchange rate as a number without thousands separators, such as 0.92."
 
+// guardExchangeRate refuses an edit that sets an exchange rate which is not a valid number.
 func guardExchangeRate(c *desk.GuardContext) (*record.Reason, error) {
-	if rate := c.Given[finance.FieldRate].AsText(); rate != "" && !finance.IsRate(rate) {
+	if rate := c.Edited[finance.FieldRate].AsText(); rate != "" && !finance.IsRate(rate) {
 		return desk.Invalid(invalidRateMessage), nil
 	}
 	return nil, nil
 }
 
-// archivalFacts records when an input of costs was archived, because it still counts in the months before.
+// archivalFacts returns, for each kind with billing inputs, the function that records when such a record was archived, because it still
+// counts in the months before.
 func archivalFacts() map[string]func(*desk.FactContext, *metrics.Fact) error {
 	facts := map[string]func(*desk.FactContext, *metrics.Fact) error{}
 	for _, kind := range finance.KindsWithInputs() {

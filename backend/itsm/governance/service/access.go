@@ -66,6 +66,8 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 	return append(drafts, finishObsoleteAccessTasks(records)...), records.Err()
 }
 
+// accessTransition returns the system edit that moves an access grant or one of its tasks to another status, together with further
+// mutations.
 func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
 	step := record.Mutation{
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: state.Text(trait.FieldStatus), Value: record.Text(to),
@@ -74,7 +76,8 @@ func accessTransition(state *record.State, to string, more ...record.Mutation) r
 	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
 }
 
-// accessTasks returns the tasks that an access grant currently needs. Their ids are derived from the edits that caused them.
+// accessTasks returns the tasks that an access grant currently needs: to grant it, to revoke it, or to change it as a reviewer has
+// decided. They go to the right's team, or else its owner. Their ids are derived from the edits that caused them.
 func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Creation) {
 	right := grant.Right()
 	owner := s.Get(right.Ref(trait.FieldOwner))
@@ -108,25 +111,25 @@ func accessTasks(s *desk.RecordCache, grant governance.Grant) (tasks []desk.Crea
 	return tasks
 }
 
-// finishObsoleteAccessTasks closes the access tasks that are no longer needed: as done if the proof was recorded after their creation,
-// and otherwise as dropped.
+// finishObsoleteAccessTasks returns the system edits that close the access tasks which are no longer needed: as done if the proof was
+// recorded after their creation, and otherwise as dropped. Tasks that people created stay open.
 func finishObsoleteAccessTasks(s *desk.RecordCache) (drafts []record.Draft) {
 	grants := uuid.UUIDs(s.Desk().Having(governance.KindGrant, nil)).Strings()
 	if len(grants) == 0 {
 		return nil
 	}
-	for _, one := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
-		grant := GrantOf(s, s.Get(one.Ref(task.FieldFor)))
-		if grant.State == nil || one.Created.Author != (record.ID{}) ||
-			slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == one.ID }) {
+	for _, openTask := range s.Find(task.Task, map[string][]string{trait.FieldStatus: {task.Open}, task.FieldFor: grants}) {
+		grant := GrantOf(s, s.Get(openTask.Ref(task.FieldFor)))
+		if grant.State == nil || openTask.Created.Author != (record.ID{}) ||
+			slices.ContainsFunc(accessTasks(s, grant), func(c desk.Creation) bool { return c.ID == openTask.ID }) {
 			continue
 		}
 		to, step := task.Dropped, grant.Origin(trait.FieldStatus)
-		if step.At >= one.Created.At &&
+		if step.At >= openTask.Created.At &&
 			(step.Edit == grant.Origin(governance.FieldGrantProof).Edit || grant.Text(trait.FieldStatus) == governance.Revoked) {
 			to = task.Done
 		}
-		drafts = append(drafts, accessTransition(one, to))
+		drafts = append(drafts, accessTransition(openTask, to))
 	}
 	return drafts
 }

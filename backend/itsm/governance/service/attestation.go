@@ -46,6 +46,7 @@ func attestationRefusal(s *desk.RecordCache, state *record.State, author record.
 	return ""
 }
 
+// guardAttestation refuses a mutation as forbidden if attestationRefusal objects to it.
 func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
 	why := attestationRefusal(c.Records, c.Records.Get(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
 	return desk.Forbidden(why), nil

@@ -24,8 +24,8 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) string {
 	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
 		return "Choose one of the alternatives first."
 	case state.Kind == governance.KindAudit && to == governance.Closed:
-		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool {
-			return !d.IsFinished(one)
+		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(finding *record.State) bool {
+			return !d.IsFinished(finding)
 		}) {
 			return "Close its findings first."
 		}
@@ -42,22 +42,23 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) string {
 
 const conflictingRightsMessage = "This person has, or has asked for, a right that nobody may have together with this one. End that first."
 
-// validateMutation returns why a person may not make a mutation of a governance record, or "". given holds all values that the edit
-// sets on that record.
-func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation, given map[string]record.Value) string {
-	if rate := given[governance.FieldRate].AsText(); rate != "" {
+// validateMutation returns why a person may not make a mutation of a governance record, or "". It checks annual rates, breach
+// notification times and retention rules, and for access grants it checks conflicting rights, the reviewer, and that an approved grant
+// stays as requested. edited holds all values that the edit sets on that record.
+func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation, edited map[string]record.Value) string {
+	if rate := edited[governance.FieldRate].AsText(); rate != "" {
 		if _, readable := governance.ParseAnnualRate(rate); !readable {
 			return "Write the times a year as a number, such as 0.3."
 		}
 	}
-	if isReportedBeforeKnown(s, m.Record, given) {
+	if isReportedBeforeKnown(s, m.Record, edited) {
 		return "Nobody can have been told before the breach was known. Correct one of the two times."
 	}
-	if list := given[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
+	if list := edited[governance.FieldRetainedKind].AsText(); list != "" && !supportsRetention(s.Desk(), list) {
 		return "Write one kind whose records come to an end, such as incident, request, problem, change, person, visit or mail."
 	}
 	if m.Op == record.OpCreate && m.Kind == governance.KindGrant &&
-		HasConflictingRight(s, given[governance.FieldHolder].AsRef(), given[governance.FieldRight].AsRef()) {
+		HasConflictingRight(s, edited[governance.FieldHolder].AsRef(), edited[governance.FieldRight].AsRef()) {
 		return conflictingRightsMessage
 	}
 	guarded := []string{governance.FieldHolder, governance.FieldRight, governance.FieldValidUntil, governance.FieldAnswers,
@@ -79,13 +80,13 @@ func validateMutation(s *desk.RecordCache, author record.ID, m *record.Mutation,
 
 // isReportedBeforeKnown reports whether an edit dates the notification of a data breach before its discovery, which would count as on
 // time.
-func isReportedBeforeKnown(s *desk.RecordCache, id record.ID, given map[string]record.Value) bool {
-	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityNotifiedAt])+
-		len(given[governance.FieldSubjectsNotifiedAt]) == 0 {
+func isReportedBeforeKnown(s *desk.RecordCache, id record.ID, edited map[string]record.Value) bool {
+	if len(edited[governance.FieldAwareAt])+len(edited[governance.FieldAuthorityNotifiedAt])+
+		len(edited[governance.FieldSubjectsNotifiedAt]) == 0 {
 		return false
 	}
 	at := func(field string) time.Time {
-		value, changed := given[field]
+		value, changed := edited[field]
 		if !changed {
 			value = cmp.Or(s.Get(id), &record.State{}).Shown(field)
 		}
@@ -113,11 +114,13 @@ func supportsRetention(d *desk.Desk, list string) bool {
 	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
 }
 
+// guardValues refuses a mutation as invalid if validateMutation objects to it.
 func guardValues(c *desk.GuardContext) (*record.Reason, error) {
-	why := validateMutation(c.Records, c.Author, c.Mutation, c.Given)
+	why := validateMutation(c.Records, c.Author, c.Mutation, c.Edited)
 	return desk.Invalid(why), c.Records.Err()
 }
 
+// recordObjection adapts transitionObjection to desk.KindRules.Objection, for audits and access grants.
 func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why string) {
 	return nil, transitionObjection(d, state, to)
 }

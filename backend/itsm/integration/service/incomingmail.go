@@ -75,12 +75,12 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 		mailRecord.Fields[trait.FieldStart], mailRecord.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)),
 			record.Instant(clock.At(a.Invitation.To))
 	}
-	both, err := ticketservice.CreationFromMessage(d, mailRecord, &ticketservice.Message{
+	combined, err := ticketservice.CreationFromMessage(d, mailRecord, &ticketservice.Message{
 		ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original},
 	})
-	both.Mutations = append(both.Mutations, drafts[0].Mutations...)
-	both.Blobs = attachment.Blobs(both.Mutations)
-	drafts[0] = both
+	combined.Mutations = append(combined.Mutations, drafts[0].Mutations...)
+	combined.Blobs = attachment.Blobs(combined.Mutations)
+	drafts[0] = combined
 	return append(s.personEdits, drafts...), err
 }
 
@@ -120,9 +120,9 @@ func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 	case !internal:
 		return connection.Replied, drafts
 	case proven && t.occasion() == notification.Page && assignee == (record.ID{}):
-		taking := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
-		taking.By = m.From
-		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{taking}})
+		assignment := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
+		assignment.By = m.From
+		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{assignment}})
 	// a note notifies only whom it mentions, and somebody outside awaits an answer
 	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}):
 		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
@@ -167,19 +167,20 @@ func (s *mailRouter) title() string {
 // entryID returns the id of the ticket, reply or note that a received mail becomes.
 func entryID(received record.ID) record.ID { return uuid.NewSHA1(received, nil) }
 
-// message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place.
-// A file that the record has already, such as a logo, is not added again.
+// message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place. A file that
+// the record has already, such as a logo, is not added again. It also queues the creation of an unknown author, and clears the sender's
+// bounced address.
 func (s *mailRouter) message(t thread) *ticketservice.Message {
 	m := &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: s.personID(s.author(t))}
 	m.Text, m.Quoted = s.SplitReply(t.about != nil)
 	on := m.ID
-	var there []attachment.File
+	var attached []attachment.File
 	if t.about != nil {
-		on, there = t.about.ID, attachment.Of(t.about)
+		on, attached = t.about.ID, attachment.Of(t.about)
 	}
 	for i, file := range s.Stored {
-		if at := slices.IndexFunc(there, func(f attachment.File) bool { return f.Blob == file.Blob && f.Name == file.Name }); at >= 0 {
-			file = there[at]
+		if at := slices.IndexFunc(attached, func(f attachment.File) bool { return f.Blob == file.Blob && f.Name == file.Name }); at >= 0 {
+			file = attached[at]
 		} else {
 			m.Files = append(m.Files, file)
 		}
@@ -202,7 +203,8 @@ func (s *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	}
 }
 
-// newTicketDrafts returns the edits that create an incident from the mail, linked to related if that is not nil.
+// newTicketDrafts returns the edits that create an incident from the mail, linked to related if that is not nil. The other recipients
+// become watchers. If an agent forwards a mail, its original author becomes the requester and the agent's remark a note.
 func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	var m, remark *ticketservice.Message
 	requester, title := s.requester(), s.title()
@@ -249,7 +251,8 @@ func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	return []record.Draft{draft, remark.ApplyTo(note, m.ID)}
 }
 
-// automaticMailDrafts adds an out-of-office reply or a bounce as a note, without changing the status. A bounce mentions the assignee.
+// automaticMailDrafts returns the edits that add an out-of-office reply or a bounce as a note, without changing the status. A bounce
+// mentions the assignee, and marks an address that does not exist on its person.
 func (s *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
 	for _, bounce := range s.Bounces {

@@ -20,12 +20,14 @@ func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
 	if len(ticketservice.MergedTickets(s.records, t.about)) == 0 {
 		return nil
 	}
-	own := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool { return ticketservice.IsParticipant(one, author) })
+	own := ticketservice.MergeAudience(s.records, t.about, func(member *record.State) bool {
+		return ticketservice.IsParticipant(member, author)
+	})
 	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
-	addressed := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool {
+	addressed := ticketservice.MergeAudience(s.records, t.about, func(member *record.State) bool {
 		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
 			person := s.Book.ByAddress(to.Email)
-			return person != nil && person.ID == one.Ref(trait.FieldCaller)
+			return person != nil && person.ID == member.Ref(trait.FieldCaller)
 		})
 	})
 	byAgent := s.sentByAgent() && !ticketservice.IsRequester(s.records, t.about, author)

@@ -19,6 +19,7 @@ import (
 // A mail to several mailboxes is received once for each queue, which is the team and the site that a mailbox names. The id of the first
 // copy's record follows from the Message-ID alone, and those of further copies also from their mailbox.
 
+// furtherCopyID returns the id of the record of a mail that another queue has received first.
 func furtherCopyID(messageID string, mailbox record.ID) record.ID {
 	return uuid.NewSHA1(connection.MailID(messageID), mailbox[:])
 }

@@ -11,18 +11,20 @@ import (
 // Mail servers can verify From, but anybody can write any Reply-To or X-Original-From. These therefore name the requester of a new ticket,
 // and never give access to an existing ticket or an agent's rights.
 
-func (s *mailRouter) isAgent(who mail.Address) bool {
-	person := s.Book.ByAddress(who.Email)
+// isAgent reports whether an address belongs to a person who may edit tickets.
+func (s *mailRouter) isAgent(address mail.Address) bool {
+	person := s.Book.ByAddress(address.Email)
 	return person != nil && s.desk.IsAgent(person.ID)
 }
 
-// sentByAgent also counts an agent behind a mailing list. It restricts who reads a mail and grants nothing.
+// sentByAgent reports whether an agent sent the mail, directly or through a mailing list. It restricts who reads a mail and grants
+// nothing.
 func (s *mailRouter) sentByAgent() bool {
 	return s.isAgent(s.From) || s.Relayed && s.isAgent(s.OnBehalfOf)
 }
 
-func (s *mailRouter) isMailboxAddress(who mail.Address) bool {
-	return slices.Contains(s.Own, who.Email)
+func (s *mailRouter) isMailboxAddress(address mail.Address) bool {
+	return slices.Contains(s.Own, address.Email)
 }
 
 // isLoop reports whether one of the mailboxes sent the mail. A web form that sends from a mailbox's address names its user in Reply-To.
@@ -61,7 +63,7 @@ func (s *mailRouter) author(t thread) mail.Address {
 
 // otherRecipients returns the people in To and Cc, without the sender and the mailboxes.
 func (s *mailRouter) otherRecipients() []mail.Address {
-	return slices.DeleteFunc(slices.Clone(s.Others), func(one mail.Address) bool {
-		return one.Email == s.From.Email || one.Email == s.sender().Email || s.isMailboxAddress(one)
+	return slices.DeleteFunc(slices.Clone(s.Others), func(recipient mail.Address) bool {
+		return recipient.Email == s.From.Email || recipient.Email == s.sender().Email || s.isMailboxAddress(recipient)
 	})
 }

@@ -32,7 +32,8 @@ func (t thread) occasion() string {
 	return notification.OccasionOfKey(t.answered.Text(connection.FieldTopic))
 }
 
-// findThread follows the references, nearest first, and then the number in the subject.
+// findThread returns the conversation that the mail continues. It follows the references, nearest first, and then the ticket number in
+// the subject, which counts only if the sender may write on that ticket. Otherwise a ticket that it finds is only related.
 func (s *mailRouter) findThread() thread {
 	var nearest thread
 	for _, reference := range s.References {
@@ -58,13 +59,15 @@ func (s *mailRouter) findThread() thread {
 	return thread{related: named.about}
 }
 
+// mayWriteOn reports whether a person is an agent, or the requester or a watcher of a ticket or of one that was merged into it.
 func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
 	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool {
 		return ticketservice.IsParticipant(one, person)
 	})
 }
 
-// threadByMessageID returns the thread of the delivery or received mail with a Message-ID.
+// threadByMessageID returns the thread of the delivery or received mail with a Message-ID. For an unknown id in a mailbox's own domain,
+// it looks for a ticket number in the id.
 func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
 	if found.answered = s.records.Get(mail.DeliveryIn(messageID)); found.answered == nil {
 		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool {
@@ -87,6 +90,7 @@ func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
 	return found
 }
 
+// threadByNumber returns the thread of the ticket whose number occurs in a text, following merges and moves, or the zero thread.
 func (s *mailRouter) threadByNumber(text string) thread {
 	number := mail.NumberIn(text)
 	if number == "" {
@@ -134,7 +138,8 @@ func (s *mailRouter) isInternal(t thread, proven bool) bool {
 	return !informed && (s.Forwarded() != nil || !proven)
 }
 
-// quotesNote catches answers to internal mail that lack its references, such as answers to a digest.
+// quotesNote reports whether the mail contains the start of an internal note that appears in no public text of the ticket. That catches
+// answers to internal mail that lack its references, such as answers to a digest.
 func (s *mailRouter) quotesNote(about *record.State) bool {
 	const lettersMin, lettersCompared = 20, 80
 	var public strings.Builder
@@ -156,7 +161,7 @@ func letters(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }), "")
 }
 
-func (s *mailRouter) isRequester(state *record.State, who mail.Address) bool {
-	person := s.Book.ByAddress(who.Email)
+func (s *mailRouter) isRequester(state *record.State, address mail.Address) bool {
+	person := s.Book.ByAddress(address.Email)
 	return person != nil && ticketservice.IsRequester(s.records, state, person.ID)
 }

@@ -44,7 +44,8 @@ type signalRecorder struct {
 	drafts  []record.Draft
 }
 
-// add finds or creates the alert that a signal is about, and counts or clears it.
+// add collects the edits for one signal: it finds or creates the alert that the signal is about, and counts or clears it. A new
+// occurrence also clears the earlier ones of its series.
 func (h *signalRecorder) add(s *alert.Signal) error {
 	start, end := s.Times(h.now)
 	series := []string{s.SeriesID(h.origin).String()}
@@ -54,7 +55,7 @@ func (h *signalRecorder) add(s *alert.Signal) error {
 	switch {
 	case s.Occurrence != "":
 		// the end of earlier occurrences was lost
-		h.clearAll(slices.DeleteFunc(firing, func(one *record.State) bool { return one.ID == id }), start)
+		h.clearAll(slices.DeleteFunc(firing, func(state *record.State) bool { return state.ID == id }), start)
 	case s.Clear:
 		h.clearAll(firing, end)
 		if s.End.IsZero() || len(h.desk.Having(alert.Kind, map[string][]string{alert.FieldSeries: series})) > 0 {
@@ -85,9 +86,9 @@ func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.
 	if at.IsZero() {
 		return nil
 	}
-	for _, one := range h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
-		if one.Time(trait.FieldEnd).After(at) {
-			return one
+	for _, state := range h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
+		if state.Time(trait.FieldEnd).After(at) {
+			return state
 		}
 	}
 	return nil
@@ -95,26 +96,30 @@ func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.
 
 // clearAll clears the firing alerts that started no later than at.
 func (h *signalRecorder) clearAll(firing []*record.State, at time.Time) {
-	for _, one := range firing {
-		if !one.Time(trait.FieldStart).Truncate(time.Second).After(at) {
-			h.write(one, clearMutation(one, at))
+	for _, state := range firing {
+		if !state.Time(trait.FieldStart).Truncate(time.Second).After(at) {
+			h.write(state, clearMutation(state, at))
 		}
 	}
 }
 
+// write collects a system edit of an alert with one mutation. Nothing is saved yet.
 func (h *signalRecorder) write(to *record.State, m record.Mutation) {
 	h.drafts = append(h.drafts, record.Draft{Space: to.Space, Action: actionAlert, Mutations: []record.Mutation{m}})
 }
 
-func clearMutation(one *record.State, at time.Time) record.Mutation {
+// clearMutation returns the transition that clears a firing alert and sets its end time.
+func clearMutation(state *record.State, at time.Time) record.Mutation {
 	m := record.Mutation{
-		Op: record.OpTransition, Record: one.ID, Field: trait.FieldStatus, From: alert.Firing, Value: record.Text(alert.Cleared),
+		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: alert.Firing, Value: record.Text(alert.Cleared),
 		With: []record.Pair{{Field: trait.FieldEnd, Value: record.Instant(clock.At(at))}},
 	}
-	one.FillSeen(&m)
+	state.FillSeen(&m)
 	return m
 }
 
+// createAlert collects the edit that creates an alert from a signal, at the site that its "site" label names or else at the recorder's.
+// A clearing signal creates the alert already cleared.
 func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 	site := strings.ToUpper(s.Labels["site"])
 	if !slices.Contains(h.sites, site) {

@@ -48,7 +48,8 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 	in := scheduler.State[alertIntake](env)
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	if slices.ContainsFunc(signals, func(one alert.Signal) bool { return one.Occurrence == "" }) { // the others find their alert by its id
+	// Signals with an occurrence find their alert by its id, so they do not need current lists.
+	if slices.ContainsFunc(signals, func(signal alert.Signal) bool { return signal.Occurrence == "" }) {
 		env.CatchUp(ctx)
 	}
 	matcher, err := in.currentMatcher(env)

@@ -34,7 +34,8 @@ type checkRunner struct {
 	watches map[record.ID]*check.Watch
 }
 
-// runChecks probes the checks that are due. Only committed checks are run, because anybody could have written a tentative one.
+// runChecks probes this site's checks that are due and records their results, if this node is the site's prober. It clears the alerts
+// of checks that were archived or moved. Only committed checks are run, because anybody could have written a tentative one.
 func runChecks(ctx context.Context, env *scheduler.Env) error {
 	runner := scheduler.State[checkRunner](env)
 	runner.mu.Lock()
@@ -45,8 +46,8 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	if len(checks)+len(before) == 0 || !isSiteProber(env, site, records) {
 		return records.Err()
 	}
-	var looking sync.WaitGroup
-	turns, errs := make(chan struct{}, maxConcurrentProbes), make([]error, len(checks))
+	var probes sync.WaitGroup
+	slots, errs := make(chan struct{}, maxConcurrentProbes), make([]error, len(checks))
 	for i, state := range checks {
 		if !records.AppliesToSite(state, check.FieldSite, site) {
 			continue
@@ -59,14 +60,14 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 		}
 		delete(before, state.ID)
 		if runner.watches[state.ID] = watch; watch.IsDue(now) {
-			turns <- struct{}{}
-			looking.Go(func() {
-				defer func() { <-turns }()
+			slots <- struct{}{}
+			probes.Go(func() {
+				defer func() { <-slots }()
 				errs[i] = runCheck(ctx, env, state, watch, now)
 			})
 		}
 	}
-	looking.Wait()
+	probes.Wait()
 	for id, watch := range before { // archived or moved to another site since the last run
 		if state := records.Get(id); state != nil {
 			errs = append(errs, RecordSignals(ctx, env, state, site, watch.ClearSignals()))
@@ -101,8 +102,8 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 		return nil
 	}
 	result.At = now
-	signals, tell := watch.Observe(result)
-	if !tell {
+	signals, shouldReport := watch.Observe(result)
+	if !shouldReport {
 		return nil
 	}
 	if err := RecordSignals(ctx, env, state, watch.Site, signals); err != nil {
@@ -110,21 +111,21 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 	}
 	id := historyID(env, state.ID, watch.Site)
 	system := desk.Actor{Site: watch.Site}
-	kept, err := env.Desk.Create(ctx, system, desk.Creation{
+	history, err := env.Desk.Create(ctx, system, desk.Creation{
 		ID: id, Kind: check.KindHistory,
 		Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldResults: watch.Value()},
 	})
-	if err == nil && !kept.Shown(check.FieldResults).Equal(watch.Value()) {
+	if err == nil && !history.Shown(check.FieldResults).Equal(watch.Value()) {
 		_, err = env.Desk.Edit(ctx, system, desk.Intent{
-			Record: id, Mutations: []record.Mutation{kept.SetMutation(check.FieldResults, watch.Value())},
+			Record: id, Mutations: []record.Mutation{history.SetMutation(check.FieldResults, watch.Value())},
 		})
 	}
 	if err != nil {
 		return err
 	}
 	watch.MarkReported()
-	took := slices.DeleteFunc(slices.Sorted(slices.Values(watch.Hours[:])), func(milliseconds int) bool { return milliseconds <= 0 })
-	if len(took) == 0 || len(state.Shown(alert.FieldService)) == 0 {
+	latencies := slices.DeleteFunc(slices.Sorted(slices.Values(watch.Hours[:])), func(milliseconds int) bool { return milliseconds <= 0 })
+	if len(latencies) == 0 || len(state.Shown(alert.FieldService)) == 0 {
 		return nil
 	}
 	// One measurement a day outlives the history: the median of its hours.
@@ -132,7 +133,8 @@ func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watc
 		ID: uuid.NewSHA1(id, []byte(now.UTC().Format(time.DateOnly))), Kind: reporting.KindMeasurement, Action: desk.ActionUpsert,
 		Fields: map[string]record.Value{
 			trait.FieldTitle: state.Shown(trait.FieldTitle), alert.FieldService: state.Shown(alert.FieldService),
-			reporting.FieldMeasuredAt: record.Instant(clock.At(now)), reporting.FieldMilliseconds: record.Integer(int64(took[len(took)/2])),
+			reporting.FieldMeasuredAt:   record.Instant(clock.At(now)),
+			reporting.FieldMilliseconds: record.Integer(int64(latencies[len(latencies)/2])),
 		},
 	})
 	return err

@@ -64,49 +64,50 @@ func (c *correlationPass) nextAlerts(handling, status string) (found []*record.S
 			if len(found) == maxAlertsPerPass {
 				return found
 			}
-			if one := c.records.Get(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling &&
-				one.Shown(trait.FieldStatus).AsText() == status {
-				found = append(found, one)
+			if state := c.records.Get(id); state != nil && state.Shown(alert.FieldHandling).AsText() == handling &&
+				state.Shown(trait.FieldStatus).AsText() == status {
+				found = append(found, state)
 			}
 		}
 	}
 	return found
 }
 
+// propose collects one system edit of this pass. Nothing is saved yet.
 func (c *correlationPass) propose(space record.Space, mutations ...record.Mutation) {
 	c.drafts = append(c.drafts, record.Draft{Space: space, Action: actionCorrelate, Mutations: mutations})
 }
 
-func setHandling(one *record.State, handling string) record.Mutation {
-	return one.SetMutation(alert.FieldHandling, record.Text(handling))
+func setHandling(state *record.State, handling string) record.Mutation {
+	return state.SetMutation(alert.FieldHandling, record.Text(handling))
 }
 
 // silencingChange returns the change whose window covers an alert's asset or service, or zero.
-func (c *correlationPass) silencingChange(one *record.State) record.ID {
-	meaning := alert.ClassificationOf(one)
-	return cmp.Or(c.Silence(meaning.Asset), c.Silence(meaning.Service))
+func (c *correlationPass) silencingChange(state *record.State) record.ID {
+	classification := alert.ClassificationOf(state)
+	return cmp.Or(c.Silence(classification.Asset), c.Silence(classification.Service))
 }
 
-// assignNewAlerts adds new alerts to the incident of their group. An alert that has already cleared, or is only informational, creates
-// none.
+// assignNewAlerts proposes adding new alerts to the incident of their group, which is created if necessary. An alert within a change
+// window is silenced instead. One that has already cleared, or is only informational, creates no incident.
 func (c *correlationPass) assignNewAlerts() error {
 	groups := map[string]*alertGroup{}
 	var all []*alertGroup
-	for _, one := range slices.Concat(c.nextAlerts(alert.Unprocessed, alert.Firing), c.nextAlerts(alert.Unprocessed, alert.Cleared)) {
-		if change := c.silencingChange(one); change != (record.ID{}) {
-			c.propose(one.Space, setHandling(one, alert.Silenced), one.SetMutation(alert.FieldSilencedBy, record.Ref(change)))
+	for _, state := range slices.Concat(c.nextAlerts(alert.Unprocessed, alert.Firing), c.nextAlerts(alert.Unprocessed, alert.Cleared)) {
+		if change := c.silencingChange(state); change != (record.ID{}) {
+			c.propose(state.Space, setHandling(state, alert.Silenced), state.SetMutation(alert.FieldSilencedBy, record.Ref(change)))
 			continue
 		}
-		group, informs := one.Shown(alert.FieldGroup).AsText(), one.Shown(alert.FieldSeverity).AsText() == alert.Info
+		group, isInformational := state.Shown(alert.FieldGroup).AsText(), state.Shown(alert.FieldSeverity).AsText() == alert.Info
 		if groups[group] == nil {
-			groups[group] = c.groupFor(one, alert.IsFiring(one) && !informs)
+			groups[group] = c.groupFor(state, alert.IsFiring(state) && !isInformational)
 		}
 		g := groups[group]
-		if g == nil || informs {
-			c.propose(one.Space, setHandling(one, alert.Settled))
+		if g == nil || isInformational {
+			c.propose(state.Space, setHandling(state, alert.Settled))
 			continue
 		}
-		if g.alerts = append(g.alerts, one); len(g.alerts) == 1 {
+		if g.alerts = append(g.alerts, state); len(g.alerts) == 1 {
 			all = append(all, g)
 		}
 	}
@@ -122,13 +123,13 @@ func (c *correlationPass) assignNewAlerts() error {
 func (c *correlationPass) settleClearedAlerts() error {
 	byIncident := map[*record.State][]*record.State{}
 	var incidents []*record.State
-	for _, one := range c.nextAlerts(alert.Reported, alert.Cleared) {
-		incident := c.followMerges(c.records.Get(one.Shown(alert.FieldIncident).AsRef()))
-		if !c.isUnresolved(incident) || incident.Space != one.Space {
-			c.propose(one.Space, setHandling(one, alert.Settled))
+	for _, state := range c.nextAlerts(alert.Reported, alert.Cleared) {
+		incident := c.followMerges(c.records.Get(state.Shown(alert.FieldIncident).AsRef()))
+		if !c.isUnresolved(incident) || incident.Space != state.Space {
+			c.propose(state.Space, setHandling(state, alert.Settled))
 			continue
 		}
-		if byIncident[incident] = append(byIncident[incident], one); len(byIncident[incident]) == 1 {
+		if byIncident[incident] = append(byIncident[incident], state); len(byIncident[incident]) == 1 {
 			incidents = append(incidents, incident)
 		}
 	}
@@ -137,8 +138,8 @@ func (c *correlationPass) settleClearedAlerts() error {
 		if err != nil {
 			return err
 		}
-		for _, one := range byIncident[incident] {
-			mutations = append(mutations, setHandling(one, alert.Settled))
+		for _, state := range byIncident[incident] {
+			mutations = append(mutations, setHandling(state, alert.Settled))
 		}
 		c.propose(incident.Space, mutations...)
 	}
@@ -147,8 +148,8 @@ func (c *correlationPass) settleClearedAlerts() error {
 
 // followMerges returns the incident that one was merged into, directly or through others, or else the incident itself.
 func (c *correlationPass) followMerges(incident *record.State) *record.State {
-	for met := map[record.ID]bool{}; incident != nil && !met[incident.ID]; {
-		met[incident.ID] = true
+	for visited := map[record.ID]bool{}; incident != nil && !visited[incident.ID]; {
+		visited[incident.ID] = true
 		incident = cmp.Or(c.records.Get(c.desk.MergedInto(incident)), incident)
 	}
 	return incident
@@ -166,19 +167,20 @@ func (c *correlationPass) isUnresolved(incident *record.State) bool {
 // sweep reports alerts again that outlast their change window, or that their tool repeats after their incident has ended. It clears
 // stale ones.
 func (c *correlationPass) sweep() error {
-	for _, one := range c.records.Find(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
-		incident, lastSignal := c.followMerges(c.records.Get(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
-		switch handling := one.Shown(alert.FieldHandling).AsText(); {
-		case !alert.IsFiring(one), handling == alert.Unprocessed, c.isUnresolved(incident):
+	for _, state := range c.records.Find(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
+		incident, lastSignal := c.followMerges(c.records.Get(state.Shown(alert.FieldIncident).AsRef())), state.Changed.At
+		switch handling := state.Shown(alert.FieldHandling).AsText(); {
+		case !alert.IsFiring(state), handling == alert.Unprocessed, c.isUnresolved(incident):
 		case handling == alert.Silenced:
-			if c.silencingChange(one) == (record.ID{}) {
-				c.propose(one.Space, setHandling(one, alert.Unprocessed), one.SetMutation(alert.FieldSilencedBy, nil))
+			if c.silencingChange(state) == (record.ID{}) {
+				c.propose(state.Space, setHandling(state, alert.Unprocessed), state.SetMutation(alert.FieldSilencedBy, nil))
 			}
 		case handling == alert.Reported && incident != nil && lastSignal > incident.Changed.At:
-			c.propose(one.Space, setHandling(one, alert.Unprocessed))
+			c.propose(state.Space, setHandling(state, alert.Unprocessed))
 		case c.Now.Sub(lastSignal.Time()) >= staleAlertAge:
 			c.propose(
-				one.Space, setHandling(one, alert.Settled), clearMutation(one, max(lastSignal, cmp.Or(incident, one).Changed.At).Time()),
+				state.Space, setHandling(state, alert.Settled),
+				clearMutation(state, max(lastSignal, cmp.Or(incident, state).Changed.At).Time()),
 			)
 		}
 	}

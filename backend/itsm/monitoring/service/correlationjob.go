@@ -79,12 +79,13 @@ func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]r
 // change.
 func silencedRecords(env *scheduler.Env, records *desk.RecordCache, now time.Time) map[record.ID]record.ID {
 	silenced := map[record.ID]record.ID{}
-	for _, one := range records.Find(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {
-		if now.Before(one.Time(trait.FieldStart)) || !now.Before(one.Time(trait.FieldEnd)) || one.Shown(change.FieldOnHold).AsFlag() {
+	for _, planned := range records.Find(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {
+		if now.Before(planned.Time(trait.FieldStart)) || !now.Before(planned.Time(trait.FieldEnd)) ||
+			planned.Shown(change.FieldOnHold).AsFlag() {
 			continue
 		}
-		for _, id := range impact.Reach(one.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, env.Tables.Relations) {
-			silenced[id] = one.ID
+		for _, id := range impact.Reach(planned.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, env.Tables.Relations) {
+			silenced[id] = planned.ID
 		}
 	}
 	return silenced

@@ -41,14 +41,16 @@ type siteIncidents struct {
 	storm *alertGroup
 }
 
-// groupFor returns the group that an alert joins. It returns nil if the alert's group has no incident and mayCreate is false.
-func (c *correlationPass) groupFor(one *record.State, mayCreate bool) *alertGroup {
+// groupFor returns the group that an alert joins: the unresolved incident of its correlation group, or else a new one, which counts
+// towards the site's storm limit. Beyond that limit it returns the site's storm group. It returns nil if there is no incident and
+// mayCreate is false.
+func (c *correlationPass) groupFor(state *record.State, mayCreate bool) *alertGroup {
 	for _, id := range c.desk.Having(alert.Kind, map[string][]string{
-		alert.FieldGroup: {one.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents(),
+		alert.FieldGroup: {state.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents(),
 	}) {
 		if sibling := c.records.Get(id); sibling != nil {
 			if incident := c.records.Get(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) &&
-				incident.Space == one.Space {
+				incident.Space == state.Space {
 				return &alertGroup{incident: incident}
 			}
 		}
@@ -56,7 +58,7 @@ func (c *correlationPass) groupFor(one *record.State, mayCreate bool) *alertGrou
 	if !mayCreate {
 		return nil
 	}
-	site := c.siteOf(one.Space)
+	site := c.siteOf(state.Space)
 	if site.count++; site.count > stormIncidents {
 		return site.storm
 	}
@@ -85,6 +87,7 @@ func (c *correlationPass) openIncidents() []string {
 	return c.open
 }
 
+// siteOf returns the count of a site's recent incidents, and starts it on first use.
 func (c *correlationPass) siteOf(space record.Space) *siteIncidents {
 	if c.sites[space] == nil {
 		c.sites[space] = &siteIncidents{storm: &alertGroup{storm: true}}
@@ -100,14 +103,14 @@ func (c *correlationPass) proposeGroup(g *alertGroup) error {
 	if g.incident != nil {
 		id, mutations = g.incident.ID, escalate(c.desk, g.incident, first)
 	} else {
-		draft, made, err := c.desk.CreationDraft(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
+		draft, createdID, err := c.desk.CreationDraft(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
 		if err != nil {
 			return err
 		}
-		id, mutations = made, draft.Mutations
+		id, mutations = createdID, draft.Mutations
 	}
-	for _, one := range g.alerts {
-		mutations = append(mutations, setHandling(one, alert.Reported), one.SetMutation(alert.FieldIncident, record.Ref(id)))
+	for _, state := range g.alerts {
+		mutations = append(mutations, setHandling(state, alert.Reported), state.SetMutation(alert.FieldIncident, record.Ref(id)))
 	}
 	c.propose(first.Space, mutations...)
 	return nil
@@ -133,8 +136,8 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 		fields[name] = first.Shown(name)
 	}
 	var links []record.Value
-	for _, one := range g.alerts {
-		asset := record.Link{As: link.Affects, To: alert.ClassificationOf(one).Asset}
+	for _, state := range g.alerts {
+		asset := record.Link{As: link.Affects, To: alert.ClassificationOf(state).Asset}
 		if asset.To != (record.ID{}) && len(links) < maxAlertAssets && !slices.ContainsFunc(links, asset.Value().Equal) {
 			links = append(links, asset.Value())
 		}
@@ -145,9 +148,9 @@ func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 }
 
 // impactAndUrgency returns the impact and urgency for an alert's severity, where they differ from the defaults.
-func impactAndUrgency(d *desk.Desk, one *record.State) map[string]record.Value {
+func impactAndUrgency(d *desk.Desk, state *record.State) map[string]record.Value {
 	fields, matrix := map[string]record.Value{}, d.Rulebook().Priorities
-	severity := one.Shown(alert.FieldSeverity).AsText()
+	severity := state.Shown(alert.FieldSeverity).AsText()
 	if severity == alert.Critical {
 		fields[trait.FieldImpact] = record.Text(matrix.Impacts()[0].Key)
 	}
@@ -157,12 +160,13 @@ func impactAndUrgency(d *desk.Desk, one *record.State) map[string]record.Value {
 	return fields
 }
 
-// escalate raises an incident's impact and urgency to those of a further alert, unless a person has set them.
-func escalate(d *desk.Desk, incident, one *record.State) (mutations []record.Mutation) {
-	values := impactAndUrgency(d, one)
+// escalate returns the mutations that raise an incident's impact and urgency to those of a further firing alert, unless a person has
+// set them.
+func escalate(d *desk.Desk, incident, state *record.State) (mutations []record.Mutation) {
+	values := impactAndUrgency(d, state)
 	for _, name := range desk.PriorityInputs {
-		chosen := slices.ContainsFunc(incident.Fields[name].Values, func(held record.Held) bool { return held.Author != record.ID{} })
-		if value := values[name]; alert.IsFiring(one) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
+		chosen := slices.ContainsFunc(incident.Fields[name].Values, func(current record.Held) bool { return current.Author != record.ID{} })
+		if value := values[name]; alert.IsFiring(state) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
 			mutations = append(mutations, incident.SetMutation(name, value))
 		}
 	}
@@ -176,8 +180,8 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 	family, err := ticketservice.MergedFrom(d, incident)
 	family = append(family, incident)
 	var ids []string
-	for _, one := range family {
-		ids = append(ids, one.ID.String())
+	for _, state := range family {
+		ids = append(ids, state.ID.String())
 	}
 	if err != nil || len(d.Having(alert.Kind, map[string][]string{
 		alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported},
@@ -213,8 +217,8 @@ func editorsOf(states ...*record.State) (people []record.ID) {
 	for _, state := range states {
 		people = append(people, state.Changed.Author)
 		for _, field := range state.Fields {
-			for _, held := range field.Values {
-				people = append(people, held.Author)
+			for _, current := range field.Values {
+				people = append(people, current.Author)
 			}
 			for _, item := range field.Items {
 				people = append(people, item.Author)

@@ -48,9 +48,9 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		if err != nil {
 			return nil, err
 		}
-		for _, held := range records.Referring(asset.Asset, asset.FieldUser, person.ID) {
+		for _, assigned := range records.Referring(asset.Asset, asset.FieldUser, person.ID) {
 			tasks = append(tasks, record.Mutation{
-				Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value(),
+				Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: assigned.ID}.Value(),
 			})
 		}
 		draft.Mutations = append(draft.Mutations, tasks...)

@@ -73,6 +73,7 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 	return recipients, err
 }
 
+// hasReply reports whether a record has a reply with exactly this text, apart from surrounding space.
 func hasReply(state *record.State, text string) bool {
 	return slices.ContainsFunc(state.Fields[trait.FieldReplies].Items, func(item record.Item) bool {
 		return strings.TrimSpace(item.Value.AsNamed()[trait.ItemText].AsText()) == text
@@ -85,8 +86,8 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	const op = "desk.SendWorkaround"
 	recipients, err := RecipientsOfWorkaround(d, id, text)
 	if err == nil && len(only) > 0 {
-		left := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
-		recipients.To, recipients.AlreadySent = slices.DeleteFunc(recipients.To, left), slices.DeleteFunc(recipients.AlreadySent, left)
+		omit := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
+		recipients.To, recipients.AlreadySent = slices.DeleteFunc(recipients.To, omit), slices.DeleteFunc(recipients.AlreadySent, omit)
 	}
 	switch {
 	case err != nil:
@@ -118,8 +119,8 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 // their requesters, an accepted risk is noted on all, and those of a duplicate are linked to the original. An incident that the author
 // may not edit, or that lacks required fields, stays as it is.
 func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
-	given := desk.ValuesSetBy(mutations)[state.ID]
-	to := given[trait.FieldStatus].AsText()
+	edited := desk.ValuesSetBy(mutations)[state.ID]
+	to := edited[trait.FieldStatus].AsText()
 	if to == "" || to == state.Shown(trait.FieldStatus).AsText() {
 		return nil, nil
 	}
@@ -128,28 +129,30 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 		return nil, err
 	}
 	textOf := func(field string) string {
-		if value, ok := given[field]; ok {
+		if value, ok := edited[field]; ok {
 			return value.AsText()
 		}
 		return state.Shown(field).AsText()
 	}
 	var drafts []record.Draft
 	for _, incident := range incidents {
-		var follow []record.Mutation
+		var consequences []record.Mutation
 		switch {
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&
 			d.PhaseOf(incident) == string(workflow.Paused):
-			follow, err = resolveByFix(d, actor, incident, state, cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix)))
+			consequences, err = resolveByFix(
+				d, actor, incident, state, cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix)),
+			)
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.RiskAccepted:
 			var note record.Mutation
 			note, err = d.NewEntry(incident, trait.FieldNotes, textOf(problem.FieldResolutionText))
-			follow = []record.Mutation{note}
+			consequences = []record.Mutation{note}
 		case to == problem.Duplicate:
-			original := given[problem.FieldDuplicateOf].AsRef()
+			original := edited[problem.FieldDuplicateOf].AsRef()
 			if original == (record.ID{}) {
 				original = state.Shown(problem.FieldDuplicateOf).AsRef()
 			}
-			follow = []record.Mutation{
+			consequences = []record.Mutation{
 				{
 					Op: record.OpAdd, Record: incident.ID, Field: record.FieldLinks,
 					Value: record.Link{As: link.CausedBy, To: original}.Value(),
@@ -159,8 +162,8 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 		if err != nil {
 			return nil, err
 		}
-		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "edit", Mutations: follow}
-		if len(follow) > 0 && d.CheckLocally("desk.wake", draft) == nil {
+		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "edit", Mutations: consequences}
+		if len(consequences) > 0 && d.CheckLocally("desk.wake", draft) == nil {
 			drafts = append(drafts, draft)
 		}
 	}
@@ -193,7 +196,7 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.OfferedTran
 	}
 	kind, _ := d.Kinds().Kind(state.Kind)
 	textField, ok := kind.Field(problem.FieldResolutionText)
-	named := func(one record.Definition) bool { return one.Name == textField.Name }
+	named := func(required record.Definition) bool { return required.Name == textField.Name }
 	if ok && len(step.Incidents.Resolved) > 0 && !slices.ContainsFunc(step.Required, named) {
 		step.Required = append(step.Required, textField)
 	}

@@ -11,12 +11,12 @@ const dueReasonRequired = "When the ticket is due follows from its service level
 
 // guardManualDueTime refuses a manual due time without a reason, unless the edit picks one of two conflicting values that have one.
 func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {
-	r, id, given := c.Reader, c.Mutation.Record, c.Given
-	if due, sets := given[ticket.FieldDueOverride]; !sets || len(due) == 0 || desk.HasText(given[ticket.FieldDueReason]) {
+	r, id, edited := c.Reader, c.Mutation.Record, c.Edited
+	if due, sets := edited[ticket.FieldDueOverride]; !sets || len(due) == 0 || desk.HasText(edited[ticket.FieldDueReason]) {
 		return nil, nil
 	}
 	state, err := r.Committed(id)
-	if err != nil || state != nil && desk.ResolvesConflict(state, given, ticket.FieldDueOverride, ticket.FieldDueReason) {
+	if err != nil || state != nil && desk.ResolvesConflict(state, edited, ticket.FieldDueOverride, ticket.FieldDueReason) {
 		return nil, err
 	}
 	return &record.Reason{Code: string(desk.ReasonMissing), Sentence: dueReasonRequired}, nil

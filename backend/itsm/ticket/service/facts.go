@@ -18,15 +18,15 @@ import (
 
 // addPolicyAndRating adds the name of a ticket's SLA policy and its satisfaction rating to its fact.
 func addPolicyAndRating(d *desk.Desk, r record.Reader, state *record.State, f *metrics.Fact) {
-	if promise := d.Rulebook().SLATargets; promise != nil {
+	if targetsOf := d.Rulebook().SLATargets; targetsOf != nil {
 		c := slaChoiceOf(r, state.Shown)
-		_, versioned, _ := promise(state.Kind, c.level, c.priority)
+		_, versioned, _ := targetsOf(state.Kind, c.level, c.priority)
 		f.Keys[metrics.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}
-	if rating, given := ticket.LatestRating(state); rating != nil {
-		f.AddValue(metrics.Rated, given.When().Time(), rating.Mark)
+	if rating, origin := ticket.LatestRating(state); rating != nil {
+		f.AddValue(metrics.Rated, origin.When().Time(), rating.Mark)
 		if rating.Recommend != nil {
-			f.AddValue(metrics.Recommended, given.When().Time(), *rating.Recommend)
+			f.AddValue(metrics.Recommended, origin.When().Time(), *rating.Recommend)
 		}
 	}
 }
@@ -46,7 +46,7 @@ func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Event {
 // ticketTimeline returns a ticket's creation, responses, status changes and team handovers for reports.
 func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.TicketHistory, error) {
 	channel := state.Text(ticket.FieldChannel)
-	life := &metrics.TicketHistory{
+	timeline := &metrics.TicketHistory{
 		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: state.Created.On != 0,
 		FromConversation: slices.Contains(inPersonChannels, channel) && !wasAnsweredInPerson(state), Responses: responseTimes(state),
 	}
@@ -57,46 +57,46 @@ func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.
 		if err != nil {
 			return nil, err
 		}
-		replayHistory(d, state, rows, life)
+		replayHistory(d, state, rows, timeline)
 	}
-	life.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
+	timeline.AddTransition(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
 	// A spreadsheet gives the time of resolution, but not that of each transition.
-	if end, resolvedAt := life.LastTransition(),
+	if end, resolvedAt := timeline.LastTransition(),
 		cmp.Or(
 			state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt),
-		); len(life.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
-		life.Transitions = nil
-		life.AddTransition(end.To, resolvedAt)
+		); len(timeline.Transitions) == 1 && !logged && !resolvedAt.IsZero() {
+		timeline.Transitions = nil
+		timeline.AddTransition(end.To, resolvedAt)
 	}
 	if d.MergedInto(state) != (record.ID{}) {
-		life.AddTransition(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
+		timeline.AddTransition(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
 	}
-	return life, nil
+	return timeline, nil
 }
 
-// replayHistory adds the status changes and team handovers of a ticket's history to life, without those that were undone.
-func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, life *metrics.TicketHistory) {
+// replayHistory adds the status changes and team handovers of a ticket's history to timeline, without those that were undone.
+func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, timeline *metrics.TicketHistory) {
 	var team record.ID
 	for _, row := range rows {
 		undone := row.Action == desk.ActionUndo
 		switch row.Field {
 		case trait.FieldStatus:
-			before := len(life.Transitions)
-			life.AddTransition(outcomeOfStatus(d, state.Kind, row.To.AsText()), row.At.Time())
-			if undone && before > 0 && len(life.Transitions) > before {
-				life.Transitions = life.Transitions[:before-1]
+			before := len(timeline.Transitions)
+			timeline.AddTransition(outcomeOfStatus(d, state.Kind, row.To.AsText()), row.At.Time())
+			if undone && before > 0 && len(timeline.Transitions) > before {
+				timeline.Transitions = timeline.Transitions[:before-1]
 			}
 		case trait.FieldTeam:
 			next := cmp.Or(row.To.AsRef(), team)
-			if handed := team != (record.ID{}) && next != team; handed && undone && len(life.Reassignments) > 0 {
-				life.Reassignments = life.Reassignments[:len(life.Reassignments)-1]
-			} else if handed {
-				life.Reassignments = append(life.Reassignments, row.At.Time())
+			if reassigned := team != (record.ID{}) && next != team; reassigned && undone && len(timeline.Reassignments) > 0 {
+				timeline.Reassignments = timeline.Reassignments[:len(timeline.Reassignments)-1]
+			} else if reassigned {
+				timeline.Reassignments = append(timeline.Reassignments, row.At.Time())
 			}
 			team = next
 		}
 	}
-	slices.SortFunc(life.Reassignments, time.Time.Compare)
+	slices.SortFunc(timeline.Reassignments, time.Time.Compare)
 }
 
 // responseTimes returns when agents responded to the requester.
@@ -117,12 +117,12 @@ func ticketFact(c *desk.FactContext, f *metrics.Fact) error {
 	if c.State.Archived || sitemove.MovedTo(c.State) != "" {
 		return nil
 	}
-	life, err := ticketTimeline(c.Desk, c.State, c.History)
+	timeline, err := ticketTimeline(c.Desk, c.State, c.History)
 	if err != nil {
 		return err
 	}
-	life.Clocks = clocksFrom(c.Desk, c.Reader, c.State, max(clock.At(c.Now), c.State.Changed.At).Time())
-	life.AddPointsTo(f)
+	timeline.Clocks = clocksFrom(c.Desk, c.Reader, c.State, max(clock.At(c.Now), c.State.Changed.At).Time())
+	timeline.AddPointsTo(f)
 	addPolicyAndRating(c.Desk, c.Reader, c.State, f)
 	return nil
 }

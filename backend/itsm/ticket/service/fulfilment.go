@@ -92,11 +92,12 @@ type fulfilment struct {
 }
 
 // taskID derives the id of the task at an index of an approval round, so that it is created only once, even if the form changes.
-func taskID(request, round record.ID, place int) record.ID {
-	name := binary.BigEndian.AppendUint32(append([]byte("task "), round[:]...), uint32(place))
+func taskID(request, round record.ID, index int) record.ID {
+	name := binary.BigEndian.AppendUint32(append([]byte("task "), round[:]...), uint32(index))
 	return uuid.NewSHA1(request, name)
 }
 
+// roundID returns the id of the request's current approval round, or zero if it has none.
 func (w *fulfilment) roundID() record.ID {
 	if round := approval.CurrentRound(w.request); round != nil {
 		return round.ID
@@ -104,41 +105,45 @@ func (w *fulfilment) roundID() record.ID {
 	return record.ID{}
 }
 
+// loadTasks fills generated with the tasks that the system created in any approval round, and all with those and the ones that people
+// added, without archived ones.
 func (w *fulfilment) loadTasks() error {
 	rounds := []record.ID{{}}
 	for _, item := range w.request.Fields[trait.FieldApprovals].Items {
 		rounds = append(rounds, item.ID)
 	}
 	for _, round := range rounds {
-		for place := 0; ; place++ {
-			one, err := generatedTask(w.reader, w.request, round, place)
+		for index := 0; ; index++ {
+			requestTask, err := generatedTask(w.reader, w.request, round, index)
 			if err != nil {
 				return err
 			}
-			if one == nil {
+			if requestTask == nil {
 				break
 			}
-			w.generated = append(w.generated, one)
+			w.generated = append(w.generated, requestTask)
 		}
 	}
 	w.all = slices.Clone(w.generated)
 	for _, id := range w.desk.Having(task.Task, map[string][]string{task.FieldFor: {w.request.ID.String()}}) {
-		one, err := w.reader.Committed(id)
+		requestTask, err := w.reader.Committed(id)
 		if err != nil {
 			return err
 		}
-		if one != nil && one.Shown(task.FieldFor).AsRef() == w.request.ID &&
+		if requestTask != nil && requestTask.Shown(task.FieldFor).AsRef() == w.request.ID &&
 			!slices.ContainsFunc(w.generated, func(m *record.State) bool { return m.ID == id }) {
-			w.all = append(w.all, one)
+			w.all = append(w.all, requestTask)
 		}
 	}
-	w.all = slices.DeleteFunc(w.all, func(one *record.State) bool { return one.Archived })
+	w.all = slices.DeleteFunc(w.all, func(requestTask *record.State) bool { return requestTask.Archived })
 	return nil
 }
 
 // nextMutations returns the next thing to do: drop the tasks, create them, open those that are ready, or advance the request.
 func (w *fulfilment) nextMutations() ([]record.Mutation, error) {
-	if slices.ContainsFunc(w.generated, func(one *record.State) bool { return !one.Archived && one.Space != w.request.Space }) {
+	if slices.ContainsFunc(w.generated, func(requestTask *record.State) bool {
+		return !requestTask.Archived && requestTask.Space != w.request.Space
+	}) {
 		return nil, nil // they are still being moved from another site
 	}
 	status := w.request.Shown(trait.FieldStatus).AsText()
@@ -165,28 +170,28 @@ func (w *fulfilment) nextMutations() ([]record.Mutation, error) {
 
 // createTasks returns the mutations that create all tasks of the form. Those without predecessors start open.
 func (w *fulfilment) createTasks() ([]record.Mutation, error) {
-	filled := w.desk.Approvals().FormOf(w.request)
-	if filled == nil {
+	submission := w.desk.Approvals().FormOf(w.request)
+	if submission == nil {
 		return nil, nil
 	}
-	round, places := w.roundID(), map[string]int{}
+	round, indexes := w.roundID(), map[string]int{}
 	begun := w.request.Fields[trait.FieldStatus].Values[0].When().Time().UnixMicro()
 	var all []record.Mutation
-	for place, one := range filled.FulfilmentTasks() {
-		places[one.Key] = place
+	for index, requestTask := range submission.FulfilmentTasks() {
+		indexes[requestTask.Key] = index
 		c := desk.Creation{
-			Kind: task.Task, ID: taskID(w.request.ID, round, place), Site: w.request.Space.Site(), Elements: map[string][]record.Value{},
+			Kind: task.Task, ID: taskID(w.request.ID, round, index), Site: w.request.Space.Site(), Elements: map[string][]record.Value{},
 		}
 		c.Fields = map[string]record.Value{
 			task.FieldFor:      record.Ref(w.request.ID),
-			task.FieldPosition: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
-			trait.FieldTitle:   record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
-			trait.FieldTeam: w.teamNamed(one.File, one.Team),
+			task.FieldPosition: record.Integer(begun + int64(index)*int64(time.Second/time.Microsecond)),
+			trait.FieldTitle:   record.Text(requestTask.Label), trait.FieldDescription: record.Text(requestTask.Description),
+			trait.FieldTeam: w.teamNamed(requestTask.File, requestTask.Team),
 		}
-		for _, before := range one.After {
-			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, places[before])))
+		for _, before := range requestTask.After {
+			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, indexes[before])))
 		}
-		if len(one.After) > 0 && hasState(w.desk, task.Task, task.Waiting) {
+		if len(requestTask.After) > 0 && hasState(w.desk, task.Task, task.Waiting) {
 			c.Fields[trait.FieldStatus] = record.Text(task.Waiting)
 		}
 		draft, _, err := w.desk.CreationDraft(desk.Actor{}, c)
@@ -219,10 +224,10 @@ func (w *fulfilment) teamNamed(file, name string) record.Value {
 // so.
 func (w *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
-	for _, one := range w.all {
-		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) &&
-			w.desk.Checklists().IsTaskReady(one, w.all) {
-			steps = append(steps, desk.TransitionTo(one, task.Open))
+	for _, requestTask := range w.all {
+		if values := requestTask.Fields[trait.FieldStatus].Values; len(values) == 1 && values[0].Author == (record.ID{}) &&
+			w.desk.Checklists().IsTaskReady(requestTask, w.all) {
+			steps = append(steps, desk.TransitionTo(requestTask, task.Open))
 		}
 	}
 	return steps
@@ -233,29 +238,30 @@ func (w *fulfilment) openReadyTasks() []record.Mutation {
 func (w *fulfilment) dropTasks() []record.Mutation {
 	machine, hasWorkflow := w.desk.Workflow(task.Task)
 	var steps []record.Mutation
-	for _, one := range w.generated {
-		if hasWorkflow && !one.Archived && !w.desk.IsFinished(one) &&
-			machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
-			steps = append(steps, desk.TransitionTo(one, task.Dropped))
+	for _, requestTask := range w.generated {
+		if hasWorkflow && !requestTask.Archived && !w.desk.IsFinished(requestTask) &&
+			machine.Allowed(requestTask.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
+			steps = append(steps, desk.TransitionTo(requestTask, task.Dropped))
 		}
 	}
 	return steps
 }
 
-// advanceRequest moves the request into fulfilment once the first task is done, and resolves it after the last one.
+// advanceRequest returns the transitions that move the request into fulfilment once the first task is done, and resolve it after the
+// last one. A request that was reopened after all its tasks were done stays open.
 func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 	var done, last int64 // how many are done, and when the last one was finished
 	open := 0
-	for _, one := range w.all {
-		held := one.Fields[trait.FieldStatus].Values
+	for _, requestTask := range w.all {
+		values := requestTask.Fields[trait.FieldStatus].Values
 		switch {
-		case !w.desk.IsFinished(one):
+		case !w.desk.IsFinished(requestTask):
 			open++
-		case one.Shown(trait.FieldStatus).AsText() != task.Dropped:
+		case requestTask.Shown(trait.FieldStatus).AsText() != task.Dropped:
 			done++
 		}
-		if len(held) > 0 {
-			last = max(last, int64(held[0].When()))
+		if len(values) > 0 {
+			last = max(last, int64(values[0].When()))
 		}
 	}
 	if done == 0 || w.machine.Phase(status) != workflow.Open {
@@ -305,13 +311,13 @@ func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 
 // resolutionText returns the form's completion text, or else the titles of the tasks that were not dropped.
 func (w *fulfilment) resolutionText() string {
-	if filled := w.desk.Approvals().FormOf(w.request); filled != nil && filled.CompletionMessage() != "" {
-		return filled.CompletionMessage()
+	if submission := w.desk.Approvals().FormOf(w.request); submission != nil && submission.CompletionMessage() != "" {
+		return submission.CompletionMessage()
 	}
 	var titles []string
-	for _, one := range w.all {
-		if one.Shown(trait.FieldStatus).AsText() != task.Dropped {
-			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
+	for _, requestTask := range w.all {
+		if requestTask.Shown(trait.FieldStatus).AsText() != task.Dropped {
+			titles = append(titles, requestTask.Shown(trait.FieldTitle).AsText())
 		}
 	}
 	return strings.Join(titles, "; ")
@@ -319,23 +325,23 @@ func (w *fulfilment) resolutionText() string {
 
 // generatedTask returns the task that the system created at an index of a request's approval round, at whichever site the request was
 // then, or nil. A task that is still being moved is in another space than the request.
-func generatedTask(r record.Reader, request *record.State, round record.ID, place int) (*record.State, error) {
-	made, err := r.Committed(taskID(request.ID, round, place))
+func generatedTask(r record.Reader, request *record.State, round record.ID, index int) (*record.State, error) {
+	generated, err := r.Committed(taskID(request.ID, round, index))
 	from, _ := sitemove.MovedFrom(request)
-	if err != nil || made != nil || from == (record.ID{}) {
-		return made, err
+	if err != nil || generated != nil || from == (record.ID{}) {
+		return generated, err
 	}
 	former, err := r.Committed(from)
 	if err != nil || former == nil {
 		return nil, err
 	}
-	if landing, _, err := sitemove.Destination(r, former); err != nil || landing != request.ID {
+	if destination, _, err := sitemove.Destination(r, former); err != nil || destination != request.ID {
 		return nil, err // an import may name any origin
 	}
-	made, err = generatedTask(r, former, round, place)
-	if err != nil || made == nil {
+	generated, err = generatedTask(r, former, round, index)
+	if err != nil || generated == nil {
 		return nil, err
 	}
-	_, arrived, err := sitemove.Destination(r, made)
-	return cmp.Or(arrived, made), err
+	_, arrived, err := sitemove.Destination(r, generated)
+	return cmp.Or(arrived, generated), err
 }

@@ -115,9 +115,9 @@ func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State)
 	if further := MergeTargets(records, target); len(further) > 0 {
 		target = further[len(further)-1].Ticket
 	}
-	ended := func(one *record.State) bool {
-		phase := workflow.Phase(d.Phase(one.Kind, one.Text(trait.FieldStatus)))
-		return one.Archived || phase == workflow.Resolved || phase == workflow.Closed
+	ended := func(candidate *record.State) bool {
+		phase := workflow.Phase(d.Phase(candidate.Kind, candidate.Text(trait.FieldStatus)))
+		return candidate.Archived || phase == workflow.Resolved || phase == workflow.Closed
 	}
 	return ended(target) && !ended(state), records.Err()
 }

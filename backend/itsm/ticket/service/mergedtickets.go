@@ -15,9 +15,9 @@ import (
 // without merges.
 func MergeAudience(s *desk.RecordCache, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
 	family := WithMerged(s, target)
-	for _, one := range family {
-		if len(family) > 1 && selects(one) {
-			tickets = append(tickets, one.ID)
+	for _, member := range family {
+		if len(family) > 1 && selects(member) {
+			tickets = append(tickets, member.ID)
 		}
 	}
 	return tickets
@@ -31,7 +31,7 @@ func WithMerged(s *desk.RecordCache, state *record.State) []*record.State {
 // IsRequester reports whether a person is the requester of a ticket, or of one that was merged into it.
 func IsRequester(s *desk.RecordCache, state *record.State, person record.ID) bool {
 	return person != (record.ID{}) &&
-		slices.ContainsFunc(WithMerged(s, state), func(one *record.State) bool { return one.Ref(trait.FieldCaller) == person })
+		slices.ContainsFunc(WithMerged(s, state), func(member *record.State) bool { return member.Ref(trait.FieldCaller) == person })
 }
 
 // MergeTarget is a ticket in which the work on a merged one continues.
@@ -65,9 +65,9 @@ func MergedTickets(s *desk.RecordCache, target *record.State) (merged []*record.
 	for hops := 0; target != nil && hops < maxHops; hops++ {
 		more, err := MergedFrom(s.Desk(), target)
 		s.Fail(err)
-		for _, one := range more {
-			if one = s.Get(one.ID); one != nil {
-				merged = append(merged, one)
+		for _, member := range more {
+			if member = s.Get(member.ID); member != nil {
+				merged = append(merged, member)
 			}
 		}
 		earlier, _ := sitemove.MovedFrom(target)

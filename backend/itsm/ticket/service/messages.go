@@ -12,9 +12,9 @@ import (
 )
 
 // ShowPicture replaces the placeholder of a mail's picture with the path of the stored file. Other files have no placeholder.
-func (m *Message) ShowPicture(place, path string) {
-	if place != "" {
-		m.Text, m.Quoted = strings.ReplaceAll(m.Text, place, path), strings.ReplaceAll(m.Quoted, place, path)
+func (m *Message) ShowPicture(placeholder, path string) {
+	if placeholder != "" {
+		m.Text, m.Quoted = strings.ReplaceAll(m.Text, placeholder, path), strings.ReplaceAll(m.Quoted, placeholder, path)
 	}
 }
 

@@ -49,6 +49,8 @@ func Module() desk.Module {
 	}
 }
 
+// ticketRules returns the rules that incidents and requests share: ticket permissions, merging, SLA due times, and no automatic closing
+// of major incidents.
 func ticketRules() desk.KindRules {
 	return desk.KindRules{
 		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,

@@ -38,34 +38,34 @@ func childRecords(d *desk.Desk, r record.Reader, kind, field string, to, recent 
 	return found, nil
 }
 
-// moveChildren moves the tasks of a record after it has arrived, and adds a note about each of its visits at the new site. The visits
-// stay in the timesheet of the site that made them.
+// moveChildren returns the system edits that move the tasks of a record after it has arrived, and that add a note about each of its
+// finished visits at the new site. The visits stay in the timesheet of the site that made them.
 func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent record.ID) ([]record.Draft, error) {
 	tasks, err := childRecords(d, r, task.Task, task.FieldFor, old.ID, recent)
 	if err != nil {
 		return nil, err
 	}
-	var sent []record.Mutation
-	for _, one := range tasks {
-		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < maxCopyItems {
-			sent = append(sent, record.Mutation{
-				Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(here.Space.Site()),
+	var moves []record.Mutation
+	for _, child := range tasks {
+		if child.Space == old.Space && sitemove.MovedTo(child) == "" && len(moves) < maxCopyItems {
+			moves = append(moves, record.Mutation{
+				Op: record.OpSet, Record: child.ID, Field: sitemove.FieldMovedTo, Value: sitemove.MovedToValue(here.Space.Site()),
 			})
 		}
 	}
 	var drafts []record.Draft
-	if len(sent) > 0 {
-		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionMoveTasks, sent))
+	if len(moves) > 0 {
+		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionMoveTasks, moves))
 	}
 	visits, err := childRecords(d, r, visit.Visit, visit.FieldFor, old.ID, recent)
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range visits {
-		report := visit.Read(one)
+	for _, child := range visits {
+		report := visit.Read(child)
 		summary := report.Summary(old.Space.Site())
 		note := []record.Mutation{{
-			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(one.ID, []byte(summary)),
+			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(child.ID, []byte(summary)),
 			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(summary)}), By: report.Technician, On: report.Left,
 		}}
 		if report.Left != 0 && !desk.HasAllEntries(here, note) {

@@ -21,11 +21,11 @@ import (
 // mayRate allows the first rating, a correction by whoever entered it, and a new rating by the requester. Somebody who became the
 // requester after the rating was given does not count.
 func mayRate(state *record.State, author record.ID) bool {
-	rating, given := ticket.LatestRating(state)
-	if rating == nil || given.Author == author {
+	rating, origin := ticket.LatestRating(state)
+	if rating == nil || origin.Author == author {
 		return true
 	}
-	return state.Ref(trait.FieldCaller) == author && state.Origin(trait.FieldCaller).At <= given.At
+	return state.Ref(trait.FieldCaller) == author && state.Origin(trait.FieldCaller).At <= origin.At
 }
 
 // IsRateable reports whether a ticket was resolved, not cancelled, so that its requester can rate it.

@@ -141,8 +141,8 @@ func moveEditsFor(
 			Op: record.OpSet, Record: old.ID, Field: sitemove.FieldMovedAs, Value: now, Seen: old.SeenIn(sitemove.FieldMovedAs),
 		}}))
 	}
-	along, err := moveChildren(d, r, old, here, recent)
-	return append(drafts, along...), err
+	childEdits, err := moveChildren(d, r, old, here, recent)
+	return append(drafts, childEdits...), err
 }
 
 // withRecord makes all mutations apply to the record id, in place.
@@ -204,8 +204,8 @@ func copyField(name string, field *record.Field) []record.Mutation {
 		record.RuleState: record.OpTransition,
 	}[field.Rule]
 	if op != "" && len(field.Values) > 0 && len(field.Values[0].Value) > 0 {
-		held := field.Values[0]
-		mutations = append(mutations, record.Mutation{Op: op, Field: name, Value: held.Value, By: held.Author, On: held.When()})
+		current := field.Values[0]
+		mutations = append(mutations, record.Mutation{Op: op, Field: name, Value: current.Value, By: current.Author, On: current.When()})
 	}
 	for _, element := range field.Elements {
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: name, Value: element.Value})

@@ -47,7 +47,7 @@ func breachEntries(
 		return nil, nil, time.Time{} // a target more than a hundred years away is never breached
 	}
 	recorded := ticket.ReadBreachLog(state)
-	var real []ticket.Breach
+	var actual []ticket.Breach
 	for i := range clocks {
 		c := &clocks[i]
 		if due := c.Deadline.Due; c.Status == sla.Running && due.After(now) && (next.IsZero() || due.Before(next)) {
@@ -57,16 +57,16 @@ func breachEntries(
 			breach := ticket.Breach{
 				Metric: string(c.Metric), Party: c.Party, Start: c.Start, Target: b.Target.String(), Policy: b.Policy, When: b.At,
 			}
-			real = append(real, breach)
+			actual = append(actual, breach)
 			if !recorded.IsActive(breach) {
-				turn := recorded.Toggle(breach)
-				turn.On = clock.At(b.At) // the entries of one edit are ordered by the time of the breach
-				breached = append(breached, turn)
+				entry := recorded.Toggle(breach)
+				entry.On = clock.At(b.At) // the entries of one edit are ordered by the time of the breach
+				breached = append(breached, entry)
 			}
 		}
 	}
 	for _, b := range recorded.Active() {
-		if !slices.ContainsFunc(real, b.Same) && wasUnderTarget(events, b) { // a breach of an earlier, stricter target stays
+		if !slices.ContainsFunc(actual, b.Same) && wasUnderTarget(events, b) { // a breach of an earlier, stricter target stays
 			retracted = append(retracted, recorded.Toggle(b))
 		}
 	}

@@ -26,12 +26,12 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 		return nil, time.Time{} // a target more than a hundred years away has no steps
 	}
 	var fresh []record.Mutation
-	for _, one := range reached {
-		noted := ticket.Reminder{
-			Metric: string(one.Clock.Metric), Party: one.Clock.Party, Start: one.Clock.Start, Step: one.Reminder.String(),
+	for _, step := range reached {
+		reminder := ticket.Reminder{
+			Metric: string(step.Clock.Metric), Party: step.Clock.Party, Start: step.Clock.Start, Step: step.Reminder.String(),
 		}
-		entry := noted.Mutation(state.ID)
-		entry.On = clock.At(one.At)
+		entry := reminder.Mutation(state.ID)
+		entry.On = clock.At(step.At)
 		if !desk.HasAllEntries(state, []record.Mutation{entry}) {
 			fresh = append(fresh, entry)
 		}
@@ -39,8 +39,8 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 	if len(fresh) == 0 {
 		return nil, next
 	}
-	made := desk.SystemDraft(state.Space, actionRemind, fresh)
-	return &made, next
+	proposed := desk.SystemDraft(state.Space, actionRemind, fresh)
+	return &proposed, next
 }
 
 // isReminderObsolete reports whether an edit would record a step that is already recorded, or that no clock has reached after all.

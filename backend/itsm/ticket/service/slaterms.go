@@ -77,8 +77,8 @@ func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.T
 		return nil
 	}
 	return func(at time.Time) (*sla.TargetSet, string) {
-		if came := state.Created.At.Time(); at.Before(came) {
-			at = came
+		if createdAt := state.Created.At.Time(); at.Before(createdAt) {
+			at = createdAt
 		}
 		targets, policy, _ := rules.At(at).SLATargets(state.Kind, c.level, c.priority)
 		return targets, policy
@@ -106,8 +106,8 @@ func handlingEvents(d *desk.Desk, r record.Reader, state *record.State, former [
 		}
 	}
 	if team := state.Shown(trait.FieldTeam).AsRef(); team != (record.ID{}) {
-		given := state.Fields[trait.FieldTeam].Values[0]
-		add(given.When().Time(), given.Edit.String()+" to", sla.Assigned, team) // sorts after it left the previous team
+		assignment := state.Fields[trait.FieldTeam].Values[0]
+		add(assignment.When().Time(), assignment.Edit.String()+" to", sla.Assigned, team) // sorts after it left the previous team
 	}
 	if since := awaitingApprovalSince(d, r, state); !since.IsZero() {
 		add(since, state.Changed.Edit.String(), sla.Submitted, record.ID{})
@@ -168,7 +168,7 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	if team := before.Shown(trait.FieldTeam).AsRef(); targets != nil && len(targets.Agreements) > 0 &&
 		team != state.Shown(trait.FieldTeam).AsRef() {
 		agreed := agreementMatcher(d, r, team)
-		if slices.ContainsFunc(targets.Agreements, func(one sla.PartyTarget) bool { return agreed(&one) }) {
+		if slices.ContainsFunc(targets.Agreements, func(agreement sla.PartyTarget) bool { return agreed(&agreement) }) {
 			terms.Team, terms.TeamSince = team, before.Fields[trait.FieldTeam].Values[0].When().Time()
 		}
 	}

@@ -22,7 +22,9 @@ func ticketsToSyncFirst(tables *query.Tables, space record.Space) []record.ID {
 	return append(recentlyChanged(tables, space, nil, newestFirst), recentlyChanged(tables, space, open, openFirst)...)
 }
 
-func recentlyChanged(tables *query.Tables, space record.Space, filters map[string][]string, most int) []record.ID {
+// recentlyChanged returns the ids of a space's tickets that match the filters, the most recently changed first, up to maxCount. It
+// searches at most maxSyncFirstPages list pages.
+func recentlyChanged(tables *query.Tables, space record.Space, filters map[string][]string, maxCount int) []record.ID {
 	tickets := tables.For(ticket.Incident)
 	var ids []record.ID
 	for page := range maxSyncFirstPages {
@@ -33,11 +35,11 @@ func recentlyChanged(tables *query.Tables, space record.Space, filters map[strin
 			return ids // without them, people wait for the full sync
 		}
 		for i := range found.Rows {
-			if found.Rows[i].Space == space && len(ids) < most {
+			if found.Rows[i].Space == space && len(ids) < maxCount {
 				ids = append(ids, found.Rows[i].ID)
 			}
 		}
-		if len(ids) == most {
+		if len(ids) == maxCount {
 			break
 		}
 	}
