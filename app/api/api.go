@@ -70,6 +70,7 @@ func withNoStore(next http.Handler) http.Handler {
 	})
 }
 
+// register adds the routes that belong to no ITSM area. New adds the areas' routes and the event stream.
 func (s *Server) register(router huma.API) {
 	deviceRoutes{s}.registerSetup(router)
 	s.registerRecords(router)
@@ -85,9 +86,9 @@ func (s *Server) register(router huma.API) {
 	s.registerMentions(router)
 	s.registerOverviews(router)
 	attachmentRoutes{s}.registerAttachments(router)
-	s.registerLists(router)
+	s.registerDirectoryAndPreview(router)
 	s.registerSearch(router)
-	s.registerConflicts(router)
+	s.registerConflictsAndActivity(router)
 	syncRoutes{s}.registerSync(router)
 	syncRoutes{s}.registerCommitWait(router)
 	syncRoutes{s}.registerDevices(router)
@@ -97,7 +98,7 @@ func (s *Server) register(router huma.API) {
 	syncRoutes{s}.registerDeviceSettings(router)
 	configRoutes{s}.registerConfig(router)
 	configRoutes{s}.registerConfigForms(router)
-	s.registerAudit(router)
+	s.registerHistoryExport(router)
 	syncRoutes{s}.registerBundles(router)
 	deviceRoutes{s}.registerDevice(router)
 	deviceRoutes{s}.registerDrafts(router)
@@ -114,6 +115,7 @@ func HandleChunk[I, O any](router huma.API, method, path, id, summary string, ha
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
 }
 
+// register adds a JSON operation that responds with status 200, limits its body to maxBodyBytes and converts its errors to Failures.
 func register[I, O any](router huma.API, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
 	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, maxBodyBytes
 	huma.Register(router, o, func(ctx context.Context, input *I) (*O, error) {

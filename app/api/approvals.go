@@ -94,6 +94,8 @@ func (s *Server) registerApprovals(router huma.API) {
 	)
 }
 
+// reassignApproval gives an approver's pending vote to another person, or assigns one if the round has no approver. It responds with
+// the updated record.
 func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.reassignApproval", in.ID)
 	if err != nil {
@@ -115,6 +117,7 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	return Respond(v.RecordView(state), nil)
 }
 
+// listApprovals responds with the records that await the current user's vote, earliest deadline first.
 func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[PendingApprovals], error) {
 	v, err := s.Services("api.approvals")
 	if err != nil {
@@ -144,8 +147,8 @@ func (v *Services) PendingApprovals() (PendingApprovals, error) {
 			}
 			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(v.Actor.Person.String())) {
 				pending := PendingApproval{Record: *v.Ref(id), Approval: *view}
-				if brief := v.presenter(state.Kind).ApprovalSummary; brief != nil {
-					pending.Change = brief(r, state)
+				if summarise := v.presenter(state.Kind).ApprovalSummary; summarise != nil {
+					pending.Change = summarise(r, state)
 				}
 				all.Records = append(all.Records, pending)
 			}
@@ -157,8 +160,8 @@ func (v *Services) PendingApprovals() (PendingApprovals, error) {
 	return all, nil
 }
 
-// approvalCandidates returns the records that await any approver, since they may have escalated to the actor, and those that the leader
-// has not routed yet.
+// approvalCandidates returns the ids of the table's records that the actor might have to vote on: all that await any approver, since
+// they may have escalated to the actor, and those that the leader has not routed yet.
 func approvalCandidates(v *Services, table *query.Table) []record.ID {
 	var ids []record.ID
 	if people := slices.DeleteFunc(table.Keys(trait.FieldDeciders), func(key string) bool { return key == query.None }); len(people) > 0 {
@@ -201,6 +204,8 @@ func CompareDeadlines(a, b *time.Time) int {
 	return a.Compare(*b)
 }
 
+// vote saves the actor's approval or rejection, dismisses their earlier votes that came too late, and responds with the record. A vote
+// cast in a meeting also links the record to that meeting. After escalation, the vote decides alone.
 func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.vote", in.ID)
 	if err != nil {
@@ -269,7 +274,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		until := status.Round.Until.Time()
 		view.Until = &until
 	}
-	voted := func(seat record.ID) *approval.Vote {
+	voteOf := func(seat record.ID) *approval.Vote {
 		for i := range status.Result.Counted {
 			if status.Result.Counted[i].Seat == seat {
 				return &status.Result.Counted[i]
@@ -277,7 +282,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		}
 		return nil
 	}
-	if status.Seat != (record.ID{}) && voted(status.Seat) == nil {
+	if status.Seat != (record.ID{}) && voteOf(status.Seat) == nil {
 		view.May = true
 		if status.Seat != v.Actor.Person {
 			view.For = v.Ref(status.Seat)
@@ -304,7 +309,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		}
 		for _, seat := range group.Seats {
 			voter := Voter{Person: *v.Ref(seat)}
-			if vote := voted(seat); vote != nil {
+			if vote := voteOf(seat); vote != nil {
 				at := vote.At.Time()
 				voter.Vote, voter.Reason, voter.At, voter.Pending = "no", vote.Reason, &at, tentative[vote.Tie]
 				if vote.Yes {

@@ -23,8 +23,8 @@ import (
 
 // Files stores the content of attachments on this device.
 type Files interface {
-	// CheckDiskSpace fails if this device has no space for size bytes. The next four methods receive a file in chunks, keyed by its item
-	// id.
+	// CheckDiskSpace fails if this device has no space for size bytes. The next four methods receive a file in chunks, keyed by its
+	// item id.
 	CheckDiskSpace(size int64) error
 	UploadedBytes(item record.ID) int64
 	AppendUpload(ctx context.Context, item record.ID, offset int64, chunk []byte) (int64, error)
@@ -128,19 +128,20 @@ type attachInput struct {
 	}
 }
 
+// registerAttachments adds the routes that list, upload and download attachments, and those of this device's file policy.
 func (s attachmentRoutes) registerAttachments(router huma.API) {
-	const one = "/records/{id}/attachments/{item}"
+	const itemPath = "/records/{id}/attachments/{item}"
 	Handle(
 		router, http.MethodGet, "/records/{id}/attachments", "list-attachments", "The files of a record and how far they are here",
 		s.listAttachments,
 	)
-	Handle(router, http.MethodPut, one+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
-	Handle(router, http.MethodPut, one+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
-	Handle(router, http.MethodPost, one+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
-	Handle(router, http.MethodPost, one+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
-	Handle(router, http.MethodPost, one+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
+	Handle(router, http.MethodPut, itemPath+"/upload", "begin-upload", "Announce a file, or ask how much of it is here", s.beginUpload)
+	Handle(router, http.MethodPut, itemPath+"/bytes", "upload-bytes", "Hand in the next piece of a file", s.uploadBytes)
+	Handle(router, http.MethodPost, itemPath+"/attach", "attach", "Attach the file that was handed in, in one change", s.attach)
+	Handle(router, http.MethodPost, itemPath+"/cancel", "cancel-upload", "Drop what was handed in", s.cancelUpload)
+	Handle(router, http.MethodPost, itemPath+"/fetch", "fetch-attachment", "Fetch a file from whoever holds it", s.fetchAttachment)
 	huma.Register(router, huma.Operation{
-		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + one + "/content",
+		OperationID: "attachment-content", Method: http.MethodGet, Path: Base + itemPath + "/content",
 		Summary: "A file's content, whole or by range",
 		Responses: map[string]*huma.Response{
 			"200": {Description: "The content", Content: map[string]*huma.MediaType{attachment.OctetStream: {}}},
@@ -150,6 +151,7 @@ func (s attachmentRoutes) registerAttachments(router huma.API) {
 	Handle(router, http.MethodPut, "/prefs/files", "put-file-policy", "Choose which attached files this device keeps", s.putFilePolicy)
 }
 
+// listAttachments responds with the files of a record and of the tickets merged into it, oldest first.
 func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[Attachments], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listAttachments", in.ID)
 	if err != nil {
@@ -171,6 +173,8 @@ func (s attachmentRoutes) listAttachments(ctx context.Context, in *ByID) (*Body[
 	return Respond(view, nil)
 }
 
+// attachmentList returns a record's own attachments with their download status on this device. Those of merged tickets are not
+// included.
 func attachmentList(v *Services, state *record.State) Attachments {
 	tentative := map[record.EditID]bool{}
 	for _, edit := range v.Store.PendingOf(state.ID) {
@@ -189,7 +193,8 @@ func attachmentList(v *Services, state *record.State) Attachments {
 	return view
 }
 
-// loadUploadTarget loads the record and parses the item id of a request.
+// loadUploadTarget returns the site's services, the record and the attachment's item id that a request names. The attachment need not
+// exist yet, but a zero item id is fault.Invalid.
 func (s attachmentRoutes) loadUploadTarget(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
@@ -207,6 +212,8 @@ func (w *UploadRequest) toFile(item record.ID) attachment.File {
 	return attachment.File{ID: item, Name: attachment.SanitiseName(w.Name), Size: w.Size, Media: attachment.NormaliseMediaType(w.Media)}
 }
 
+// beginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or
+// resume. It stores nothing. A file that is already attached is reported as complete.
 func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
 	v, state, item, err := s.loadUploadTarget(ctx, "api.beginUpload", &in.ByItem)
 	if err != nil {
@@ -224,6 +231,7 @@ func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Bo
 	return Respond(view, v.Files.CheckDiskSpace(f.Size-view.Received))
 }
 
+// uploadBytes appends one chunk to an unfinished upload and responds with the number of bytes received so far.
 func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
 	v, _, item, err := s.loadUploadTarget(ctx, "api.uploadBytes", &in.ByItem)
 	if err != nil {
@@ -233,6 +241,8 @@ func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Bod
 	return Respond(Upload{Item: in.Item, Received: received}, err)
 }
 
+// attach finishes an upload, verifies its size and optional SHA-256, attaches the file in one edit and responds with the record's
+// attachments. Repeating it for an attached file changes nothing.
 func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[Attachments], error) {
 	const op = "api.attach"
 	v, state, item, err := s.loadUploadTarget(ctx, op, &in.ByItem)
@@ -264,6 +274,7 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 	return Respond(attachmentList(v, state), nil)
 }
 
+// cancelUpload discards the chunks received for an unfinished upload.
 func (s attachmentRoutes) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
 	v, _, item, err := s.loadUploadTarget(ctx, "api.cancelUpload", in)
 	if err != nil {
@@ -285,6 +296,7 @@ func (s attachmentRoutes) loadAttachment(ctx context.Context, op string, in *ByI
 	return v, state, f, err
 }
 
+// fetchAttachment asks peers for an attachment's content. It responds at once with the record's attachments and their download status.
 func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachments], error) {
 	v, state, f, err := s.loadAttachment(ctx, "api.fetchAttachment", in)
 	if err != nil {
@@ -296,6 +308,7 @@ func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Bod
 	return Respond(attachmentList(v, state), nil)
 }
 
+// attachmentContent streams an attachment, whole or by range. It fails if the content is not on this device.
 func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
 	v, _, f, err := s.loadAttachment(ctx, "api.attachmentContent", in)
 	if err != nil {
@@ -366,6 +379,8 @@ type filePolicyInput struct {
 	}
 }
 
+// filePolicyView returns which attachments this device stores, with counts and sizes. An unset or unknown policy is shown as keeping
+// all.
 func filePolicyView(v *Services) (FilePolicy, error) {
 	policy, fixed := v.Files.Policy()
 	stats, err := v.Files.Stats()
@@ -384,6 +399,7 @@ func (s attachmentRoutes) getFilePolicy(_ context.Context, _ *None) (*Body[FileP
 	return Respond(filePolicyView(v))
 }
 
+// putFilePolicy saves which attachments this device stores, and responds with the policy now in effect.
 func (s attachmentRoutes) putFilePolicy(_ context.Context, in *filePolicyInput) (*Body[FilePolicy], error) {
 	v, err := s.Services("api.putFilePolicy")
 	if err != nil {

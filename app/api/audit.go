@@ -21,13 +21,14 @@ type Audit interface {
 	Signer() audit.Signer
 }
 
-func (s *Server) registerAudit(router huma.API) {
+func (s *Server) registerHistoryExport(router huma.API) {
 	HandleExport(
 		router, "/audits", "export-history", "The agreed history with every hash and signature, to be verified anywhere",
 		"application/x-ndjson", s.exportHistory,
 	)
 }
 
+// exportHistory streams the committed history of every space as a JSON Lines download, for verification by an auditor.
 func (s *Server) exportHistory(_ context.Context, _ *None) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.history")
 	if err != nil {
@@ -48,6 +49,8 @@ func HandleDownload[I any](
 	registerStream(router, http.MethodGet, path, id, summary, media, handle)
 }
 
+// registerStream registers an operation that responds with a file of the given media type. Unlike with Handle, handle must convert its
+// own errors with ProblemFrom.
 func registerStream[I any](
 	router huma.API, method, path, id, summary, media string, handle func(context.Context, *I) (*huma.StreamResponse, error),
 ) {
@@ -68,7 +71,8 @@ func contentDisposition(name string) string {
 	return `attachment; filename="` + name + `"`
 }
 
-// Download returns a response that streams the output of write as a file with the given name.
+// Download returns a response that streams the output of write as a file with the given name. If write fails, the connection is
+// aborted.
 func Download(media, name string, write func(ctx context.Context, w io.Writer) error) *huma.StreamResponse {
 	return &huma.StreamResponse{Body: func(response huma.Context) {
 		response.SetHeader("Content-Type", media)

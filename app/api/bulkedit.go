@@ -86,6 +86,9 @@ func (s *Server) registerBulkEdit(router huma.API) {
 	)
 }
 
+// bulkEdit applies the same mutations, canned response or macro to each selected record, or only reports the outcome in a dry run.
+// Rejected records are reported without stopping the others. Missing and archived records, and those of unknown kinds, are skipped
+// silently.
 func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEditResult], error) {
 	const op = "api.changeMany"
 	v, err := s.Services(op)
@@ -132,17 +135,17 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 			}
 		}
 		if macro != nil {
-			done, err := v.Desk.Automation().MacroMutations(v.Actor, state, macro, placeholderResolver(v, state))
+			macroMutations, err := v.Desk.Automation().MacroMutations(v.Actor, state, macro, placeholderResolver(v, state))
 			if err != nil {
 				rejected = append(rejected, desk.BulkRefusal{Record: id, Why: err})
 				continue
 			}
-			preset = append(preset, done...)
+			preset = append(preset, macroMutations...)
 		}
 		typed, kept := v.Desk.Transitions().KeepExisting(state, typed)
-		preset, keptToo := v.Desk.Transitions().KeepExistingInPreset(state, preset)
+		preset, keptByPreset := v.Desk.Transitions().KeepExistingInPreset(state, preset)
 		intent := desk.Intent{
-			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo),
+			Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptByPreset),
 		}
 		intents = append(intents, intent)
 	}
@@ -156,7 +159,8 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 	return Respond(v.BulkResult(result), nil)
 }
 
-// SelectedIDs returns the records of a bulk operation. Exactly one of named and list must be given.
+// SelectedIDs returns the record ids for a bulk operation: those in named, or those on all pages of list. It fails with fault.Invalid
+// unless exactly one of the two is given.
 func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
@@ -164,8 +168,8 @@ func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, l
 	if list == nil {
 		return ParseIDs(named)
 	}
-	choice := RecordSelection{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
-	kind, q, _, err := v.BuildQuery(ctx, op, &choice)
+	selection := RecordSelection{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
+	kind, q, _, err := v.BuildQuery(ctx, op, &selection)
 	if err != nil {
 		return nil, err
 	}
@@ -173,6 +177,7 @@ func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, l
 	return AllIDs(v.Tables.For(kind.Name), q)
 }
 
+// ParseIDs parses record ids. It fails with fault.Invalid at the first malformed one.
 func ParseIDs(texts []string) ([]record.ID, error) {
 	ids := make([]record.ID, len(texts))
 	for i, text := range texts {
@@ -220,6 +225,7 @@ func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 	return view
 }
 
+// fieldEffects converts a bulk edit's counts per field to their JSON form with labels and display values. It omits unknown kinds.
 func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 	views := []FieldEffect{}
 	for _, effect := range effects {
@@ -236,6 +242,8 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 	return views
 }
 
+// undoBulkEdit reverts the given edits by saving new ones. A record on which somebody has since changed an affected field stays as it
+// is, and is reported with CodeChangedSince.
 func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[BulkEditResult], error) {
 	const op = "api.undoMany"
 	v, err := s.Services(op)
@@ -244,12 +252,12 @@ func (s *Server) undoBulkEdit(ctx context.Context, in *bulkUndoInput) (*Body[Bul
 	}
 	var intents []desk.Intent
 	var rejected []desk.BulkRefusal
-	for _, made := range in.Body.Edits {
-		id, err := ParseID(made.Record)
+	for _, editRef := range in.Body.Edits {
+		id, err := ParseID(editRef.Record)
 		if err != nil {
 			return nil, err
 		}
-		edits, err := parseEditIDs([]string{made.Edit})
+		edits, err := parseEditIDs([]string{editRef.Edit})
 		if err != nil {
 			return nil, err
 		}

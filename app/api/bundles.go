@@ -173,9 +173,9 @@ func (s syncRoutes) registerBundles(router huma.API) {
 		"/bundles/jobs/{id}/cancel",
 		"cancel-bundle-job",
 		"Stop; what was written is forgotten, what was read stays",
-		s.cancelBundle,
+		s.cancelBundleJob,
 	)
-	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundle)
+	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundleFile)
 	Handle(
 		router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order",
 		s.uploadBundleChunk,
@@ -195,6 +195,7 @@ func (s syncRoutes) registerBundles(router huma.API) {
 	}, s.downloadBundlePart)
 }
 
+// writeBundle starts writing an offline bundle in the background, discarding the previous one, and responds with the job to poll.
 func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
 	v, err := s.Services("api.writeBundle")
 	if err != nil {
@@ -203,6 +204,7 @@ func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Bod
 	return Respond(v.Bundles.Write(ctx, in.Body))
 }
 
+// getBundleJob responds with the progress or result of writing or reading an offline bundle.
 func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.bundleJob")
 	if err != nil {
@@ -211,7 +213,8 @@ func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[Bundl
 	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s syncRoutes) cancelBundle(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+// cancelBundle cancels a job that writes or reads a bundle, and responds with its state. What was already imported stays.
+func (s syncRoutes) cancelBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.cancelBundle")
 	if err != nil {
 		return nil, err
@@ -222,7 +225,8 @@ func (s syncRoutes) cancelBundle(_ context.Context, in *BundlePath) (*Body[Bundl
 	return Respond(v.Bundles.Job(in.ID))
 }
 
-func (s syncRoutes) announceBundle(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
+// announceBundleFile reserves space for a bundle file that is about to be uploaded, and responds with the id for its chunks.
+func (s syncRoutes) announceBundleFile(ctx context.Context, in *bundleFileInput) (*Body[BundleFile], error) {
 	v, err := s.Services("api.announceBundle")
 	if err != nil {
 		return nil, err
@@ -230,6 +234,7 @@ func (s syncRoutes) announceBundle(ctx context.Context, in *bundleFileInput) (*B
 	return Respond(v.Bundles.Announce(ctx, in.Body))
 }
 
+// uploadBundleChunk stores the next chunk of an announced bundle file. Chunks must arrive in order.
 func (s syncRoutes) uploadBundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
 	v, err := s.Services("api.bundleChunk")
 	if err != nil {
@@ -238,6 +243,7 @@ func (s syncRoutes) uploadBundleChunk(ctx context.Context, in *bundleChunkInput)
 	return Respond(BundleFile{ID: in.ID}, v.Bundles.Chunk(ctx, in.ID, in.Number, in.Body.Data))
 }
 
+// readBundle starts importing or only inspecting uploaded bundle files in the background, and responds with the job to poll.
 func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[BundleJob], error) {
 	v, err := s.Services("api.readBundle")
 	if err != nil {
@@ -246,15 +252,17 @@ func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[
 	return Respond(v.Bundles.Read(ctx, in.Body))
 }
 
+// listIncompleteBundles responds with the offline bundles of which this device has seen only some parts.
 func (s syncRoutes) listIncompleteBundles(context.Context, *None) (*Body[IncompleteBundles], error) {
 	v, err := s.Services("api.waitingBundles")
 	if err != nil {
 		return nil, err
 	}
-	waiting, err := v.Bundles.Incomplete()
-	return Respond(IncompleteBundles{waiting}, err)
+	incomplete, err := v.Bundles.Incomplete()
+	return Respond(IncompleteBundles{incomplete}, err)
 }
 
+// forgetBundle deletes the stored parts of an incomplete bundle, and responds with the remaining incomplete bundles.
 func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[IncompleteBundles], error) {
 	v, err := s.Services("api.forgetBundle")
 	if err != nil {
@@ -263,10 +271,11 @@ func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[Incom
 	if err := v.Bundles.Forget(in.ID); err != nil {
 		return nil, err
 	}
-	waiting, err := v.Bundles.Incomplete()
-	return Respond(IncompleteBundles{waiting}, err)
+	incomplete, err := v.Bundles.Incomplete()
+	return Respond(IncompleteBundles{incomplete}, err)
 }
 
+// downloadBundlePart streams one part of a bundle that a job has written.
 func (s syncRoutes) downloadBundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.bundlePart")
 	if err != nil {

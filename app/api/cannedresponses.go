@@ -38,6 +38,7 @@ func (s *Server) registerCannedResponses(router huma.API) {
 	)
 }
 
+// listCannedResponses responds with the canned responses for a record's kind, with their placeholders filled in for that record.
 func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[CannedResponses], error) {
 	v, state, err := s.LoadRecord(ctx, "api.readyReplies", in.ID)
 	if err != nil {
@@ -53,7 +54,8 @@ func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[Canne
 	return Respond(all, nil)
 }
 
-// cannedResponseMutations returns the mutations that apply a canned response's edits and append its text.
+// cannedResponseMutations returns the mutations that apply a canned response's edits and append its text as a reply or note. An unknown
+// key, or a kind without comments, is fault.Invalid.
 func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
 	replies := cannedResponses(v, kind.Name)
@@ -81,17 +83,17 @@ func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 
 // placeholderResolver returns a function that resolves template placeholders for a record and the actor.
 func placeholderResolver(v *Services, state *record.State) func(placeholder string) string {
-	words := v.Desk.Automation().Placeholders(state)
+	resolve := v.Desk.Automation().Placeholders(state)
 	return func(placeholder string) string {
 		switch placeholder {
 		case "number":
-			return cmp.Or(words(placeholder), v.RecordView(state).Provisional)
+			return cmp.Or(resolve(placeholder), v.RecordView(state).Provisional)
 		case "me":
 			if me := v.Ref(v.Actor.Person); me != nil {
 				return me.Title
 			}
 		}
-		return words(placeholder)
+		return resolve(placeholder)
 	}
 }
 

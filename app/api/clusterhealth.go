@@ -42,15 +42,17 @@ type RenumberedRecords struct {
 	Records []Renumbering `json:"records"`
 }
 
+// listRenumbered responds with the records whose number changed in a disaster recovery, and their former numbers. Numbers that a ticket
+// had at another site are left out.
 func (s syncRoutes) listRenumbered(_ context.Context, _ *None) (*Body[RenumberedRecords], error) {
 	v, err := s.Services("api.renumbered")
 	if err != nil {
 		return nil, err
 	}
 	list := RenumberedRecords{Records: []Renumbering{}}
-	for _, one := range v.Tables.Renumbered() {
-		if former := numbersOfSite(one.Row.Space.Site(), one.Former); len(former) > 0 {
-			list.Records = append(list.Records, Renumbering{*v.Ref(one.Row.ID), former})
+	for _, item := range v.Tables.Renumbered() {
+		if former := numbersOfSite(item.Row.Space.Site(), item.Former); len(former) > 0 {
+			list.Records = append(list.Records, Renumbering{*v.Ref(item.Row.ID), former})
 		}
 	}
 	return Respond(list, nil)
@@ -70,8 +72,8 @@ const importedSiteHint = "No records are of the site %[1]s. Those that were brou
 
 // hasFormerNumber reports whether any record has a former number that contains part.
 func hasFormerNumber(v *Services, part string) bool {
-	return slices.ContainsFunc(v.Tables.Renumbered(), func(one query.Renumbered) bool {
-		return slices.ContainsFunc(one.Former, func(number string) bool { return strings.Contains(number, part) })
+	return slices.ContainsFunc(v.Tables.Renumbered(), func(item query.Renumbered) bool {
+		return slices.ContainsFunc(item.Former, func(number string) bool { return strings.Contains(number, part) })
 	})
 }
 
@@ -91,6 +93,7 @@ const (
 // maxBackupAgeDays is the age at which the newest backup fails its check.
 const maxBackupAgeDays = 7
 
+// getClusterHealth responds with the cluster's recovery and backup status and all its health checks.
 func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[ClusterHealth], error) {
 	v, err := s.Services("api.care")
 	if err != nil {
@@ -99,7 +102,8 @@ func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[Cluste
 	return Respond(buildClusterHealth(ctx, v))
 }
 
-// buildClusterHealth returns the cluster's health with all recovery, membership and device checks.
+// buildClusterHealth returns the cluster's recovery status with the recovery, membership, device and version checks. A revoked device
+// gets no recovery or membership checks.
 func buildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error) {
 	cluster, err := v.Sync.ClusterHealth(ctx)
 	if err != nil {
@@ -164,12 +168,14 @@ func (c *ClusterHealth) recoveryChecks(now time.Time) []Check {
 	return append(checks, age)
 }
 
-// checks reports unreachable nodes, a missing leader and a risky cluster size. own is this device's id.
-func (m *Members) checks(own string) []Check {
+// checks returns a failed check for each membership problem: this node being outside the Raft cluster, no leader, unreachable nodes
+// (only on the leader) or a risky cluster size. It returns nil on a device that is not a node, or is still starting. ownID is this
+// device's id.
+func (m *Members) checks(ownID string) []Check {
 	if m.ObservedOnly {
 		return nil // a device outside the Raft cluster has too little information
 	}
-	leader := slices.IndexFunc(m.Members, func(one Member) bool { return one.Leader })
+	leader := slices.IndexFunc(m.Members, func(item Member) bool { return item.Leader })
 	if leader < 0 && m.Starting {
 		return nil
 	}
@@ -186,7 +192,7 @@ func (m *Members) checks(own string) []Check {
 	for i := range m.Members {
 		member := &m.Members[i]
 		// Only the leader is in contact with every node.
-		if !member.Healthy && m.Members[leader].ID == own {
+		if !member.Healthy && m.Members[leader].ID == ownID {
 			checks = append(
 				checks,
 				Check{

@@ -39,6 +39,8 @@ func (s syncRoutes) registerCommitWait(router huma.API) {
 	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
 }
 
+// waitForCommit waits until this device's edits are committed or the timeout passes, and responds with which happened. Given an edit
+// mark, it also lists the later edits that were parked.
 func (s syncRoutes) waitForCommit(ctx context.Context, in *commitWaitInput) (*Body[CommitWaitResult], error) {
 	v, err := s.Services("api.settle")
 	if err != nil {
@@ -57,8 +59,8 @@ func (s syncRoutes) waitForCommit(ctx context.Context, in *commitWaitInput) (*Bo
 	return Respond(result, err)
 }
 
-// awaitCommit reports whether this device's edits are committed within the timeout. It waits for the last edit in each space, since
-// earlier ones are committed first.
+// awaitCommit waits for this device's edits to be committed and reports whether they were within the timeout. It gives up after
+// offlineTimeout if the device is offline or paused, and does not wait for the blocked edits that lastOwnEdits leaves out.
 func awaitCommit(ctx context.Context, v *Services, timeout time.Duration) (committed bool, err error) {
 	last, err := lastOwnEdits(v)
 	if err != nil {
@@ -66,11 +68,11 @@ func awaitCommit(ctx context.Context, v *Services, timeout time.Duration) (commi
 	}
 	ticker := time.NewTicker(commitPollInterval)
 	defer ticker.Stop()
-	for begun := v.Now(); ; {
+	for started := v.Now(); ; {
 		for len(last) > 0 && !isPending(v, last[0]) {
 			last = last[1:]
 		}
-		waited := v.Now().Sub(begun)
+		waited := v.Now().Sub(started)
 		if len(last) == 0 || waited > timeout {
 			return len(last) == 0, nil
 		}
@@ -90,8 +92,8 @@ func isPending(v *Services, id record.EditID) bool {
 	return pending
 }
 
-// lastOwnEdits returns this device's last tentative edit in each space. It stops at an edit that is blocked by a missing record or
-// needs a newer version.
+// lastOwnEdits returns the id of this device's last tentative edit in each space; the earlier ones are committed before it. It ignores
+// an edit that is blocked by a missing record or needs a newer version, and all that follow it.
 func lastOwnEdits(v *Services) ([]record.EditID, error) {
 	var last []record.EditID
 	for _, space := range v.Store.Spaces() {

@@ -270,6 +270,7 @@ func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[
 	})
 }
 
+// discardConfig drops this device's unpublished configuration draft, and responds with the configuration's status.
 func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
 	return withConfiguration(s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
 		if err := c.Discard(ctx); err != nil {
@@ -279,6 +280,7 @@ func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigS
 	})
 }
 
+// listRunbooks responds with all published runbooks, rendered as HTML.
 func (s configRoutes) listRunbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
 	return withConfiguration(s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
 		runbooks, err := c.Runbooks(ctx)

@@ -41,7 +41,8 @@ type reviewInput struct {
 	Mine bool `query:"mine"`
 }
 
-func (s *Server) registerConflicts(router huma.API) {
+// registerConflicts adds the routes that list sync conflicts and the recent activity on all records.
+func (s *Server) registerConflictsAndActivity(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied",
 		s.listConflicts,
@@ -49,6 +50,8 @@ func (s *Server) registerConflicts(router huma.API) {
 	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.listRecentActivity)
 }
 
+// listConflicts responds with the conflicting fields and the parked edits that the actor can review. With in.Mine it keeps only those
+// that the actor wrote.
 func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[ConflictReview], error) {
 	v, err := s.Services("api.review")
 	if err != nil {
@@ -59,8 +62,8 @@ func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[Conf
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range fields {
-		review.Conflicts = append(review.Conflicts, conflictView(v, one))
+	for _, conflict := range fields {
+		review.Conflicts = append(review.Conflicts, conflictView(v, conflict))
 	}
 	if review.Parked, err = reviewableEdits(ctx, v); err != nil {
 		return nil, err
@@ -79,7 +82,7 @@ type conflictedField struct {
 	definition record.Definition
 }
 
-// conflictedFields returns the conflicting fields of all records of known kinds.
+// conflictedFields returns the conflicting fields of all records, except those of unknown kinds and the stubs of moved tickets.
 func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, error) {
 	ids, err := v.Store.Conflicted(ctx)
 	if err != nil {
@@ -105,15 +108,17 @@ func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, erro
 	return all, nil
 }
 
-func conflictView(v *Services, one conflictedField) ConflictView {
-	state, definition := one.state, one.definition
+// conflictView returns the JSON form of a conflicting field: the value shown, the concurrent values, and whether the actor wrote any of
+// them.
+func conflictView(v *Services, conflict conflictedField) ConflictView {
+	state, definition := conflict.state, conflict.definition
 	field := state.Fields[definition.Name]
 	view := ConflictView{
 		Record: *v.Ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type),
 		Rule: string(definition.Rule), Shown: v.concurrentValue(state.Kind, definition, field.Values[0]), Seen: formatEditIDs(field.Seen()),
 	}
-	for _, held := range field.Values {
-		view.Mine = view.Mine || v.resolveOrigin(held).Author == v.Actor.Person
+	for _, value := range field.Values {
+		view.Mine = view.Mine || v.resolveOrigin(value).Author == v.Actor.Person
 	}
 	for _, other := range field.Conflicts() {
 		view.Others = append(view.Others, v.concurrentValue(state.Kind, definition, other))
@@ -171,6 +176,8 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 	return views, nil
 }
 
+// parkedView returns the JSON form of a parked edit with its reason and typed texts. The caller fills in Proposed and Changed. The edit
+// must have a mutation.
 func parkedView(v *Services, parked store.ParkedEdit) ParkedEdit {
 	view := ParkedEdit{
 		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
@@ -210,7 +217,8 @@ func kindsHiddenFromActivity(v *Services) []string {
 	return kinds
 }
 
-// listRecentActivity merges the histories of the most recently edited records.
+// listRecentActivity responds with the newest history entries of the most recently edited records, newest first. Internal kinds are
+// left out.
 func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[RecentActivity], error) {
 	v, err := s.Services("api.newest")
 	if err != nil {
@@ -231,8 +239,8 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 	return Respond(newest, nil)
 }
 
-// EditsSinceDecision returns the field changes that a decision on a record did not take into account. If decision is nil, it uses the
-// last applied one.
+// EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it
+// uses the last applied one. It returns nil for a kind without approval fields.
 func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
 	if !v.Desk.Approvals().HasApprovalFields(kind) {
 		return nil, nil
@@ -242,12 +250,12 @@ func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind st
 		return nil, err
 	}
 	var views []DifferenceView
-	for _, one := range v.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
+	for _, conflict := range v.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
 		views = append(
 			views,
 			DifferenceView{
-				Field: one.Field.Name, Label: one.Field.Label, Day: one.Field.Day,
-				Then: v.display(kind, one.Field, one.Then), Now: v.display(kind, one.Field, one.Now),
+				Field: conflict.Field.Name, Label: conflict.Field.Label, Day: conflict.Field.Day,
+				Then: v.display(kind, conflict.Field, conflict.Then), Now: v.display(kind, conflict.Field, conflict.Now),
 			},
 		)
 	}

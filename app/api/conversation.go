@@ -39,7 +39,8 @@ type ConversationEntry struct {
 	Files      []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
 }
 
-// Conversation returns a record's replies and notes in chronological order.
+// Conversation returns a record's replies and internal notes in chronological order, rendered as HTML. Retracted entries are included
+// and marked.
 func (v *Services) Conversation(state *record.State) []ConversationEntry {
 	entries, files := []ConversationEntry{}, entryfile.Of(state)
 	tentative := map[record.EditID]bool{}

@@ -50,6 +50,7 @@ type DoctorReport struct {
 	Checks []Check `json:"checks"`
 }
 
+// registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
 func (s deviceRoutes) registerDevice(router huma.API) {
 	Handle(router, http.MethodGet, "/me", "me", "Who works here and may do what", s.me)
 	Handle(router, http.MethodGet, "/prefs", "get-prefs", "This device's own settings", s.getPrefs)
@@ -59,6 +60,7 @@ func (s deviceRoutes) registerDevice(router huma.API) {
 	Handle(router, http.MethodPost, "/doctor", "doctor", "Read and check everything on this device", s.doctor)
 }
 
+// me responds with the current user, their site, and whether their roles allow each action.
 func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
 	v, err := s.Services("api.me")
 	if err != nil {
@@ -75,6 +77,7 @@ func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
 // systemLanguage selects the operating system's language. The settings file stores it as "".
 const systemLanguage = "system"
 
+// settingsOf converts stored preferences to their JSON form, filling in the defaults.
 func settingsOf(p prefs.Settings) Settings {
 	return Settings{
 		Theme: cmp.Or(p.Theme, "system"), Density: cmp.Or(p.Density, "comfortable"), Language: cmp.Or(p.Language, systemLanguage),
@@ -88,6 +91,7 @@ func (s deviceRoutes) getPrefs(_ context.Context, _ *None) (*Body[Settings], err
 
 type prefsInput struct{ Body Settings }
 
+// putPrefs saves this device's theme, density, language and local network discovery, and responds with the saved settings.
 func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Settings], error) {
 	err := s.program.Prefs().Update(func(p *prefs.Settings) {
 		p.Theme, p.Density, p.Language, p.Nearby = in.Body.Theme, in.Body.Density, in.Body.Language, in.Body.Nearby
@@ -98,6 +102,7 @@ func (s deviceRoutes) putPrefs(_ context.Context, in *prefsInput) (*Body[Setting
 	return Respond(settingsOf(s.program.Prefs().Get()), err)
 }
 
+// status responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
 func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error) {
 	v, err := s.Services("api.status")
 	if err != nil {
@@ -111,6 +116,8 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 	return Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
 }
 
+// doctor reads and verifies all stored data and the configuration repository, and responds with the findings, lost attachments and
+// device checks. Damage to the configuration repository is repaired on the way.
 func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport], error) {
 	v, err := s.Services("api.doctor")
 	if err != nil {
@@ -125,16 +132,16 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 		return nil, err
 	}
 	findings = append(findings, lost...)
-	checkup := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
+	report := DoctorReport{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
-		checkup.Checks = append(checkup.Checks, Check{Name: "damage", Sentence: finding.What})
+		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
 	}
 	health := v.Store.Health()
 	health.Decayed = false // the findings already report it
-	checkup.Checks = append(checkup.Checks, deviceChecks(&health)...)
+	report.Checks = append(report.Checks, deviceChecks(&health)...)
 	configuration, err := v.Config.Verify(ctx)
-	checkup.Checks = append(checkup.Checks, configuration...)
-	return Respond(checkup, err)
+	report.Checks = append(report.Checks, configuration...)
+	return Respond(report, err)
 }
 
 // rebuiltMessage tells the user where the files of a corrupt database were moved. It returns "" if folder is empty.
@@ -145,6 +152,7 @@ func rebuiltMessage(folder string) string {
 	return "A part of the stored data was damaged. It comes back from what this computer noted and from other devices; the damaged files are kept in " + folder + "."
 }
 
+// dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
 func dataIntegrityCheck(v *Services, findings int) Check {
 	if findings > 0 {
 		return Check{

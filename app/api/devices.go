@@ -48,6 +48,7 @@ func (s syncRoutes) registerDevices(router huma.API) {
 	)
 }
 
+// listDevices responds with all enrolled devices, including revoked ones.
 func (s syncRoutes) listDevices(ctx context.Context, _ *None) (*Body[Devices], error) {
 	v, err := s.Services("api.devices")
 	if err != nil {
@@ -62,6 +63,8 @@ type revokeDeviceInput struct {
 	Body RevokeDeviceRequest
 }
 
+// revokeDevice revokes a device, optionally ordering its data erased, and responds with the device list. It takes effect when the edit
+// is committed.
 func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*Body[Devices], error) {
 	v, err := s.Services("api.shutOut")
 	if err != nil {
@@ -74,6 +77,7 @@ func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*B
 	return Respond(Devices{devices}, err)
 }
 
+// reinstateDevice undoes a device's revocation and responds with the device list.
 func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[Devices], error) {

@@ -30,12 +30,12 @@ func (s syncRoutes) registerDeviceSettings(router huma.API) {
 		"/sync/devices/{id}/sites",
 		"set-device-sites",
 		"Say for which sites a device is; it joins and leaves them while it runs",
-		s.setSites,
+		s.setDeviceSites,
 	)
 	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.renameDevice)
 	Handle(
 		router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on",
-		s.setAddress,
+		s.setNodeAddress,
 	)
 }
 
@@ -44,7 +44,8 @@ type sitesInput struct {
 	Body DeviceSitesRequest
 }
 
-func (s syncRoutes) setSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
+// setDeviceSites assigns a device to a home site and further sites, and responds with the device list.
+func (s syncRoutes) setDeviceSites(ctx context.Context, in *sitesInput) (*Body[Devices], error) {
 	v, err := s.Services("api.setSites")
 	if err != nil {
 		return nil, err
@@ -78,7 +79,8 @@ type addressInput struct {
 	Body NodeAddressRequest
 }
 
-func (s syncRoutes) setAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
+// setNodeAddress changes the address at which a node of the Raft cluster is reached, and responds with the members.
+func (s syncRoutes) setNodeAddress(ctx context.Context, in *addressInput) (*Body[Members], error) {
 	v, err := s.Services("api.setAddress")
 	if err != nil {
 		return nil, err

@@ -31,7 +31,8 @@ type localizedInput interface {
 	Localizer(*Services) (Localizer, error)
 }
 
-// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer.
+// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer, and converts
+// errors, including the record cache's, to Failures.
 func WithDocument[I localizedInput](
 	s *Server, write func(context.Context, *ReadContext, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
@@ -53,6 +54,7 @@ func WithDocument[I localizedInput](
 	}
 }
 
+// DownloadBytes returns a response that sends content as a file with the given name.
 func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 	return Download(media, name, func(_ context.Context, w io.Writer) error {
 		_, err := w.Write(content)
@@ -81,6 +83,7 @@ func JoinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
+// JoinTitles joins the records' non-empty titles with commas.
 func JoinTitles(refs []Ref) string {
 	titles := make([]string, len(refs))
 	for i := range refs {

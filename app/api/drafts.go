@@ -36,6 +36,7 @@ func (s deviceRoutes) registerDrafts(router huma.API) {
 	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.addRecentRecord)
 }
 
+// listDrafts responds with all input that was typed on this device but not saved. It needs no site.
 func (s deviceRoutes) listDrafts(context.Context, *None) (*Body[Drafts], error) {
 	stored, err := s.program.Drafts().All()
 	all := Drafts{Drafts: make([]Draft, 0, len(stored))}
@@ -53,6 +54,8 @@ type draftInput struct {
 	}
 }
 
+// saveDraft stores unsaved input on this device, or deletes it if the value is null. A request that a later one from the same page has
+// overtaken is ignored.
 func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[emptyResponse], error) {
 	stored, turn := s.program.Drafts(), drafts.Sequence{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
@@ -89,6 +92,7 @@ type recentRecordInput struct {
 	}
 }
 
+// addRecentRecord notes on this device that a record was just opened.
 func (s deviceRoutes) addRecentRecord(_ context.Context, in *recentRecordInput) (*Body[emptyResponse], error) {
 	v, err := s.Services("api.noteOpened")
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 // keepAliveInterval is how often an idle event stream sends a comment, so that proxies and browsers keep it open.
 const keepAliveInterval = 20 * time.Second
 
-// streamEvents sends change events as server-sent events.
+// streamEvents sends change events as server-sent events, with keep-alive comments, until the client disconnects or the program closes.
 func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request) {
 	stream := http.NewResponseController(w)
 	changes := s.program.Changes(r.Context()) // Subscribe before the browser sees the stream open and fetches the current data.

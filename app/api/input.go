@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// parseValue converts a JSON value to the field's type. It fails with fault.Invalid if the value does not fit.
+// parseValue converts a JSON value to the field's type. Null and the empty string become no value. It fails with fault.Invalid if the
+// value does not fit.
 func (v *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s does not take this value.", definition.Label)
@@ -41,6 +42,7 @@ func (v *Services) parseValue(definition record.Definition, input any) (record.V
 	return v.parseTextValue(definition, text)
 }
 
+// parseTextValue converts a string to a field's value: a reference, an instant, or otherwise text. The empty string becomes no value.
 func (v *Services) parseTextValue(definition record.Definition, text string) (record.Value, error) {
 	if text == "" {
 		return nil, nil
@@ -55,6 +57,8 @@ func (v *Services) parseTextValue(definition record.Definition, text string) (re
 	return record.Text(text), nil
 }
 
+// parseEntry converts a JSON object to a structured value, such as a reply. It keeps strings, booleans, numbers (as integers) and the
+// list of file ids, and ignores other members.
 func parseEntry(definition record.Definition, input any) (record.Value, error) {
 	parts, ok := input.(map[string]any)
 	if !ok {
@@ -72,8 +76,8 @@ func parseEntry(definition record.Definition, input any) (record.Value, error) {
 		case []any:
 			if name == entryfile.ItemFiles {
 				texts := make([]string, len(part))
-				for i, one := range part {
-					texts[i], _ = one.(string) // any other type becomes "" and is rejected as an invalid id
+				for i, item := range part {
+					texts[i], _ = item.(string) // any other type becomes "" and is rejected as an invalid id
 				}
 				files, err := ParseFileList(texts)
 				if err != nil {
@@ -86,6 +90,7 @@ func parseEntry(definition record.Definition, input any) (record.Value, error) {
 	return record.Named(named), nil
 }
 
+// ParseID parses a record id. It fails with fault.Invalid if text is not a UUID.
 func ParseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(text)
 	if err != nil {

@@ -52,6 +52,8 @@ type KindList struct {
 	Kinds []KindDetail `json:"kinds"`
 }
 
+// listKinds responds with every kind of record: its fields, workflow, filters, sort orders, templates and record count, and the actor's
+// permissions.
 func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) {
 	v, err := s.Services("api.listKinds")
 	if err != nil {
@@ -113,6 +115,7 @@ func withoutInapplicableDue(kind *record.Kind, names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == query.OrderDue })
 }
 
+// traitsOf returns the names of a kind's traits.
 func traitsOf(kind *record.Kind) []string {
 	traits := make([]string, len(kind.Traits))
 	for i, trait := range kind.Traits {
@@ -147,7 +150,7 @@ func workflowStates(v *Services, kind string) []StateDetail {
 // maxSites limits the number of sites listed.
 const maxSites = 200
 
-// listSiteNames returns the organisation's sites, sorted by name.
+// listSiteNames returns the codes and names of up to maxSites sites, sorted by name.
 func listSiteNames(v *Services) ([]SiteName, error) {
 	names := []SiteName{}
 	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: maxSites})
@@ -201,6 +204,7 @@ type Meta struct {
 	Sites []SiteName `json:"sites"`
 }
 
+// meta responds with what a client needs to show and edit records: every kind with its fields and choices, and the sites.
 func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
 	v, err := s.Services("api.meta")
 	if err != nil {
@@ -214,6 +218,7 @@ func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
 	return Respond(meta, err)
 }
 
+// visibilityConditions returns the JSON form of the conditions under which a field is shown, or nil if it always is.
 func visibilityConditions(field record.Definition) []ShownWhen {
 	var conditions []ShownWhen
 	for _, condition := range field.ShownWhen {

@@ -61,6 +61,7 @@ func (s *Server) registerLinks(router huma.API) {
 	Handle(router, http.MethodPost, "/records/{id}/links/remove", "remove-link", "Take a link back, whichever side said it", s.removeLink)
 }
 
+// listLinks responds with a record's links in both directions, and the link types available for a new one.
 func (s *Server) listLinks(ctx context.Context, in *ByID) (*Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listLinks", in.ID)
 	if err != nil {
@@ -69,6 +70,7 @@ func (s *Server) listLinks(ctx context.Context, in *ByID) (*Body[LinkList], erro
 	return Respond(linkList(v, state))
 }
 
+// addLink links a record to another with the given link type, and responds with its links.
 func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.addLink", in.ID)
 	if err != nil {
@@ -84,6 +86,7 @@ func (s *Server) addLink(ctx context.Context, in *linkInput) (*Body[LinkList], e
 	return Respond(linkList(v, state))
 }
 
+// removeLink removes a link, whichever of the two records stores it, and responds with the remaining links.
 func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.removeLink", in.ID)
 	if err != nil {
@@ -99,19 +102,20 @@ func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList]
 	return Respond(linkList(v, state))
 }
 
+// linkList returns a record's links from its own point of view, and the link types available for a new one.
 func linkList(v *Services, state *record.State) (LinkList, error) {
 	list := LinkList{Links: []LinkView{}, Meanings: []LinkType{}}
 	usual := typicalLinkTargets(v, state.Kind)
-	for _, meaning := range v.Desk.LinkTypes(state) {
-		list.Meanings = append(list.Meanings, LinkType{As: meaning.Key, Label: meaning.Label, UsualWith: usual[meaning.Key]})
+	for _, linkType := range v.Desk.LinkTypes(state) {
+		list.Meanings = append(list.Meanings, LinkType{As: linkType.Key, Label: linkType.Label, UsualWith: usual[linkType.Key]})
 	}
 	linked, err := v.Desk.Links(state)
 	if err != nil {
 		return list, err
 	}
 	for _, l := range linked {
-		meaning, _ := link.Of(l.As)
-		list.Links = append(list.Links, LinkView{As: l.As, Label: meaning.Label, Record: v.RecordSummary(l.To)})
+		linkType, _ := link.Of(l.As)
+		list.Links = append(list.Links, LinkView{As: l.As, Label: linkType.Label, Record: v.RecordSummary(l.To)})
 	}
 	return list, nil
 }
@@ -132,7 +136,8 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 	return usual
 }
 
-// RecordSummary returns a record's summary from its list row. For a record that is not on this device, only the id is set.
+// RecordSummary returns a record's summary from its list row. An archived record gets no status or icon, and for a record that is not
+// on this device only the id is set.
 func (v *Services) RecordSummary(id record.ID) RecordSummary {
 	view := RecordSummary{ID: id.String()}
 	row, ok := v.LookupRow(id)
@@ -166,9 +171,9 @@ func (v *Services) describeLink(value record.Value) string {
 	if !ok {
 		return ""
 	}
-	meaning, _ := link.Of(stored.As)
+	linkType, _ := link.Of(stored.As)
 	other := v.Ref(stored.To)
-	return meaning.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
+	return linkType.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
 }
 
 // parseLink parses the JSON form of a link: {"as": "caused_by", "to": id}.

@@ -25,7 +25,7 @@ type pdfTableWriter struct {
 	table     pdf.Table
 }
 
-// Write adds a row. The first row holds the headings.
+// Write adds a row, formatting dates and decimals for the reader's language. The first row holds the headings.
 func (s *pdfTableWriter) Write(cells []tabular.Cell) error {
 	row := make([]string, len(cells))
 	for i, cell := range cells {

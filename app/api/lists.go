@@ -63,7 +63,8 @@ func (in *ListInput) filters() map[string][]string {
 	return all
 }
 
-func (s *Server) registerLists(router huma.API) {
+// registerLists adds the routes that list and get people, teams and sites, and the Markdown preview.
+func (s *Server) registerDirectoryAndPreview(router huma.API) {
 	s.HandleList(router, "people", "People", identity.Person)
 	s.HandleList(router, "teams", "Teams", identity.Team)
 	s.HandleList(router, "sites", "Sites", identity.Site)
@@ -79,7 +80,8 @@ func (s *Server) HandleList(router huma.API, path, label, kind string) {
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
 }
 
-// ListPage responds with a page of the table that holds kind. A search within the list also covers the other kinds in that table.
+// ListPage responds with a filtered and sorted page of the table that holds kind. A text search covers kind and the kinds in others,
+// which share that table.
 func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (*Body[Page], error) {
 	v, err := s.Services("api.list")
 	if err != nil {
@@ -131,8 +133,8 @@ func searchIDs(ctx context.Context, v *Services, text string, kinds ...string) (
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := recordsOfMatchingPeople(ctx, v, text, kinds)
-	return append(append([]record.ID{}, ids...), theirs...), err
+	related, err := recordsOfMatchingPeople(ctx, v, text, kinds)
+	return append(append([]record.ID{}, ids...), related...), err
 }
 
 // maxMatchingPeople is the most people that a search can match and still count as a name. An email domain, for example, matches more.
@@ -141,7 +143,8 @@ const maxMatchingPeople = 20
 // personQueryPattern matches text that could identify a person: part of a name, an email address or a phone number.
 var personQueryPattern = regexp.MustCompile(`\pL{2}|\d{6}`)
 
-// recordsOfMatchingPeople returns the records that refer to a person who matches text, such as a requester's tickets.
+// recordsOfMatchingPeople returns the records of the given kinds that refer to a person who matches text, such as a requester's
+// tickets. It returns nil if more than maxMatchingPeople match, or if kinds includes people.
 func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kinds []string) ([]record.ID, error) {
 	if !personQueryPattern.MatchString(text) || slices.Contains(kinds, identity.Person) {
 		return nil, nil
@@ -152,11 +155,11 @@ func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kind
 	if err != nil || len(people) == 0 || len(people) > maxMatchingPeople {
 		return nil, err
 	}
-	who := make([]string, len(people))
+	personIDs := make([]string, len(people))
 	for i, hit := range people {
-		who[i] = hit.ID.String()
+		personIDs[i] = hit.ID.String()
 	}
-	var theirs []record.ID
+	var related []record.ID
 	for _, name := range kinds {
 		kind, known := v.Desk.Kinds().Kind(name)
 		if !known {
@@ -165,11 +168,11 @@ func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kind
 		table := v.Tables.For(name)
 		for _, field := range kind.Fields {
 			if field.Target == identity.Person && slices.Contains(table.Facets(), field.Name) {
-				theirs = append(theirs, table.Matching(map[string][]string{field.Name: who, query.FacetKind: {name}})...)
+				related = append(related, table.Matching(map[string][]string{field.Name: personIDs, query.FacetKind: {name}})...)
 			}
 		}
 	}
-	return theirs, nil
+	return related, nil
 }
 
 // intersectIDs returns the records that are also in others. A nil others matches every record.
@@ -184,8 +187,8 @@ func intersectIDs(records, others []record.ID) []record.ID {
 	return slices.DeleteFunc(append([]record.ID{}, records...), func(id record.ID) bool { return !known[id] })
 }
 
-// applyView adds the filters of a named view to q. Records without a workflow count as open. A record belongs to its assignee, or to
-// its owner if the kind has no assignee.
+// applyView adds the filters of a named view, such as "mine" or "overdue", to q; an unknown view adds none. Records without a workflow
+// count as open. A record belongs to its assignee, or to its owner if the kind has no assignee.
 func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 	facets, filters := table.Facets(), q.Filters
 	personField := trait.FieldAssignee
@@ -237,8 +240,8 @@ func (v *Services) MyTeams() []string {
 		if err != nil || team == nil || slices.Contains(mine, id.String()) {
 			continue
 		}
-		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(one record.Element) bool {
-			return one.Value.AsRef() == v.Actor.Person
+		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(member record.Element) bool {
+			return member.Value.AsRef() == v.Actor.Person
 		}) {
 			mine = append(mine, id.String())
 		}
@@ -249,6 +252,8 @@ func (v *Services) MyTeams() []string {
 	return mine
 }
 
+// pageView converts a page of a table query to its JSON form, with the next page's cursor and at most limit.PageRowsMax labelled counts
+// per facet.
 func (v *Services) pageView(table *query.Table, kind string, q query.Request, page *query.Page) Page {
 	view := Page{
 		Rows: make([]Row, 0, len(page.Rows)), Total: page.Total, Offset: page.Offset, Revision: strconv.FormatUint(page.Revision, 10),
@@ -271,6 +276,7 @@ func (v *Services) pageView(table *query.Table, kind string, q query.Request, pa
 	return view
 }
 
+// rowView converts a list row to its JSON form, resolving references and labels from the tables.
 func (v *Services) rowView(table *query.Table, row *query.Row) Row {
 	first := func(facet string) string {
 		if keys := table.Values(row, facet); len(keys) > 0 && keys[0] != query.None {

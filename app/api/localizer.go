@@ -29,17 +29,18 @@ type Localizer struct {
 	Overrides map[string]string
 }
 
+// Localizer returns a Localizer for the requested language, time zone and label overrides. It fails for an unknown time zone.
 func (in *LocaleParams) Localizer(v *Services) (Localizer, error) {
 	zone, err := v.ZoneByName(in.Zone)
 	s := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	return s, err
 }
 
-// ParseOverrides parses label replacements such as "In progress=In Bearbeitung".
+// ParseOverrides parses label replacements such as "In progress=In Bearbeitung". It ignores those without an equals sign.
 func ParseOverrides(pairs []string) map[string]string {
 	words := map[string]string{}
 	for _, pair := range pairs {
-		if from, to, is := strings.Cut(pair, "="); is {
+		if from, to, found := strings.Cut(pair, "="); found {
 			words[from] = to
 		}
 	}
@@ -95,6 +96,7 @@ func (s Localizer) Minutes(minutes int) string {
 	return s.Duration(int64(minutes))
 }
 
+// Number formats a value with the given number of decimals and the language's decimal and thousands separators.
 func (s Localizer) Number(value float64, decimals int) string {
 	tag := language.English
 	if s.German {
@@ -104,8 +106,8 @@ func (s Localizer) Number(value float64, decimals int) string {
 }
 
 // Translatef translates a format string and fills in its arguments.
-func (s Localizer) Translatef(words string, args ...any) string {
-	return fmt.Sprintf(s.Translate(words), args...)
+func (s Localizer) Translatef(format string, args ...any) string {
+	return fmt.Sprintf(s.Translate(format), args...)
 }
 
 // Period formats a period with its first and last included days.
@@ -122,11 +124,12 @@ func (s Localizer) DateTimeWithZone(at time.Time) string {
 	return s.DateTime(at) + " " + s.Location.String()
 }
 
-func (s Localizer) Percent(share *float64) string {
-	if share == nil {
+// Percent formats a value that is already a percentage with three decimals, such as "99.950 %". It returns a dash for nil.
+func (s Localizer) Percent(percentage *float64) string {
+	if percentage == nil {
 		return "–"
 	}
-	text := strconv.FormatFloat(*share, 'f', 3, 64) + " %"
+	text := strconv.FormatFloat(*percentage, 'f', 3, 64) + " %"
 	if s.German {
 		return strings.Replace(text, ".", ",", 1)
 	}

@@ -37,6 +37,7 @@ func (s *Server) registerMacros(router huma.API) {
 	Handle(router, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.listMacros)
 }
 
+// listMacros responds with the published macros for the requested kinds, each with a description of its edits.
 func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], error) {
 	v, err := s.Services("api.macros")
 	if err != nil {

@@ -45,6 +45,8 @@ func (s deviceRoutes) registerManual(router huma.API) {
 	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", getManualPicture)
 }
 
+// listManualPages responds with the manual's pages in a language, without their text. With search words it lists only the matching
+// pages, best first.
 func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) {
 	pages := []ManualPage{}
 	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
@@ -53,6 +55,7 @@ func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) 
 	return Respond(Manual{pages}, nil)
 }
 
+// getManualPage responds with one page of the manual rendered as HTML, or fails with fault.NotFound.
 func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
 	for _, page := range docs.Manual(in.Language) {
 		if page.Name == in.Name {
@@ -63,6 +66,7 @@ func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], e
 	return nil, manualNotFoundError()
 }
 
+// getManualPicture responds with one of the manual's PNG images, or fails with fault.NotFound.
 func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
 	picture, err := docs.Picture(in.Name)
 	if err != nil {

@@ -18,6 +18,7 @@ type RenderedMarkdown struct {
 	HTML string `json:"html" doc:"sanitised"`
 }
 
+// previewMarkdown responds with a text rendered as it would be on a record. Nothing is saved.
 func (s *Server) previewMarkdown(_ context.Context, in *previewInput) (*Body[RenderedMarkdown], error) {
 	v, err := s.Services("api.preview")
 	if err != nil {

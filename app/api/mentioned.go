@@ -33,6 +33,7 @@ func (s *Server) registerMentions(router huma.API) {
 		s.listMentions)
 }
 
+// listMentions responds with the records on which the actor has an unseen mention, newest first. Archived records are left out.
 func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], error) {
 	v, err := s.Services("api.listMentions")
 	if err != nil {
@@ -57,7 +58,8 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 	return Respond(list, nil)
 }
 
-// mentionView returns the reply or note in which the actor was last mentioned on a record.
+// mentionView returns a record's summary with the reply or note in which the actor was last mentioned. It has no text if the mention
+// came without one.
 func mentionView(v *Services, state *record.State) MentionView {
 	view := MentionView{Record: v.RecordSummary(state.ID)}
 	var by []record.EditID

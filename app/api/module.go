@@ -104,6 +104,7 @@ func (e *Extensions) fieldHas(name string, option FieldOptions) bool {
 	return e.fields[name]&option != 0
 }
 
+// describeEntry returns the display text of a structured value from the first module that recognises it, and whether any did.
 func (e *Extensions) describeEntry(v *Services, field string, value record.Value) (string, bool) {
 	for i := range e.modules {
 		if describe := e.modules[i].DescribeEntry; describe != nil {
@@ -115,6 +116,7 @@ func (e *Extensions) describeEntry(v *Services, field string, value record.Value
 	return "", false
 }
 
+// isImportable reports whether any module can import a table as records of a kind.
 func (e *Extensions) isImportable(kind *record.Kind) bool {
 	for i := range e.modules {
 		if importable := e.modules[i].Importable; importable != nil && importable(kind) {

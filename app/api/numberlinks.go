@@ -19,7 +19,8 @@ var recordNumberPattern = regexp.MustCompile(`\b[A-Z]{2,5}-[A-Z0-9]{2,8}-\d{5,}\
 // maxLinkedNumbers limits the numbers looked up in one text. A text with more is probably a pasted list.
 const maxLinkedNumbers = 50
 
-// linkRecordNumbers turns record numbers in rendered HTML into links that show title and status. It skips code and existing links.
+// linkRecordNumbers turns record numbers in rendered HTML into links that show title and status. It skips code, existing links and
+// unknown numbers, and looks up at most maxLinkedNumbers different ones.
 func (v *Services) linkRecordNumbers(rendered string) string {
 	if !recordNumberPattern.MatchString(rendered) {
 		return rendered
@@ -76,7 +77,7 @@ func (v *Services) recordLinkHTML(number string) string {
 		html.EscapeString(number))
 }
 
-// RowByNumber returns the list row of the record with a number, and whether it is on this device.
+// RowByNumber returns the list row of the record with exactly this number, and whether the search index found it on this device.
 func (v *Services) RowByNumber(number string) (query.Row, bool) {
 	hits, err := v.Search.Search(context.Background(), search.Request{Text: number, Limit: 5})
 	if err != nil {

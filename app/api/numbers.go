@@ -21,6 +21,8 @@ func (s *Server) registerNumbers(router huma.API) {
 	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.lookUpNumber)
 }
 
+// lookUpNumber responds with a reference to the record with a number, ignoring case. An unknown number gives an empty response, not an
+// error.
 func (s *Server) lookUpNumber(_ context.Context, in *numberInput) (*Body[NumberLookup], error) {
 	v, err := s.Services("api.numbered")
 	if err != nil {

@@ -63,6 +63,7 @@ type calendarInput struct {
 	Limit int    `query:"limit" default:"5" minimum:"1" maximum:"200" doc:"the maximum number of records per day"`
 }
 
+// registerOverviews adds the board and calendar routes.
 func (s *Server) registerOverviews(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column",
@@ -74,6 +75,8 @@ func (s *Server) registerOverviews(router huma.API) {
 	)
 }
 
+// getBoard responds with the selected records in columns by one field, with each column's count and first records. Every configured
+// choice gets a column, even an empty one.
 func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], error) {
 	const op = "api.board"
 	v, err := s.Services(op)
@@ -111,6 +114,8 @@ func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], er
 	return Respond(board, nil)
 }
 
+// getCalendar responds with the selected records grouped by the day of one date field, with each day's count and first records. An
+// invalid first day or date field is fault.Invalid.
 func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
 	const op = "api.calendar"
 	v, err := s.Services(op)

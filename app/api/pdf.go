@@ -54,24 +54,24 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 // Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
 // the site, which defaults to the actor's.
 func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
-	letter := pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
-	if letter.Organisation, letter.Address = v.Config.Published().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
-		return letter, nil
+	letterhead := pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
+	if letterhead.Organisation, letterhead.Address = v.Config.Published().Letterhead(); letterhead.Organisation != "" && len(letterhead.Address) > 0 {
+		return letterhead, nil
 	}
 	state, err := v.SiteByCode(cmp.Or(site, v.Actor.Site))
 	if err != nil || state == nil {
-		return letter, err
+		return letterhead, err
 	}
-	letter.Organisation = cmp.Or(letter.Organisation, state.Shown(identity.FieldTitle).AsText())
+	letterhead.Organisation = cmp.Or(letterhead.Organisation, state.Shown(identity.FieldTitle).AsText())
 	for line := range strings.Lines(state.Shown(identity.FieldAddress).AsText()) {
 		if line = strings.TrimSpace(line); line != "" {
-			letter.Address = append(letter.Address, line)
+			letterhead.Address = append(letterhead.Address, line)
 		}
 	}
-	return letter, nil
+	return letterhead, nil
 }
 
-// BeginPDF loads a record and starts a PDF with its letterhead.
+// BeginPDF loads a record and starts a PDF with its letterhead. It also returns the site's services and the reader's Localizer.
 func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Services, *record.State, Localizer, *pdf.Document, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
@@ -82,13 +82,15 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 		return nil, nil, localizer, nil, err
 	}
 	view := v.RecordView(state)
-	letter, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), localizer)
+	letterhead, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), localizer)
 	if err != nil {
 		return nil, nil, localizer, nil, err
 	}
-	return v, state, localizer, pdf.New(letter), nil
+	return v, state, localizer, pdf.New(letterhead), nil
 }
 
+// recordPDF responds with a record as a PDF: its fields, tasks, conversation and file names, including those of merged tickets.
+// Internal notes and their files appear only with in.Notes. A kind's presenter can add a section or replace the document.
 func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
 	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
@@ -129,11 +131,11 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 	}
 	printConversation(v, p, state, merged, localizer, in.Notes)
 	var files []attachment.File
-	for _, one := range append([]*record.State{state}, merged...) {
+	for _, source := range append([]*record.State{state}, merged...) {
 		if in.Notes {
-			files = append(files, attachment.Of(one)...)
+			files = append(files, attachment.Of(source)...)
 		} else {
-			files = append(files, entryfile.Of(one).WithoutNotes()...)
+			files = append(files, entryfile.Of(source).WithoutNotes()...)
 		}
 	}
 	if len(files) > 0 {
@@ -202,7 +204,8 @@ func localizeFieldValue(v *Services, localizer Localizer, definition record.Defi
 	return field.Display
 }
 
-// PrintTasks adds a record's tasks to a PDF as a checklist.
+// PrintTasks adds a record's tasks to a PDF as a checklist, in which finished and cancelled tasks are ticked. It adds nothing if there
+// are none.
 func (v *Services) PrintTasks(p *pdf.Document, state *record.State, localizer Localizer) error {
 	list, err := taskList(v, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
@@ -253,6 +256,7 @@ func printConversation(v *Services, p *pdf.Document, state *record.State, merged
 	}
 }
 
+// runbookPDF responds with a published runbook as a PDF, or fails with fault.NotFound.
 func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
 	v, err := s.Services(op)
@@ -271,11 +275,11 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	if at < 0 {
 		return nil, ProblemFrom(fault.Newf(fault.NotFound, op, "There is no published runbook at %s.", in.Path))
 	}
-	letter, err := v.Letterhead(runbooks[at].Title, "", localizer)
+	letterhead, err := v.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	p := pdf.New(letter)
+	p := pdf.New(letterhead)
 	p.Title(localizer.Translate("Runbook"), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
 	return DownloadPDF(runbooks[at].Title, p)

@@ -34,6 +34,7 @@ type pendingEditsInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
+// listPendingEdits responds with the oldest tentative edits of all devices, and their total number.
 func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (*Body[PendingEdits], error) {
 	v, err := s.Services("api.waiting")
 	if err != nil {
@@ -42,26 +43,30 @@ func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (
 	return Respond(pendingEdits(v, in.Limit))
 }
 
+// pendingEdits returns up to maxEdits tentative edits of all spaces, oldest first, and their total number. An edit that follows a
+// blocked edit of the same device names it in BlockedBy.
 func pendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
-	waiting := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
+	list := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
 	for _, space := range v.Store.Spaces() {
-		stuck := map[record.Incarnation]string{}
+		blockers := map[record.Incarnation]string{}
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, maxEdits) {
 			view, err := pendingEditView(v, edit)
 			if err != nil {
-				return waiting, err
+				return list, err
 			}
-			if view.BlockedBy = stuck[edit.ID.Incarnation]; view.BlockedBy == "" && len(view.MissingRecords) > 0 {
-				stuck[edit.ID.Incarnation] = view.Edit
+			if view.BlockedBy = blockers[edit.ID.Incarnation]; view.BlockedBy == "" && len(view.MissingRecords) > 0 {
+				blockers[edit.ID.Incarnation] = view.Edit
 			}
-			waiting.Edits = append(waiting.Edits, view)
+			list.Edits = append(list.Edits, view)
 		}
 	}
-	slices.SortStableFunc(waiting.Edits, func(a, b PendingEdit) int { return a.At.Compare(b.At) })
-	waiting.Edits = waiting.Edits[:min(len(waiting.Edits), maxEdits)]
-	return waiting, nil
+	slices.SortStableFunc(list.Edits, func(a, b PendingEdit) int { return a.At.Compare(b.At) })
+	list.Edits = list.Edits[:min(len(list.Edits), maxEdits)]
+	return list, nil
 }
 
+// pendingEditView returns the JSON form of a tentative edit, with its typed texts and the missing records that block it. The caller
+// sets BlockedBy.
 func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 	view := PendingEdit{
 		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author),
@@ -97,6 +102,8 @@ type discardEditsInput struct {
 	}
 }
 
+// discardEdits discards edits that cannot be applied because a record is missing, and responds with the remaining tentative edits. It
+// discards nothing if any of them is unknown (fault.NotFound) or lacks no record (fault.Conflict).
 func (s syncRoutes) discardEdits(ctx context.Context, in *discardEditsInput) (*Body[PendingEdits], error) {
 	const op = "api.giveUp"
 	v, err := s.Services(op)
@@ -142,7 +149,7 @@ type retryInput struct {
 	}
 }
 
-// retryEdit submits a parked edit again, against the record's current state.
+// retryEdit submits a parked edit again, against the record's current state, and responds with a reference to the record.
 func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], error) {
 	const op = "api.retry"
 	v, err := s.Services(op)

@@ -47,6 +47,8 @@ func (s *Server) registerPresence(router huma.API) {
 		"Say that a record is open here, and who else has it open; nothing of it is stored", s.announcePresence)
 }
 
+// announcePresence tells other devices that the actor has a record open, is typing or has left, and responds with who else has it open.
+// Nothing is stored.
 func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body[PresentPeople], error) {
 	v, state, err := s.LoadRecord(ctx, "api.sayPresence", in.ID)
 	if err != nil {

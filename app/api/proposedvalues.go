@@ -139,6 +139,8 @@ func newProposal(kind *record.Kind, state *record.State, m *record.Mutation) *fi
 	return p
 }
 
+// currentValues returns what a field holds now, for comparison with a mutation: the members of a set, the entries of a list (only the
+// one that m names, if any), the current approval round, or a single value.
 func currentValues(state *record.State, definition record.Definition, m *record.Mutation) (values []record.Value) {
 	field := state.Fields[definition.Name]
 	switch {
@@ -166,21 +168,23 @@ func currentValues(state *record.State, definition record.Definition, m *record.
 	return values
 }
 
+// displayValues returns the display texts of values of a proposal's field, omitting empty ones. A structured entry can yield several.
 func displayValues(v *Services, p *fieldProposal, values []record.Value) []string {
-	words := []string{}
+	texts := []string{}
 	for _, value := range values {
 		switch {
 		case p.definition.Type == record.TypeEntry:
-			words = append(words, entryDetails(v, p, value)...)
+			texts = append(texts, entryDetails(v, p, value)...)
 		case p.definition.Type == record.TypeRef && v.Ref(value.AsRef()) != nil:
-			words = append(words, titleOrID(v, value.AsRef()))
+			texts = append(texts, titleOrID(v, value.AsRef()))
 		case p.definition.Type != record.TypeRef:
-			words = append(words, v.display(p.kind, p.definition, value))
+			texts = append(texts, v.display(p.kind, p.definition, value))
 		}
 	}
-	return slices.DeleteFunc(words, func(word string) bool { return word == "" })
+	return slices.DeleteFunc(texts, func(word string) bool { return word == "" })
 }
 
+// titleOrID returns a record's title, or else its number or id. It returns "" for the zero id.
 func titleOrID(v *Services, id record.ID) string {
 	if ref := v.Ref(id); ref != nil {
 		return cmp.Or(ref.Title, ref.Number, ref.ID)
@@ -188,17 +192,18 @@ func titleOrID(v *Services, id record.ID) string {
 	return ""
 }
 
-// entryDetails describes an entry of a list: a file by its name, a note by its text, an approval round by its approvers.
-func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []string) {
+// entryDetails returns the lines that describe an entry of a list: an approval round's approvers, a vote with its reason, a file's name
+// or a note's text. Itemised entries and those without a text are listed as "name: value".
+func entryDetails(v *Services, p *fieldProposal, value record.Value) (texts []string) {
 	text := value.AsNamed()[trait.ItemText].AsText()
 	switch p.definition.Name {
 	case trait.FieldApprovals:
 		for _, group := range approval.DecodeRound(record.ID{}, value).Groups {
 			for _, seat := range group.Seats {
-				words = append(words, titleOrID(v, seat))
+				texts = append(texts, titleOrID(v, seat))
 			}
 		}
-		return words
+		return texts
 	case trait.FieldVotes:
 		return []string{strconv.FormatBool(approval.DecodeVote(value, record.ID{}, 0).Yes), text}
 	}
@@ -208,7 +213,7 @@ func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []st
 	}
 	parts := jsonEntry(value)
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		words = append(words, name+": "+cmp.Or(titleOrID(v, value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
+		texts = append(texts, name+": "+cmp.Or(titleOrID(v, value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
 	}
-	return words
+	return texts
 }

@@ -42,7 +42,8 @@ type PublishedConfig interface {
 	Agreements(isTeam func(file, name string) bool) []AgreementTarget
 }
 
-// Choices returns a field's options. Categories that the site maintains as records follow the configured ones.
+// Choices returns a field's options: the workflow states for a state field, and otherwise the configured choices, followed by any
+// categories that the site maintains as records.
 func (v *Services) Choices(kind, field string) []Choice {
 	choices := slices.Clone(v.Config.Published().Choices(kind, field))
 	if states, ok := v.stateChoices(kind, field); ok {
@@ -83,6 +84,7 @@ func (v *Services) stateChoices(kind, field string) ([]Choice, bool) {
 	return choices, true
 }
 
+// recordTitles returns the titles of the first 200 records of a kind in title order, or nil if they cannot be listed.
 func (v *Services) recordTitles(kind string) []string {
 	page, err := v.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
@@ -108,6 +110,7 @@ func (v *Services) Label(kind, field, key string) string {
 	return key
 }
 
+// Templates returns the published templates for new records of a kind, with the record names in their fields resolved to ids.
 func (v *Services) Templates(kind string) []FormTemplate {
 	templates := append([]FormTemplate{}, v.Config.Published().Templates(kind)...)
 	for _, template := range templates {
@@ -116,6 +119,7 @@ func (v *Services) Templates(kind string) []FormTemplate {
 	return templates
 }
 
+// SiteName returns the name of the site with a code, or the code itself if no such site is found.
 func (v *Services) SiteName(code string) string {
 	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {

@@ -26,6 +26,7 @@ type ReadContext struct {
 	memos    map[reflect.Type]any // see Memo
 }
 
+// NewReadContext returns a ReadContext with an empty record cache, fixed at the current time.
 func (v *Services) NewReadContext() *ReadContext {
 	return &ReadContext{Services: v, Cache: v.Desk.Records(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
 }
@@ -95,10 +96,11 @@ func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, 
 	return r.Cache.Get(id), err
 }
 
-// ArchivedAmong returns the archived records whose facts contain the given event. No list holds them, but past months depend on them.
-func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, marked metrics.Event) (states []*record.State) {
+// ArchivedAmong returns the records in facts.Packed, which are the archived ones, whose facts contain the given event. No list holds
+// them, but metrics of past months depend on them.
+func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, event metrics.Event) (states []*record.State) {
 	for i := range facts.Packed {
-		if f := &facts.Packed[i]; f.Tells&(1<<marked) != 0 && r.Cache.Get(f.ID) != nil {
+		if f := &facts.Packed[i]; f.Tells&(1<<event) != 0 && r.Cache.Get(f.ID) != nil {
 			states = append(states, r.Cache.Get(f.ID))
 		}
 	}
@@ -121,7 +123,8 @@ func (r *ReadContext) InSites(state *record.State) bool {
 	return state != nil && (len(r.Sites) == 0 || state.Space == record.Organisation || slices.Contains(r.Sites, state.Space.Site()))
 }
 
-// DatedWithin returns the records of a kind whose date field lies in a period, earliest first.
+// DatedWithin returns the records of a kind whose date field lies in a period, earliest first. It leaves out those that InSites
+// rejects.
 func (r *ReadContext) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
 	table := r.Tables.For(kind)
 	for _, id := range table.WithDate(date, nil) {

@@ -43,6 +43,7 @@ var builtInColumns = []tableColumn{
 	{query.FacetSite, "Site"},
 }
 
+// exportRecords responds with all pages of a record list as a CSV, XLSX or PDF download, in the requested columns, order and time zone.
 func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*huma.StreamResponse, error) {
 	const op = "api.exportRecords"
 	v, err := s.Services(op)
@@ -70,15 +71,15 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if in.Format == "pdf" {
 		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
 	}
-	begin, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
+	newWriter, media := tabular.NewCSVWriter, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
-		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, kind.Label) }
+		newWriter = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
 	return withZoneHeader(zone, Download(
 		media, attachment.SanitiseName(cmp.Or(in.Title, kind.Name)+"."+in.Format),
 		func(ctx context.Context, w io.Writer) error {
-			table, err := begin(w)
+			table, err := newWriter(w)
 			if err != nil {
 				return err
 			}
@@ -111,7 +112,8 @@ func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 	}
 }
 
-// tableColumns returns the requested columns, or by default every field that fits in a table.
+// tableColumns returns the requested columns with their headings, or by default every field that fits in a table and the created and
+// changed times. An unknown column is fault.Invalid.
 func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]tableColumn, error) {
 	var known []tableColumn
 	for _, field := range kind.Fields {

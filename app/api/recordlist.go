@@ -56,6 +56,8 @@ type RecordSelection struct {
 	Q      string   `query:"q" doc:"only records that match this search"`
 }
 
+// listRecords responds with one filtered, sorted and optionally grouped page of records, with the requested field values and facet
+// counts.
 func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[RecordList], error) {
 	const op = "api.listRecords"
 	v, err := s.Services(op)
@@ -140,7 +142,7 @@ func (v *Services) BuildQuery(
 	q.Filters, q.Ranges = map[string][]string{}, map[string][]query.Range{}
 	for _, filter := range in.Filter {
 		var err error
-		if id, of := strings.CutPrefix(filter, importFilterPrefix); of {
+		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
 			err = addImportFilter(v, &q, id)
 		} else {
 			err = addFilter(v, &q, first, filter, zone)
@@ -169,6 +171,7 @@ func (v *Services) BuildQuery(
 // importFilterPrefix starts the filter for the records that an import created or matched.
 const importFilterPrefix = "import:"
 
+// addImportFilter restricts q to the records that an import created or matched. It fails if the import is unknown.
 func addImportFilter(v *Services, q *query.Request, id string) error {
 	imported, err := v.Exchange.ImportedRecords(id)
 	if err == nil {
@@ -180,7 +183,7 @@ func addImportFilter(v *Services, q *query.Request, id string) error {
 // addImportFacet adds the import by which a list is filtered to counts, so that clients show it like any other filter.
 func addImportFacet(v *Services, filters []string, total int, counts map[string][]FacetCount) {
 	for _, filter := range filters {
-		if id, of := strings.CutPrefix(filter, importFilterPrefix); of {
+		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
 			if imported, err := v.Exchange.Import(id); err == nil {
 				counts["import"] = []FacetCount{{Key: id, Label: imported.Name, Count: total}}
 			}
@@ -206,6 +209,7 @@ func orderedGroupKeys(v *Services, kind, field string) []string {
 	return append(append(keys, others...), query.None)
 }
 
+// unknownKindError returns a fault.Invalid error that lists the valid kinds.
 func unknownKindError(v *Services, op, name string) error {
 	names := make([]string, 0, len(v.Kinds))
 	for i := range v.Kinds {
@@ -214,6 +218,8 @@ func unknownKindError(v *Services, op, name string) error {
 	return fault.Newf(fault.Invalid, op, "There is no kind of record called %q. There are: %s.", name, strings.Join(names, ", "))
 }
 
+// parseCursor returns the row offset that a page cursor stands for, or 0 for an empty one. Anything but a non-negative integer is
+// fault.Invalid.
 func parseCursor(op, cursor string) (int, error) {
 	if cursor == "" {
 		return 0, nil
@@ -280,14 +286,15 @@ func resolveDateField(table *query.Table, word string) string {
 	return word
 }
 
-// parseSort returns the table order for a sort parameter. A leading "-" means descending.
+// parseSort returns the table order for a sort parameter, resolving the short names of custom fields, dates and the title. A leading
+// "-" means descending.
 func parseSort(table *query.Table, sort string) (order string, descending bool) {
 	order, descending = strings.CutPrefix(sort, "-")
 	if slices.Contains(table.Facets(), order) {
 		return order, descending
 	}
-	if own := record.CustomFieldPrefix + order; slices.Contains(table.Orders(), own) {
-		return own, descending
+	if customField := record.CustomFieldPrefix + order; slices.Contains(table.Orders(), customField) {
+		return customField, descending
 	}
 	if record.IsTitleAlias(order) {
 		return query.OrderTitle, descending
@@ -301,8 +308,8 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 	facets, dates, numericFields := table.Facets(), table.Dates(), table.NumericFields()
 	name, word, separated := strings.Cut(filter, ":")
 	name, word = strings.TrimSpace(name), strings.TrimSpace(word)
-	if own := record.CustomFieldPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), own) {
-		name = own
+	if customField := record.CustomFieldPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), customField) {
+		name = customField
 	}
 	date := resolveDateField(table, name)
 	switch {
@@ -334,8 +341,8 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 	)
 }
 
-// FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". It fails with
-// fault.Invalid if none match.
+// FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". "me" stands
+// for the actor or the actor's teams. It fails with fault.Invalid if none match.
 func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
 	definition, _ := kind.Field(facet)
 	if word == "me" && definition.Target == identity.Person {

@@ -103,6 +103,8 @@ type eraseInput struct {
 	Body EraseRequest
 }
 
+// eraseContent permanently erases a field's values or one list entry, on all devices and from the history, and responds with the
+// record.
 func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.removeContent", in.ID)
 	if err != nil {
@@ -120,6 +122,8 @@ func (s *Server) eraseContent(ctx context.Context, in *eraseInput) (*Body[Record
 	return Respond(v.RecordView(state), nil)
 }
 
+// createRecord creates a record of a kind from the given fields, together with its template's tasks, and responds with it. If a field
+// names the template, that also fills the empty fields. A new site without a time zone gets this computer's.
 func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[RecordView], error) {
 	v, err := s.Services("api.createRecord")
 	if err != nil {
@@ -162,7 +166,7 @@ func (s *Server) createRecord(ctx context.Context, in *createInput) (*Body[Recor
 	return Respond(v.RecordView(state), nil)
 }
 
-// applyTemplate fills the fields of a new record that are still empty from a template.
+// applyTemplate fills the fields of a new record that are still empty from the template with a key. It does nothing for an unknown key.
 func applyTemplate(v *Services, kind *record.Kind, creation *desk.Creation, key string) error {
 	for _, template := range v.Templates(kind.Name) {
 		if template.Key != key {
@@ -188,7 +192,7 @@ func setCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 		return fault.Newf(fault.Invalid, "api.createRecord", "%s has no field called %q.", kind.Label, name)
 	}
 	members, many := input.([]any)
-	if tags, are := input.([]string); are { // templates supply []string
+	if tags, isStrings := input.([]string); isStrings { // templates supply []string
 		for _, tag := range tags {
 			members, many = append(members, tag), true
 		}
@@ -220,6 +224,8 @@ type RecordDetail struct {
 	SinceDecided []DifferenceView    `json:"sinceDecided,omitempty" doc:"what changed after the last decision on it"`
 }
 
+// getRecord responds with a record and its details: rendered texts, conversation, available transitions, approval, priority and parked
+// edits. A record of an unknown kind gets only its summary and conversation.
 func (s *Server) getRecord(ctx context.Context, in *ByID) (*Body[RecordDetail], error) {
 	v, state, err := s.LoadRecord(ctx, "api.getRecord", in.ID)
 	if err != nil {
@@ -293,6 +299,7 @@ func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) e
 	)
 }
 
+// editRecord saves the requested mutations of a record as one edit, and responds with the updated record.
 func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.changeRecord", in.ID)
 	if err != nil {
@@ -305,7 +312,8 @@ func (s *Server) editRecord(ctx context.Context, in *editInput) (*Body[RecordVie
 	return Respond(v.RecordView(state), nil)
 }
 
-// applyEdit saves the requested mutations as one edit.
+// applyEdit parses the requested mutations, checks them against the approval rules, saves them as one edit and returns the new state. A
+// record of an unknown kind is fault.NewerFormat.
 func applyEdit(ctx context.Context, v *Services, state *record.State, action string, requests []MutationRequest) (*record.State, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
@@ -355,6 +363,8 @@ func extractSetAdditions(v *Services, kind *record.Kind, request *MutationReques
 	return added, nil
 }
 
+// parseMutation converts one requested operation to a mutation, parsing its values by the kind's field types. It replaces an alias in
+// request.Field with the field's name. An unknown field or unsuitable value is fault.Invalid.
 func (v *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
 	request.Field = kind.ResolveFieldName(request.Field)
 	m := record.Mutation{Op: record.Op(request.Op), Field: request.Field, Delta: request.Delta, From: request.From}
@@ -427,7 +437,8 @@ func stateField(kind *record.Kind) string {
 	return ""
 }
 
-// ParseFieldValues parses values by field name. It returns them in the kind's field order, so that equal requests produce equal edits.
+// ParseFieldValues parses values by field name, and fails with fault.Invalid for an unknown field. It returns them in the kind's field
+// order, so that equal requests produce equal edits.
 func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 	byName := make(map[string]any, len(with))
 	for name, input := range with {
@@ -456,6 +467,7 @@ type History struct {
 	Changes []HistoryEntry `json:"changes"`
 }
 
+// recordHistory responds with who changed which field of a record, when and on which device, newest last.
 func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], error) {
 	v, state, err := s.LoadRecord(ctx, "api.recordHistory", in.ID)
 	if err != nil {
@@ -472,6 +484,8 @@ func (s *Server) recordHistory(ctx context.Context, in *ByID) (*Body[History], e
 	return Respond(history, nil)
 }
 
+// historyEntry converts one row of a record's history to its JSON form. The label and values are left out if the kind or field is
+// unknown.
 func historyEntry(v *Services, kindName string, change *record.Change) HistoryEntry {
 	view := HistoryEntry{
 		Edit: change.Edit.String(), At: change.At.Time(), By: v.Ref(change.Author), Device: v.deviceName(change.Edit.Device),

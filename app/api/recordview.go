@@ -83,15 +83,15 @@ func (v *Services) RecordView(state *record.State) RecordView {
 		}
 		field := state.Fields[definition.Name]
 		view.Fields = append(view.Fields, v.fieldView(state.Kind, definition, &field))
-		for _, held := range field.Values {
-			if other := v.Ref(held.Duplicate); other != nil {
+		for _, written := range field.Values {
+			if other := v.Ref(written.Duplicate); other != nil {
 				view.DuplicateOf = append(view.DuplicateOf, *other)
 			}
 		}
 	}
-	if contested := kind.ConflictedFields(state); len(contested) > 0 && contested[len(contested)-1].Name == record.FieldArchived {
+	if conflicted := kind.ConflictedFields(state); len(conflicted) > 0 && conflicted[len(conflicted)-1].Name == record.FieldArchived {
 		field := state.Fields[record.FieldArchived]
-		view.Fields = append(view.Fields, v.fieldView(state.Kind, contested[len(contested)-1], &field))
+		view.Fields = append(view.Fields, v.fieldView(state.Kind, conflicted[len(conflicted)-1], &field))
 	}
 	return view
 }
@@ -106,6 +106,8 @@ func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) boo
 	return state.Pending > 0 && slices.ContainsFunc(v.Store.PendingOf(state.ID), v.isFromNewerVersion)
 }
 
+// fieldView returns a field's JSON value and display text, with the edit ids that a client sends back as seen. A single-valued field
+// also gets its author, time and conflicting values.
 func (v *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
@@ -115,13 +117,13 @@ func (v *Services) fieldView(kind string, definition record.Definition, field *r
 	switch definition.Rule {
 	case record.RuleSet:
 		members := make([]any, 0, len(field.Elements))
-		words := make([]string, 0, len(field.Elements))
+		texts := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
 			members = append(members, jsonValue(definition.Type, element.Value))
-			words = append(words, v.display(kind, definition, element.Value))
+			texts = append(texts, v.display(kind, definition, element.Value))
 			view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
 		}
-		view.Value, view.Display = members, strings.Join(words, ", ")
+		view.Value, view.Display = members, strings.Join(texts, ", ")
 	case record.RuleCounter:
 		view.Value = field.Sum
 	default:
@@ -154,40 +156,42 @@ func (v *Services) refByTitle(kind, title string) *Ref {
 	return nil
 }
 
-func (v *Services) concurrentValue(kind string, definition record.Definition, held record.Held) ConcurrentValue {
-	held.Origin = v.resolveOrigin(held)
+// concurrentValue returns the JSON form of one of a field's conflicting values, with its author, time and device, and for a text the
+// version that it started from.
+func (v *Services) concurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
+	written.Origin = v.resolveOrigin(written)
 	return ConcurrentValue{
-		Base: v.baseText(definition, held),
-		Edit: held.Edit.String(), Value: jsonValue(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
-		By: v.Ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.deviceName(held.Edit.Device).Name, held.Edit.Device.String()),
+		Base: v.baseText(definition, written),
+		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: v.display(kind, definition, written.Value),
+		By: v.Ref(written.Author), At: OriginTime(written.Origin), Device: cmp.Or(v.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
 	}
 }
 
 // resolveOrigin returns who wrote a value and when. An edit that keeps a concurrently archived record live is stored by its id alone,
 // so it is looked up.
-func (v *Services) resolveOrigin(held record.Held) record.Origin {
-	if held.At != 0 {
-		return held.Origin
+func (v *Services) resolveOrigin(written record.Held) record.Origin {
+	if written.At != 0 {
+		return written.Origin
 	}
-	edit, err := v.Store.Edit(held.Edit)
+	edit, err := v.Store.Edit(written.Edit)
 	if err != nil || edit == nil {
-		return held.Origin // the log entry is no longer retained
+		return written.Origin // the log entry is no longer retained
 	}
-	return record.Origin{Edit: held.Edit, Author: edit.Author, At: edit.Time}
+	return record.Origin{Edit: written.Edit, Author: edit.Author, At: edit.Time}
 }
 
 // baseText returns the text that the author of a value started from. It returns nil if the field is not a text or the edit is no longer
 // retained.
-func (v *Services) baseText(definition record.Definition, held record.Held) *string {
+func (v *Services) baseText(definition record.Definition, written record.Held) *string {
 	if definition.Rule != record.RuleText {
 		return nil
 	}
-	edit, err := v.Store.Edit(held.Edit)
+	edit, err := v.Store.Edit(written.Edit)
 	if err != nil || edit == nil {
 		return nil
 	}
 	for i := range edit.Mutations {
-		if m := &edit.Mutations[i]; m.Op == record.OpText && m.Field == definition.Name && m.Value.Equal(held.Value) {
+		if m := &edit.Mutations[i]; m.Op == record.OpText && m.Field == definition.Name && m.Value.Equal(written.Value) {
 			base := m.Base.AsText()
 			return &base
 		}
@@ -308,6 +312,7 @@ func describeEntry(value record.Value) string {
 // MoneyScale is the number of minor units, such as cents, in one unit of currency.
 const MoneyScale = 100
 
+// formatEditIDs returns the ids as sorted strings.
 func formatEditIDs(ids []record.EditID) []string {
 	texts := make([]string, 0, len(ids))
 	for _, id := range ids {

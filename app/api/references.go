@@ -42,7 +42,7 @@ func (v *Services) resolveReference(kind, file, field, name string) (record.ID, 
 	return record.ID{}, false
 }
 
-// cannedResponses returns the canned responses for a kind.
+// cannedResponses returns the published canned responses for a kind, with the record names in their edits resolved to ids.
 func cannedResponses(v *Services, kind string) []CannedResponse {
 	replies := v.Config.Published().CannedResponses(kind)
 	for _, reply := range replies {
@@ -75,9 +75,9 @@ func (v *Services) NumberOf(state *record.State) string {
 	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
 }
 
-// HasRecord reports whether a word is the id of a record that this device holds.
-func (v *Services) HasRecord(word string) bool {
-	id, err := ParseID(word)
+// HasRecord reports whether text is the id of a record in this device's lists, which do not hold archived records.
+func (v *Services) HasRecord(text string) bool {
+	id, err := ParseID(text)
 	if err != nil {
 		return false
 	}
@@ -85,6 +85,7 @@ func (v *Services) HasRecord(word string) bool {
 	return found
 }
 
+// IDOrEmpty returns an id as text, or "" for the zero id.
 func IDOrEmpty(id record.ID) string {
 	if id == (record.ID{}) {
 		return ""
@@ -92,17 +93,20 @@ func IDOrEmpty(id record.ID) string {
 	return id.String()
 }
 
+// KindOf returns the kind of a record, or "" if it is in no list on this device.
 func (v *Services) KindOf(id record.ID) string {
 	row, _ := v.Tables.Row(id)
 	return row.Kind
 }
 
+// CompareCreated orders records by creation time, oldest first, and then by id.
 func (v *Services) CompareCreated(a, b record.ID) int {
 	x, _ := v.Tables.Row(a)
 	y, _ := v.Tables.Row(b)
 	return cmp.Or(cmp.Compare(x.Created, y.Created), bytes.Compare(a[:], b[:]))
 }
 
+// TimeOrNil converts a timestamp to a time, or to nil if it is zero.
 func TimeOrNil(at clock.Stamp) *time.Time {
 	if at == 0 {
 		return nil

@@ -20,6 +20,8 @@ type RefusedEdit struct {
 	Reason  ReasonView `json:"reason"`
 }
 
+// getEditMark responds with the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
+// to waitForCommit to learn which of its later edits were refused.
 func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
 	v, err := s.Services("api.editMark")
 	if err != nil {

@@ -46,6 +46,8 @@ func (s *Server) registerSearch(router huma.API) {
 	Handle(router, http.MethodGet, "/search", "search", "Full text over all records, numbers and addresses", s.search)
 }
 
+// search responds with the best full-text matches and their snippets. Kinds that are hidden from search are left out unless requested,
+// and a bare number ranks the preferred kinds first among equal scores.
 func (s *Server) search(ctx context.Context, in *searchInput) (*Body[SearchResult], error) {
 	v, err := s.Services("api.search")
 	if err != nil {
@@ -106,6 +108,8 @@ func sortPreferredFirst(hits []search.Hit, preferred func(record.ID) bool) {
 	})
 }
 
+// searchHitView returns a hit with its title, status, former numbers and a snippet around the search text. It returns false if the
+// record is no longer listed.
 func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 	row, ok := v.Tables.Row(hit.ID)
 	if !ok {
@@ -211,8 +215,8 @@ func (v *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.K
 		name = row.Kind
 	}
 	for i := range edit.Mutations {
-		if made := &edit.Mutations[i]; name == "" && made.Op == record.OpCreate && made.Record == m.Record {
-			name = made.Kind
+		if creation := &edit.Mutations[i]; name == "" && creation.Op == record.OpCreate && creation.Record == m.Record {
+			name = creation.Kind
 		}
 	}
 	if kind, known := v.Kinds.Kind(name); known || name != "" {

@@ -97,6 +97,8 @@ func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error)
 	return Respond(s.currentSetup())
 }
 
+// currentSetup returns the first-run status: whether the data folder is locked or was wiped, whether secrets are yet to be written
+// down, and the user, site and time zone if there is a site.
 func (s deviceRoutes) currentSetup() (Setup, error) {
 	setup := Setup{
 		Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked()),
@@ -123,8 +125,10 @@ func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[emptyRespons
 	return Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
 }
 
+// createSite sets up a new site with this device as its first. It responds with the setup status, including the recovery code if the
+// folder was encrypted.
 func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
-	recovery, err := s.program.CreateSite(ctx, SiteOptions{
+	recoveryCode, err := s.program.CreateSite(ctx, SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
 		Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep, Language: in.Body.Language,
@@ -132,9 +136,10 @@ func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body
 	if err != nil {
 		return nil, err
 	}
-	return s.setupResponse(recovery)
+	return s.setupResponse(recoveryCode)
 }
 
+// unlock opens the encrypted data folder with a passphrase, a recovery code or the keyring, and responds with the setup status.
 func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
 	if err := s.program.Unlock(ctx, UnlockOptions(in.Body)); err != nil {
 		return nil, err
@@ -142,14 +147,17 @@ func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup]
 	return Respond(s.currentSetup())
 }
 
-func (s deviceRoutes) setupResponse(recovery string) (*Body[Setup], error) {
+// setupResponse responds with the setup status and the recovery code of a newly encrypted folder, which may be "".
+func (s deviceRoutes) setupResponse(recoveryCode string) (*Body[Setup], error) {
 	setup, err := s.currentSetup()
-	setup.Recovery = recovery
+	setup.Recovery = recoveryCode
 	return Respond(setup, err)
 }
 
+// joinSite enrols this device with an invite. It responds with the setup status, including the recovery code if the folder was
+// encrypted.
 func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup], error) {
-	recovery, err := s.program.Join(ctx, JoinOptions{
+	recoveryCode, err := s.program.Join(ctx, JoinOptions{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase,
 		Keep:              in.Keep,
 		RejectSimilarName: in.Body.New != nil && !*in.Body.New,
@@ -157,5 +165,5 @@ func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup]
 	if err != nil {
 		return nil, err
 	}
-	return s.setupResponse(recovery)
+	return s.setupResponse(recoveryCode)
 }

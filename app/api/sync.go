@@ -138,6 +138,8 @@ type Invites struct {
 	Invites []Invite `json:"invites"`
 }
 
+// registerSync adds the routes for sync status, tentative and parked edits, Raft membership, cluster health, backups, the recovery key
+// and invites.
 func (s syncRoutes) registerSync(router huma.API) {
 	Handle(router, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
 	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
@@ -198,7 +200,8 @@ func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus],
 	return Respond(syncStatusView(ctx, v))
 }
 
-// syncStatusView completes the sync layer's status with data from the store and the tables.
+// syncStatusView returns the sync layer's status, completed with the tentative edit count, each space's position, clock and corruption
+// notices, and the number of conflicts to decide.
 func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	status := v.Sync.Status()
 	status.Waiting = v.Store.PendingCount()
@@ -277,6 +280,7 @@ type Backup struct {
 	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }
 
+// createBackup writes an encrypted backup to a path on this computer, verifies it by restoring it, and responds with its summary.
 func (s syncRoutes) createBackup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
 	v, err := s.Services("api.backup")
 	if err != nil {
@@ -289,6 +293,7 @@ type recoveryKeyInput struct {
 	Keep bool `query:"keep" doc:"keep it until it is written down: see /setup/secrets"`
 }
 
+// createRecoveryKey creates the cluster's recovery key, which invalidates the previous one, and responds with it.
 func (s syncRoutes) createRecoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
 	v, err := s.Services("api.recoveryKey")
 	if err != nil {
@@ -306,6 +311,7 @@ func (s syncRoutes) syncResume(ctx context.Context, _ *None) (*Body[SyncStatus],
 	return s.switchSync(ctx, "api.syncResume", Sync.Resume)
 }
 
+// switchSync pauses or resumes synchronisation by calling act, and responds with the sync status.
 func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) error) (*Body[SyncStatus], error) {
 	v, err := s.Services(op)
 	if err != nil {
@@ -317,6 +323,7 @@ func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) er
 	return Respond(syncStatusView(ctx, v))
 }
 
+// listMembers responds with the nodes of the Raft cluster and their health.
 func (s syncRoutes) listMembers(ctx context.Context, _ *None) (*Body[Members], error) {
 	v, err := s.Services("api.members")
 	if err != nil {
@@ -337,6 +344,7 @@ func (s syncRoutes) removeMember(ctx context.Context, in *memberInput) (*Body[Me
 	return s.changeMember(ctx, in.ID, Sync.Remove)
 }
 
+// changeMember promotes or removes the Raft node with an id by calling act, and responds with the members.
 func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, context.Context, string) error) (*Body[Members], error) {
 	v, err := s.Services("api.changeMember")
 	if err != nil {
@@ -350,6 +358,7 @@ func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, 
 
 type inviteInput struct{ Body InviteRequest }
 
+// createInvite creates an invite for one device and responds with its text and QR code, which are shown only this once.
 func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
 	v, err := s.Services("api.invite")
 	if err != nil {
@@ -358,6 +367,7 @@ func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[In
 	return Respond(v.Sync.Invite(ctx, in.Body))
 }
 
+// withdrawInvite cancels an unused invite that this device created.
 func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[emptyResponse], error) {
@@ -368,6 +378,7 @@ func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	return Respond(emptyResponse{}, v.Sync.WithdrawInvite(ctx, in.ID))
 }
 
+// listInvites responds with the invites that this device created and has not withdrawn.
 func (s syncRoutes) listInvites(ctx context.Context, _ *None) (*Body[Invites], error) {
 	v, err := s.Services("api.invites")
 	if err != nil {

@@ -46,6 +46,7 @@ func MoneyCell(cents int64) tabular.Cell {
 	return tabular.Cell{Text: strconv.FormatFloat(float64(cents)/MoneyScale, 'f', 2, 64), Number: true}
 }
 
+// DateCell returns a date as a spreadsheet cell, which is empty for the zero date.
 func DateCell(day sla.Date) tabular.Cell {
 	if day.IsZero() {
 		return tabular.Cell{}
@@ -76,9 +77,9 @@ func (in *TableFile) MediaType() string {
 
 // Write writes the table in the requested format. Headings from the request replace the default ones.
 func (in *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
-	begin := tabular.NewCSVWriter
+	newWriter := tabular.NewCSVWriter
 	if in.Format == "xlsx" {
-		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, name) }
+		newWriter = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, name) }
 	}
 	head := make([]tabular.Cell, len(headings))
 	for i := range headings {
@@ -87,7 +88,7 @@ func (in *TableFile) Write(to io.Writer, name string, headings []string, rows []
 			head[i].Text = in.Headings[i]
 		}
 	}
-	table, err := begin(to)
+	table, err := newWriter(to)
 	if err != nil {
 		return err
 	}

@@ -54,6 +54,7 @@ func (s *Server) registerTasks(router huma.API) {
 	Handle(router, http.MethodPost, "/tasks/{id}/move", "move-task", "Put a task before another one of the same record", s.moveTask)
 }
 
+// listTasks responds with the tasks of a record and of the tickets merged into it, in order.
 func (s *Server) listTasks(ctx context.Context, in *ByID) (*Body[TaskList], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listTasks", in.ID)
 	if err != nil {
@@ -62,6 +63,7 @@ func (s *Server) listTasks(ctx context.Context, in *ByID) (*Body[TaskList], erro
 	return Respond(taskList(v, state.ID))
 }
 
+// moveTask reorders a task: it places it before another task of the same record, or at the end.
 func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], error) {
 	v, state, err := s.LoadRecord(ctx, "api.moveTask", in.ID)
 	if err != nil {
@@ -76,9 +78,10 @@ func (s *Server) moveTask(ctx context.Context, in *moveTaskInput) (*Body[None], 
 	return Respond(None{}, v.Desk.Checklists().MoveTask(ctx, v.Actor, state.ID, before))
 }
 
-func taskList(v *Services, of record.ID) (TaskList, error) {
+// taskList returns the tasks of a record and of the tickets merged into it, in order, each with the unfinished tasks that it waits for.
+func taskList(v *Services, parent record.ID) (TaskList, error) {
 	list := TaskList{Tasks: []TaskView{}}
-	tasks, err := v.Desk.Checklists().TasksWithMerged(of)
+	tasks, err := v.Desk.Checklists().TasksWithMerged(parent)
 	open := map[record.ID]string{}
 	for _, state := range tasks {
 		if phase := v.Desk.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
@@ -98,7 +101,7 @@ func taskList(v *Services, of record.ID) (TaskList, error) {
 			Pending: state.Pending > 0, After: []string{}, Part: state.Shown(task.FieldPhase).AsText(),
 			Compulsory: state.Shown(task.FieldCompulsory).AsFlag(),
 		}
-		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
+		if owner := state.Shown(task.FieldFor).AsRef(); owner != parent {
 			view.On = v.Ref(owner)
 		}
 		if values := state.Fields[trait.FieldStatus].Values; len(values) > 0 {

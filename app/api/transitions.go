@@ -59,6 +59,8 @@ type FormTemplate struct {
 	Tasks  []string       `json:"tasks,omitempty" doc:"the tasks created with the record"`
 }
 
+// TransitionViews converts the offered workflow transitions to their JSON form, with their required and optional form fields and what
+// the kind's presenter adds.
 func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) []Transition {
 	views := make([]Transition, 0, len(steps))
 	for _, step := range steps {
@@ -94,6 +96,7 @@ func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) 
 	return views
 }
 
+// FormField describes a field as a form input, with its choices and visibility conditions.
 func (v *Services) FormField(kind string, definition record.Definition, required bool) FormField {
 	return FormField{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Required: required,

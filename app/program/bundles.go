@@ -10,7 +10,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// startBundles starts the exchange of offline bundles.
+// startBundles starts the service that writes and reads offline bundles, and has it closed with the site.
 func (s *site) startBundles(context.Context) error {
 	c := s.program.config
 	var err error

@@ -11,7 +11,9 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
-func (s *site) startConnector() error {
+// createConnector builds the connector to other systems and lets the API encrypt connection secrets with it. It does not run yet;
+// startLocalJobs starts it on a node.
+func (s *site) createConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
@@ -21,7 +23,7 @@ func (s *site) startConnector() error {
 	return err
 }
 
-// Connector returns this node's connector to other systems. Faults: fault.Unavailable.
+// Connector returns this node's connector to other systems. It fails with fault.Unavailable on a desktop, or while no site is open.
 func (p *Program) Connector() (*connector.Connector, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -33,24 +35,24 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	return p.site.connector, nil
 }
 
-// ScriptOf returns the API as the holder of a token may use it. Only committed tokens count. Faults: fault.Forbidden,
-// fault.Unavailable.
+// ScriptOf authenticates an API token and returns the API acting as the token's person, and whether the token may write. Only committed
+// tokens count. It fails with fault.Forbidden for an invalid token, and with fault.Unavailable if this is no running node.
 func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 	node, err := p.Connector()
 	if err != nil {
 		return gateway.Script{}, err
 	}
-	person, writes, err := integrationservice.AuthorizeToken(node.Services.Desk, token, p.config.Wall())
+	person, canWrite, err := integrationservice.AuthorizeToken(node.Services.Desk, token, p.config.Wall())
 	if err != nil {
 		return gateway.Script{}, err
 	}
-	return gateway.Script{Operations: p.HandlerAs(person), CanWrite: writes}, nil
+	return gateway.Script{Operations: p.HandlerAs(person), CanWrite: canWrite}, nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.
 func (p *Program) HandlerAs(person record.ID) http.Handler {
-	operations, made := p.handlersByPerson.Load(person)
-	if !made {
+	operations, cached := p.handlersByPerson.Load(person)
+	if !cached {
 		operations, _ = p.handlersByPerson.LoadOrStore(
 			person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}),
 		)
@@ -64,7 +66,7 @@ type actingAs struct {
 	person record.ID
 }
 
-// Services implements api.Program.
+// Services returns the site's services acting as the person, or nil if no site is open.
 func (a actingAs) Services() *api.Services {
 	if own := a.Program.Services(); own != nil {
 		return own.As(a.person)

@@ -72,8 +72,8 @@ func prepareCrashOutput(name string, crash func(*os.File) error) error {
 	return errors.Join(err, file.Close())
 }
 
-// stopCrashReporting runs after the store has closed, which is the last write through memory maps. It leaves the file, which may belong
-// to the next program by now.
+// stopCrashReporting stops directing the runtime's crash output to the file. It runs after the store has closed, which is the last
+// write through memory maps. It leaves the file, which may belong to the next program by now.
 func (s *site) stopCrashReporting() error {
 	if s.program.config.Crash == nil {
 		return nil

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// ticketDiskBytes is what a ticket may take. The figure is 3 KiB on 100,000 of them; on as few as here the tables are less full, and a
-// ticket takes some 3.6 KiB.
+// ticketDiskBytes is the most disk space that a ticket may take in this test. The target is 3 KiB with 100,000 tickets; with as few as
+// here the tables are less full, and a ticket takes about 3.6 KiB.
 const ticketDiskBytes = 5 << 10
 
 // Scenario 31, by size: what 6,000 more tickets add to the folder, with their history and the index.

@@ -15,7 +15,7 @@ const draftsFolder = "drafts"
 // Drafts returns what was typed on this device but not saved yet.
 func (p *Program) Drafts() *drafts.Drafts { return p.drafts }
 
-// newDrafts returns the drafts encrypted with key, or unencrypted for nil.
+// newDrafts returns the store of unsaved input, encrypted with key, or unencrypted if key is nil.
 func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 	return drafts.New(drafts.Config{Dir: p.folder.Path(draftsFolder), Key: key, Random: p.config.Random, Log: p.config.Log})
 }
@@ -23,8 +23,8 @@ func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 // dropErasedDrafts deletes the drafts of fields that were erased since, because a draft starts from the field's text.
 func (s *site) dropErasedDrafts() error {
 	return s.program.drafts.DeleteFunc(func(draft *drafts.Draft) (bool, error) {
-		of, field, _ := strings.Cut(draft.Key, "/")
-		id, err := uuid.Parse(of)
+		recordID, field, _ := strings.Cut(draft.Key, "/")
+		id, err := uuid.Parse(recordID)
 		if err != nil {
 			return false, nil // the draft of a new record's form
 		}

@@ -8,8 +8,9 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
-// newPackKeeper returns the keeper of this device's emergency pack.
-func (s *site) newPackKeeper() *emergencypack.Writer {
+// newPackWriter returns the writer of this device's emergency pack. It lets the lists catch up with the store before it renders the
+// pack.
+func (s *site) newPackWriter() *emergencypack.Writer {
 	return &emergencypack.Writer{
 		File: filepath.Join(s.program.config.Data, "emergency-pack.json"), Now: s.program.config.Wall,
 		Render: func(ctx context.Context, saved emergencypack.State) (emergencypack.Files, error) {

@@ -16,7 +16,8 @@ import (
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
-// TakeInventories imports the inventories that agents have sent. It returns an error or nil for each.
+// TakeInventories imports the inventories that agents have sent. It returns an error or nil for each; all fail with fault.Unavailable
+// if no site is open.
 func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Inventory) []error {
 	p.mu.Lock()
 	s := p.site
@@ -43,8 +44,8 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 	return secret, fault.Wrap(err, fault.Unavailable, op, "The data folder's device folder cannot be read. Check its permissions.")
 }
 
-// AlertsOf returns the function that takes the alerts of a source. Faults: fault.Forbidden (no such source, or not its token),
-// fault.Unavailable.
+// AlertsOf authenticates an alert source and returns the function that records its alerts. It fails with fault.Forbidden for an unknown
+// source or wrong token, and with fault.Unavailable if this is no running node.
 func (p *Program) AlertsOf(source, token string) (gateway.RecordAlerts, error) {
 	s := p.currentSite()
 	if s == nil || s.cluster.Node() == nil {

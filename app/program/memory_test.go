@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// memoryBytesMax is the figure for the desktop's Go side, at so many tickets.
+	// memoryBytesMax is the memory budget of the desktop's Go side with memoryTickets tickets.
 	memoryBytesMax = 300 << 20
 	memoryTickets  = 100_000
 )

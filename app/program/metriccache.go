@@ -9,6 +9,7 @@ import (
 
 const metricCacheFile = "figures"
 
+// newMetricCache returns the cache of report data, which is saved in the data folder and is valid while metricCacheKey stays the same.
 func (s *site) newMetricCache() *metriccache.Cache {
 	p := s.program
 	return &metriccache.Cache{Config: metriccache.Config{

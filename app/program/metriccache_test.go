@@ -41,7 +41,7 @@ func threeYearsOfTickets(count int) string {
 }
 
 //holdfast:slow
-func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
+func TestCachedMetricsMatchRecomputedOnes(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)
 	broughtIn(t, p, threeYearsOfTickets(2000))

@@ -81,8 +81,8 @@ type Program struct {
 	// reserved is the port that a joining device has announced, until the cluster service takes it over. Guarded by mu.
 	reserved net.Listener
 
-	life    context.Context // of the background work that outlives a reopening of the site
-	end     context.CancelFunc
+	ctx     context.Context // bounds the background work that outlives a reopening of the site
+	cancel  context.CancelFunc
 	running sync.WaitGroup
 
 	closing sync.WaitGroup // a wipe, restart or stand-down in progress
@@ -102,7 +102,8 @@ func withDefaults(c Config) Config {
 	return c
 }
 
-// Open opens the data folder and, when the device belongs to a site, starts its services. Close ends them.
+// Open opens the data folder, creating it if necessary, and starts the site's services if the device has a site. With c.Ask, a folder
+// that stays locked is not an error; see Unlock. The caller must call Close.
 func Open(ctx context.Context, c Config) (*Program, error) {
 	if err := recovery.CheckRejoinFinished(c.Data); err != nil {
 		return nil, err
@@ -138,9 +139,9 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	}
 	c.Log = logfile.Tee(c.Log, c.Data)
 	p := &Program{config: c, folder: c.folder(), changes: broadcast.New()}
-	p.life, p.end = context.WithCancel(context.Background())
+	p.ctx, p.cancel = context.WithCancel(context.Background())
 	if err := p.openFolder(ctx); err != nil {
-		p.end()
+		p.cancel()
 		return nil, err
 	}
 	return p, nil
@@ -181,7 +182,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 		return err
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
-	first := fault.Is(err, fault.NotFound)
+	isFirstRun := fault.Is(err, fault.NotFound)
 	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
@@ -190,11 +191,11 @@ func (p *Program) openFolder(ctx context.Context) error {
 			return nil
 		}
 	}
-	if err != nil && !first {
+	if err != nil && !isFirstRun {
 		return err
 	}
 	p.drafts = p.newDrafts(p.folder.Key)
-	if first {
+	if isFirstRun {
 		if err := p.upgradeAndLoadDevice(ctx); err != nil {
 			return err
 		}
@@ -214,7 +215,7 @@ func (p *Program) resumeSite(ctx context.Context, membership *enrol.Membership) 
 	if p.site, err = p.openSite(ctx, membership, false); err != nil {
 		return err
 	}
-	p.running.Go(func() { p.watchSiteAssignment(p.life) })
+	p.running.Go(func() { p.watchSiteAssignment(p.ctx) })
 	return nil
 }
 
@@ -270,9 +271,9 @@ func (p *Program) checkWritable() error {
 	return nil
 }
 
-// Close stops everything that runs and waits for it.
+// Close stops the background work, closes the site and the change streams, and waits for a wipe or restart in progress.
 func (p *Program) Close() error {
-	p.end()
+	p.cancel()
 	p.running.Wait()
 	p.changes.Close()
 	err := p.closeSite()
@@ -280,6 +281,7 @@ func (p *Program) Close() error {
 	return err
 }
 
+// closeSite stops the open site's services and forgets it. It does nothing if no site is open.
 func (p *Program) closeSite() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()

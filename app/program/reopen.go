@@ -22,9 +22,9 @@ const (
 
 // watchSiteAssignment applies changes of the sites that this device is assigned to. It runs as long as the program rather than the
 // site, because it may have to reopen the site.
-func (p *Program) watchSiteAssignment(life context.Context) {
+func (p *Program) watchSiteAssignment(ctx context.Context) {
 	var next time.Time // of the next attempt after a failed one
-	for life.Err() == nil {
+	for ctx.Err() == nil {
 		s := p.currentSite()
 		if s == nil {
 			return
@@ -33,15 +33,15 @@ func (p *Program) watchSiteAssignment(life context.Context) {
 		wait := siteCheckInterval
 		if until := time.Until(next); until > 0 {
 			wait = until
-		} else if err := p.applySiteAssignment(life, s); err != nil {
+		} else if err := p.applySiteAssignment(ctx, s); err != nil {
 			wait, next = siteRetryInterval, time.Now().Add(siteRetryInterval)
-			if life.Err() == nil {
+			if ctx.Err() == nil {
 				p.config.Log.Warn("this device could not change its sites yet", "error", err)
 			}
 		}
 		timer := time.NewTimer(wait)
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 		case <-changes.C():
 		case <-timer.C:
 		}
@@ -57,8 +57,8 @@ func (p *Program) currentSite() *site {
 	return p.site
 }
 
-// applySiteAssignment brings the certificate and the spaces in line with the device's committed record. A site is left only when it has
-// no tentative edits.
+// applySiteAssignment renews the certificate when the device's committed record names other sites, then restarts the sync sessions, or
+// reopens the site if one is left or the home site changed. A site is left only once it has no tentative edits. Nodes leave none.
 func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 	identity := s.replica.Trust.Identity()
 	wanted := s.replica.SitesOf(identity.Device)
@@ -69,8 +69,8 @@ func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 		}
 	}
 	s.store.Retire(leaving...)
-	waits := slices.ContainsFunc(leaving, func(space record.Space) bool { return s.store.PendingIn(space) > 0 })
-	if waits || len(wanted) == 0 || slices.Equal(wanted, identity.Sites) {
+	hasTentative := slices.ContainsFunc(leaving, func(space record.Space) bool { return s.store.PendingIn(space) > 0 })
+	if hasTentative || len(wanted) == 0 || slices.Equal(wanted, identity.Sites) {
 		return nil
 	}
 	if err := s.cluster.RenewCertificate(ctx); err != nil {
@@ -100,14 +100,14 @@ func (p *Program) reopenSite(ctx context.Context) error {
 	if err := p.site.close(); err != nil {
 		p.config.Log.Warn("not everything ended in good order", "error", err)
 	}
-	entered, err := p.openSite(ctx, membership, false)
+	reopened, err := p.openSite(ctx, membership, false)
 	if err != nil {
 		p.site = nil
 		return fault.Wrap(
 			err, fault.CodeOf(err), "program.reenter", "The site could not be entered again. Start Holdfast anew; nothing was lost.",
 		)
 	}
-	p.site = entered
+	p.site = reopened
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}, Config: true, Sync: true})
 	return nil
 }
@@ -159,9 +159,9 @@ func (p *Program) standDown() {
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
-// restartSite reopens the site, which repairs what can be repaired.
+// restartSite closes and reopens the site, which runs the repairs made at start-up. A failure is only logged.
 func (p *Program) restartSite() {
-	if err := p.reopenSite(context.WithoutCancel(p.life)); err != nil {
+	if err := p.reopenSite(context.WithoutCancel(p.ctx)); err != nil {
 		p.config.Log.Error("this node could not go on by itself; start it again", "error", err)
 	}
 }

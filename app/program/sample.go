@@ -12,8 +12,9 @@ import (
 // maxUncommittedSampleBatches limits the batches of sample history that wait to be committed.
 const maxUncommittedSampleBatches = 2
 
-// addSampleHistory fills a new site with the sample organisation and three years of its history.
-func (s *site) addSampleHistory(ctx context.Context, f api.SiteOptions) error {
+// addSampleHistory fills a new site with the sample organisation and three years of its history, and waits until all of it is
+// committed.
+func (s *site) addSampleHistory(ctx context.Context, options api.SiteOptions) error {
 	var waiting [][]record.EditID
 	await := func(left int) error {
 		for ; len(waiting) > left; waiting = waiting[1:] {
@@ -25,7 +26,7 @@ func (s *site) addSampleHistory(ctx context.Context, f api.SiteOptions) error {
 		}
 		return nil
 	}
-	past := sample.Past{Tickets: f.Tickets, Seed: uint64(f.Seed), Language: f.Language, Now: s.program.config.Wall().In(s.zone())}
+	past := sample.Past{Tickets: options.Tickets, Seed: uint64(options.Seed), Language: options.Language, Now: s.program.config.Wall().In(s.zone())}
 	err := sample.GeneratePast(s.desk, s.actor(), past, func(drafts []record.Draft) error {
 		edits, err := s.store.Append(ctx, drafts...)
 		if err != nil {

@@ -20,16 +20,17 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// CreateSite sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the recovery
-// code if the folder is encrypted. With f.Keep it also creates the recovery key, and keeps both secrets until they are written down.
-func (p *Program) CreateSite(ctx context.Context, f api.SiteOptions) (recovery string, err error) {
+// CreateSite sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the
+// recovery code if the folder is encrypted. With options.Keep it also creates the recovery key, and keeps both secrets until they are
+// written down.
+func (p *Program) CreateSite(ctx context.Context, options api.SiteOptions) (recoveryCode string, err error) {
 	const op = "program.Found"
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err := p.checkNoSite(op); err != nil {
 		return "", err
 	}
-	founding, err := p.newFounding(f)
+	founding, err := p.newFounding(options)
 	if err != nil {
 		return "", err
 	}
@@ -41,31 +42,31 @@ func (p *Program) CreateSite(ctx context.Context, f api.SiteOptions) (recovery s
 	if err != nil {
 		return "", err
 	}
-	if recovery, err = p.folder.Encrypt(f.Encrypt, f.Passphrase); err != nil {
+	if recoveryCode, err = p.folder.Encrypt(options.Encrypt, options.Passphrase); err != nil {
 		return "", err
 	}
 	if err := enrol.SaveAuthority(p.folder.Path("device", "authority"), p.folder.Device, authority); err != nil {
 		return "", err
 	}
-	if err := p.openNewSite(ctx, membership, true, secretsToWriteDown(f.Keep, recovery)); err != nil {
+	if err := p.openNewSite(ctx, membership, true, secretsToWriteDown(options.Keep, recoveryCode)); err != nil {
 		return "", err
 	}
 	// The device now belongs to the site, which is unusable without its first records. They are written even if the caller has gone
 	// away.
-	beginning, cancel := context.WithTimeout(context.WithoutCancel(ctx), foundingTimeout)
+	foundingCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), foundingTimeout)
 	defer cancel()
-	if err := p.writeFirstRecords(beginning, founding, f); err != nil {
-		return recovery, err
+	if err := p.writeFirstRecords(foundingCtx, founding, options); err != nil {
+		return recoveryCode, err
 	}
-	if f.Keep {
-		if _, err := (cluster.Admin{Service: p.site.cluster}).RecoveryKey(beginning, true); err != nil {
+	if options.Keep {
+		if _, err := (cluster.Admin{Service: p.site.cluster}).RecoveryKey(foundingCtx, true); err != nil {
 			p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
 		}
 	}
-	if f.Tickets > 0 {
-		err = p.site.addSampleHistory(ctx, f)
+	if options.Tickets > 0 {
+		err = p.site.addSampleHistory(ctx, options)
 	}
-	return recovery, err
+	return recoveryCode, err
 }
 
 // foundingTimeout limits how long a new site's first records may take to be committed.
@@ -91,16 +92,16 @@ func (p *Program) checkNoSite(op string) error {
 }
 
 // newFounding completes and validates what the user entered for the new site.
-func (p *Program) newFounding(f api.SiteOptions) (desk.Founding, error) {
-	named, err := cluster.ParseDeviceName(f.Device)
+func (p *Program) newFounding(options api.SiteOptions) (desk.Founding, error) {
+	deviceName, err := cluster.ParseDeviceName(options.Device)
 	if err != nil {
 		return desk.Founding{}, err
 	}
 	founding := desk.Founding{
-		SiteName: strings.TrimSpace(f.Name), SiteCode: strings.ToUpper(strings.TrimSpace(f.Code)), PersonName: strings.TrimSpace(f.Person),
-		DeviceName: cmp.Or(named, cluster.DefaultDeviceName()), Device: p.folder.Device.PublicKey(),
+		SiteName: strings.TrimSpace(options.Name), SiteCode: strings.ToUpper(strings.TrimSpace(options.Code)), PersonName: strings.TrimSpace(options.Person),
+		DeviceName: cmp.Or(deviceName, cluster.DefaultDeviceName()), Device: p.folder.Device.PublicKey(),
 	}
-	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(f.Zone), p.ComputerZone().String()))
+	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(options.Zone), p.ComputerZone().String()))
 	if err != nil {
 		return desk.Founding{}, err
 	}
@@ -117,8 +118,8 @@ func (p *Program) newFounding(f api.SiteOptions) (desk.Founding, error) {
 
 // openNewSite opens the site and only then saves the membership, so that a device that fails to open it returns to the first run. The
 // secrets to write down are saved before the membership, so a folder that has a site has its recovery code.
-func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership, founding bool, unwritten drafts.Secrets) error {
-	entered, err := p.openSite(ctx, membership, founding)
+func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership, founding bool, unconfirmed drafts.Secrets) error {
+	opened, err := p.openSite(ctx, membership, founding)
 	if err != nil {
 		return err
 	}
@@ -128,8 +129,8 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 	if err == nil {
 		err = p.drafts.ConfirmSecrets() // discards the secrets of an unfinished first run
 	}
-	if err == nil && !unwritten.IsEmpty() {
-		err = p.drafts.SaveUnconfirmedSecrets(unwritten, p.config.Wall())
+	if err == nil && !unconfirmed.IsEmpty() {
+		err = p.drafts.SaveUnconfirmedSecrets(unconfirmed, p.config.Wall())
 	}
 	if err == nil {
 		err = enrol.SaveMembership(p.folder.Path("device", "membership.json"), membership)
@@ -138,15 +139,16 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 		_, err = enrol.LoadOrCreateDevice(p.folder.Path("device", "key"), p.folder.Key, p.config.Random)
 	}
 	if err != nil {
-		return errors.Join(err, entered.close()) // nobody must work in a site that the next start would not open
+		return errors.Join(err, opened.close()) // nobody must work in a site that the next start would not open
 	}
-	p.site = entered
-	p.running.Go(func() { p.watchSiteAssignment(p.life) })
+	p.site = opened
+	p.running.Go(func() { p.watchSiteAssignment(p.ctx) })
 	return nil
 }
 
-// writeFirstRecords writes a new site's first records, configuration and starter pack, and waits until they are committed.
-func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, f api.SiteOptions) error {
+// writeFirstRecords writes a new site's first records and configuration, and the starter pack and sample organisation if requested, and
+// waits until they are committed.
+func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, options api.SiteOptions) error {
 	s := p.site
 	founding.Address = s.cluster.Address()
 	first, err := s.desk.Cluster().Found(ctx, founding)
@@ -156,13 +158,13 @@ func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding,
 	if err := s.replica.AwaitCommit(ctx, first); err != nil {
 		return err
 	}
-	if err := s.config.PublishStarter(ctx, f, s.zone()); err != nil {
+	if err := s.config.PublishStarter(ctx, options, s.zone()); err != nil {
 		return err
 	}
-	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample history includes the starter pack and the sample organisation
+	if options.Tickets > 0 || !options.Starter && !options.Sample { // the sample history includes the starter pack and the sample organisation
 		return nil
 	}
-	edits, err := sample.AddStarterPack(ctx, s.desk, s.actor(), f.Language, f.Sample, s.program.config.Wall().In(s.zone()))
+	edits, err := sample.AddStarterPack(ctx, s.desk, s.actor(), options.Language, options.Sample, s.program.config.Wall().In(s.zone()))
 	if err != nil {
 		return err
 	}
@@ -177,9 +179,9 @@ func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding,
 // Join enrols this device with an invite and opens the site. It returns the recovery code if the folder is encrypted. A device that
 // already belongs to the invite's cluster only reconnects at the invite's addresses and leaves the invite unused; that is how it finds
 // a cluster that has moved or was recovered elsewhere.
-func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string, err error) {
+func (p *Program) Join(ctx context.Context, options api.JoinOptions) (recoveryCode string, err error) {
 	const op = "program.Join"
-	invite, err := enrol.ParseInvite(j.Invite)
+	invite, err := enrol.ParseInvite(options.Invite)
 	if err != nil {
 		return "", err
 	}
@@ -192,11 +194,11 @@ func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string,
 		return "", err
 	}
 	// These come first, so that a bad name or failed encryption does not use up the invite.
-	named, err := cluster.ParseDeviceName(j.Device)
+	deviceName, err := cluster.ParseDeviceName(options.Device)
 	if err != nil {
 		return "", err
 	}
-	if recovery, err = p.folder.Encrypt(j.Encrypt, j.Passphrase); err != nil {
+	if recoveryCode, err = p.folder.Encrypt(options.Encrypt, options.Passphrase); err != nil {
 		return "", err
 	}
 	addresses, err := p.reservePort()
@@ -205,8 +207,8 @@ func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string,
 	}
 	defer p.releasePort()
 	joined, err := enrol.Applicant{
-		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person),
-		CheckSimilarNames: j.RejectSimilarName, Addresses: addresses, Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall,
+		Device: p.folder.Device, Name: cmp.Or(deviceName, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(options.Person),
+		CheckSimilarNames: options.RejectSimilarName, Addresses: addresses, Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall,
 		Random: p.config.Random,
 	}.Join(ctx, invite)
 	if err != nil {
@@ -217,10 +219,10 @@ func (p *Program) Join(ctx context.Context, j api.JoinOptions) (recovery string,
 			return "", err
 		}
 	}
-	if err := p.openNewSite(ctx, joined.Membership, false, secretsToWriteDown(j.Keep, recovery)); err != nil {
+	if err := p.openNewSite(ctx, joined.Membership, false, secretsToWriteDown(options.Keep, recoveryCode)); err != nil {
 		return "", err
 	}
-	return recovery, p.site.replica.AwaitFirstSync(ctx)
+	return recoveryCode, p.site.replica.AwaitFirstSync(ctx)
 }
 
 // reservePort opens the port that this device will listen on and returns its addresses, so that they can be announced while joining and

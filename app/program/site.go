@@ -97,7 +97,7 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 		}
 	}
 	s.services = s.newServices()
-	if err := s.startConnector(); err != nil {
+	if err := s.createConnector(); err != nil {
 		return err
 	}
 	s.startLocalJobs()
@@ -107,21 +107,22 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 // startLocalJobs starts the background work that needs all other parts: the jobs that do not depend on leadership and, on a node, the
 // connector.
 func (s *site) startLocalJobs() {
-	life, end := context.WithCancel(context.Background())
+	jobsCtx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	scheduler.SetState(s.jobEnv, s.services)
-	s.scheduler.StartLocalJobs(life, &running)
+	s.scheduler.StartLocalJobs(jobsCtx, &running)
 	if s.cluster.Node() != nil {
-		running.Go(func() { s.connector.Run(life) })
+		running.Go(func() { s.connector.Run(jobsCtx) })
 	}
 	s.onClose(func() error {
-		end()
+		cancel()
 		running.Wait()
 		return nil
 	})
 }
 
-func (s *site) onClose(end func() error) { s.closers = append(s.closers, end) }
+// onClose registers a function that close calls, before those registered earlier.
+func (s *site) onClose(closer func() error) { s.closers = append(s.closers, closer) }
 
 // close stops the parts in reverse order.
 func (s *site) close() error {
@@ -134,6 +135,7 @@ func (s *site) close() error {
 	return errors.Join(errs...)
 }
 
+// startDesk opens the configuration repository and builds the desk that works by its published rules.
 func (s *site) startDesk(ctx context.Context) error {
 	var err error
 	if s.config, err = configsync.Open(ctx, s.configsyncConfig()); err != nil {
@@ -149,6 +151,7 @@ func (s *site) startDesk(ctx context.Context) error {
 	return err
 }
 
+// configsyncConfig returns the configuration service's dependencies, including each area's schema, occurrences and rulebook extension.
 func (s *site) configsyncConfig() configsync.Config {
 	p := s.program
 	occurrences := map[string]configsync.Occurrences{}
@@ -189,7 +192,8 @@ func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.
 	})
 }
 
-// startProjection fills the lists and the search index, and keeps them current.
+// startProjection fills the lists and the search index, and keeps them current. It also creates the report cache and the scheduler's
+// queue of pending work.
 func (s *site) startProjection(ctx context.Context) error {
 	s.metricCache = s.newMetricCache()
 	s.pending = scheduler.NewQueue(s.desk, s.program.config.Wall())
@@ -252,7 +256,8 @@ func (s *site) startFiles(context.Context) error {
 	return nil
 }
 
-// startCluster connects this device with its cluster.
+// startCluster starts listening for and syncing with peers, and Raft on a node. It gives the cluster service the hooks that run the
+// leader's jobs and that restart or wipe this device.
 func (s *site) startCluster(ctx context.Context) error {
 	p := s.program
 	var err error
@@ -263,8 +268,8 @@ func (s *site) startCluster(ctx context.Context) error {
 		CrashChecks:  s.crashWarnings,
 		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
 		PurgeDerived: s.purgeDerived,
-		StartLeaderJobs: func(life context.Context, raft *node.Node, running *sync.WaitGroup) {
-			s.scheduler.StartLeaderJobs(life, raft, running)
+		StartLeaderJobs: func(jobsCtx context.Context, raft *node.Node, running *sync.WaitGroup) {
+			s.scheduler.StartLeaderJobs(jobsCtx, raft, running)
 		},
 		Restart:   func() { p.closing.Go(p.restartSite) },
 		StandDown: func() { p.closing.Go(p.standDown) },
@@ -281,13 +286,14 @@ func (s *site) startCluster(ctx context.Context) error {
 // actor returns the person who works on this device.
 func (s *site) actor() desk.Actor { return s.replica.Actor() }
 
+// startImports starts the service that imports and exports records, and has it closed with the site.
 func (s *site) startImports(context.Context) error {
 	var err error
 	s.imports, err = imports.New(imports.Config{
 		Dir: s.program.folder.Path("incoming"), Store: scheduler.NewPacedStore(s.store), Files: s.store.Blobs(), Kinds: s.desk.Kinds,
 		Actor: s.actor(),
-		DeviceWalker: func(meant func(string) bool) exchange.Walker {
-			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: meant}
+		DeviceWalker: func(matches func(string) bool) exchange.Walker {
+			return imports.DeviceWalker{Store: s.store, Tables: s.tables, CatchUp: s.feed.CatchUp, Matches: matches}
 		},
 		May: func(permission string) (bool, error) {
 			may, err := s.desk.May(s.actor().Person, []string{permission})
@@ -319,8 +325,8 @@ func (s *site) savedMappingsFile() string {
 // choices returns the values that a field can take: the configured choices or, for a status field, the states of the workflow in force.
 func (s *site) choices(kind, field string) []api.Choice {
 	definition, known := s.desk.Kinds().Kind(kind)
-	machine, staged := s.desk.Workflow(kind)
-	if !known || !staged {
+	machine, hasWorkflow := s.desk.Workflow(kind)
+	if !known || !hasWorkflow {
 		return s.config.Published().Choices(kind, field)
 	}
 	if state, _ := definition.Field(field); state.Rule != record.RuleState {
@@ -338,7 +344,7 @@ func (s *site) newServices() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
-		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackKeeper(), MetricCache: s.metricCache,
+		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}

@@ -33,8 +33,8 @@ func (p *Program) NeedsCode() bool {
 	return p.folder.NeedsCode
 }
 
-// Unlock unlocks an encrypted data folder with what the user entered, and opens its site. The caller has had a new passphrase
-// confirmed. It does nothing if the folder is open.
+// Unlock unlocks an encrypted data folder with what the user entered, and opens its site. With a recovery code, the passphrase becomes
+// the new one; the caller must have had it typed twice. It does nothing if the folder is open.
 func (p *Program) Unlock(ctx context.Context, with api.UnlockOptions) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()

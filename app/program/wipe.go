@@ -79,6 +79,7 @@ func (p *Program) resumeWipe() error {
 	return p.completeWipe(mark)
 }
 
+// completeWipe deletes the site's data, gives this computer a new identity, and then marks the wipe as done.
 func (p *Program) completeWipe(mark wipeMark) error {
 	if err := p.removeSite(); err != nil {
 		return err
@@ -87,6 +88,7 @@ func (p *Program) completeWipe(mark wipeMark) error {
 	return p.saveWipeMark(mark)
 }
 
+// saveWipeMark atomically writes the file that records a wipe.
 func (p *Program) saveWipeMark(mark wipeMark) error {
 	raw, err := json.Marshal(mark)
 	if err != nil {
@@ -95,6 +97,7 @@ func (p *Program) saveWipeMark(mark wipeMark) error {
 	return diskfile.Replace(p.folder.Path(wipeMarkFile), raw, 0o600)
 }
 
+// loadWipeMark reads the record of a wipe. found is false if the file is missing or unreadable.
 func (p *Program) loadWipeMark() (mark wipeMark, found bool) {
 	raw, err := os.ReadFile(p.folder.Path(wipeMarkFile))
 	return mark, err == nil && json.Unmarshal(raw, &mark) == nil
@@ -137,7 +140,7 @@ func (p *Program) listSetAside() ([]string, error) {
 	entries, err := os.ReadDir(p.config.Data)
 	var names []string
 	for _, entry := range entries {
-		if slices.ContainsFunc(asidePrefixes, func(begins string) bool { return strings.HasPrefix(entry.Name(), begins) }) {
+		if slices.ContainsFunc(asidePrefixes, func(prefix string) bool { return strings.HasPrefix(entry.Name(), prefix) }) {
 			names = append(names, entry.Name())
 		}
 	}
