@@ -59,8 +59,8 @@ func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, save func([]record.
 		make  func(n int) sampleRecord
 	}{{c.computerCount(), c.computer}, {pastChanges, c.change}, {c.tickets, c.ticket}} {
 		for n := range run.count {
-			one := []sampleRecord{run.make(n)}
-			err := errors.Join(c.assignIDs(one), c.addRecords(one))
+			batch := []sampleRecord{run.make(n)}
+			err := errors.Join(c.assignIDs(batch), c.addRecords(batch))
 			if err == nil && len(c.drafts) >= pastBatch {
 				err = c.flush(save)
 			}

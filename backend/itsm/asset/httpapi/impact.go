@@ -103,8 +103,8 @@ func (s routes) getImpact(ctx context.Context, in *impactInput) (*api.Body[Impac
 			included[node.ID] = true
 			work := openWorkOn(v, &row)
 			view.Nodes = append(view.Nodes, impactNode(v, node, &row, work))
-			for _, one := range append(work, row) {
-				addPeople(v, affected, &one)
+			for _, related := range append(work, row) {
+				addPeople(v, affected, &related)
 			}
 		}
 	}
@@ -161,8 +161,8 @@ func impactNode(v *api.Services, node impact.Node, row *query.Row, work []query.
 		view.Class = keys[0]
 	}
 	view.WorkCount = len(work)
-	for _, one := range work[:min(len(work), maxWorkShown)] {
-		view.Work = append(view.Work, v.RecordSummary(one.ID))
+	for _, workRow := range work[:min(len(work), maxWorkShown)] {
+		view.Work = append(view.Work, v.RecordSummary(workRow.ID))
 	}
 	return view
 }

@@ -84,12 +84,12 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 
 // assetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
 func assetLabel(v *api.Services, id record.ID) pdf.Label {
-	one := countedAssetView(v, id, nil)
+	view := countedAssetView(v, id, nil)
 	serial := ""
 	if row, listed := v.Tables.Row(id); listed {
 		if keys := v.Tables.For(asset.Asset).Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {
 			serial = keys[0]
 		}
 	}
-	return pdf.Label{Code: cmp.Or(one.Tag, one.Number, serial, one.ID), Name: one.Title}
+	return pdf.Label{Code: cmp.Or(view.Tag, view.Number, serial, view.ID), Name: view.Title}
 }

@@ -238,11 +238,11 @@ func (c *stocktakeTally) expectedAssets() []record.ID {
 }
 
 // outcome classifies a seen asset as retired, found or elsewhere.
-func (c *stocktakeTally) outcome(one *CountedAsset) string {
+func (c *stocktakeTally) outcome(device *CountedAsset) string {
 	switch {
-	case one.StatusPhase == string(workflow.Closed):
+	case device.StatusPhase == string(workflow.Closed):
 		return "retired"
-	case stocktake.IsWithin(one.Location, c.place):
+	case stocktake.IsWithin(device.Location, c.place):
 		return "found"
 	}
 	return "elsewhere"
@@ -250,10 +250,10 @@ func (c *stocktakeTally) outcome(one *CountedAsset) string {
 
 // countedAssetView builds a CountedAsset from the asset's list row.
 func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
-	one := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
+	view := CountedAsset{RecordSummary: v.RecordSummary(id), By: append([]string{}, by...)}
 	row, listed := v.Tables.Row(id)
 	if !listed {
-		return one
+		return view
 	}
 	table := v.Tables.For(asset.Asset)
 	firstValue := func(field string) string {
@@ -262,13 +262,13 @@ func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 		}
 		return ""
 	}
-	one.Tag, one.Location, one.Pending = firstValue(asset.FieldTag), firstValue(asset.FieldLocation), row.Pending
+	view.Tag, view.Location, view.Pending = firstValue(asset.FieldTag), firstValue(asset.FieldLocation), row.Pending
 	if user, err := api.ParseID(firstValue(asset.FieldUser)); err == nil {
 		if who := v.Ref(user); who != nil {
-			one.User = who.Title
+			view.User = who.Title
 		}
 	}
-	return one
+	return view
 }
 
 func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stocktake], error) {
@@ -289,7 +289,8 @@ func (c *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isRoundOpen(c.Services, round),
+			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created),
+			Open: isRoundOpen(c.Services, round),
 			Seen: len(c.assetsSeenIn(round.ID)),
 		})
 	}
@@ -297,24 +298,24 @@ func (c *stocktakeTally) view(maxAssets int) Stocktake {
 	labels := map[string]bool{}
 	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
 	for id, by := range seen {
-		one := countedAssetView(c.Services, id, by)
-		labels[strings.ToLower(one.Tag)] = true
-		list := lists[c.outcome(&one)]
-		list.Assets = append(list.Assets, one)
+		device := countedAssetView(c.Services, id, by)
+		labels[strings.ToLower(device.Tag)] = true
+		list := lists[c.outcome(&device)]
+		list.Assets = append(list.Assets, device)
 	}
 	for _, id := range expected {
 		if _, was := seen[id]; was {
 			view.Expected++
 			continue
 		}
-		switch one := countedAssetView(c.Services, id, nil); {
+		switch device := countedAssetView(c.Services, id, nil); {
 		// a duplicate record of an asset that was seen; the data quality list reports it
-		case one.Tag != "" && labels[strings.ToLower(one.Tag)]:
-		case isLent(c.Services, &one, id):
-			view.Lent.Assets = append(view.Lent.Assets, one)
+		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
+		case isLent(c.Services, &device, id):
+			view.Lent.Assets = append(view.Lent.Assets, device)
 		default:
 			view.Expected++
-			view.Missing.Assets = append(view.Missing.Assets, one)
+			view.Missing.Assets = append(view.Missing.Assets, device)
 		}
 	}
 	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing, &view.Lent} {
@@ -413,8 +414,8 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 		if !was {
 			by = []string{c.counterByRound[round]}
 		}
-		one := countedAssetView(c.Services, seen, by)
-		scanned.Asset, scanned.Again, scanned.Outcome = &one, was, c.outcome(&one)
+		device := countedAssetView(c.Services, seen, by)
+		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, c.outcome(&device)
 		intent = desk.Intent{
 			Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}},
 		}

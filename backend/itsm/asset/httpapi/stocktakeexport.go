@@ -30,11 +30,12 @@ func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (
 	localizer := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
 	add := func(outcome string, devices ...CountedAsset) {
-		for _, one := range devices {
+		for _, device := range devices {
 			rows = append(rows, []tabular.Cell{
-				{Text: localizer.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location},
-				{Text: one.User},
-				{Text: strings.Join(one.By, ", ")},
+				{Text: localizer.Override(outcome)}, {Text: device.Number}, {Text: device.Title}, {Text: device.Tag},
+				{Text: device.Location},
+				{Text: device.User},
+				{Text: strings.Join(device.By, ", ")},
 			})
 		}
 	}

@@ -43,14 +43,14 @@ func (s routes) listStocktakes(_ context.Context, _ *api.None) (*api.Body[Stockt
 		if listed[first.ID] {
 			continue
 		}
-		one := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
+		entry := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
 		for _, round := range stocktake.RelatedRounds(first.ID, rounds) {
 			listed[round.ID] = true
 			if v.RecordSummary(round.ID).Status != stocktake.Finished {
-				one.ID, one.Open = round.ID.String(), true
+				entry.ID, entry.Open = round.ID.String(), true
 			}
 		}
-		list.Stocktakes = append(list.Stocktakes, one)
+		list.Stocktakes = append(list.Stocktakes, entry)
 	}
 	slices.Reverse(list.Stocktakes)
 	return api.Respond(list, nil)

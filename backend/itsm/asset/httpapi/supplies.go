@@ -158,7 +158,9 @@ func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (de
 		}
 	}
 	if adjusted != "" {
-		intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(adjusted)})
+		intent.Mutations = append(intent.Mutations, record.Mutation{
+			Op: record.OpAdd, Field: visit.FieldParts, Value: record.Text(adjusted),
+		})
 	}
 	source := record.Mutation{Op: record.OpAdd, Field: visit.FieldFromStock, Value: record.Ref(from.ID)}
 	if adjusted == "" {

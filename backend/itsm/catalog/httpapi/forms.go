@@ -218,7 +218,9 @@ func (s routes) submitForm(ctx context.Context, in *requestInput) (*api.Body[tic
 
 // BuildRequest returns the request record for a completed form, without saving it. It fails with fault.NotFound for an unknown form,
 // fault.Conflict if the service does not offer it, and workflow.FieldMissing for an invalid answer.
-func BuildRequest(v *api.Services, service *record.State, key string, requester record.ID, submitted map[string]string) (desk.Creation, error) {
+func BuildRequest(
+	v *api.Services, service *record.State, key string, requester record.ID, submitted map[string]string,
+) (desk.Creation, error) {
 	const op = "api.Order"
 	f, err := findForm(v, op, key)
 	if err != nil {

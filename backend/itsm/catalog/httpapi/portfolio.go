@@ -67,7 +67,8 @@ func getPortfolio(ctx context.Context, r *api.ReadContext, _ *api.LocaleParams, 
 			for _, service := range r.Cache.Find(catalog.Service, map[string][]string{
 				catalog.FieldStage: {stage.Key}, catalog.FieldValue: {value.Key},
 			}) {
-				risk, effort := r.Label(service.Kind, catalog.FieldRisk, service.Text(catalog.FieldRisk)), service.Integer(catalog.FieldEffort)
+				risk, effort := r.Label(service.Kind, catalog.FieldRisk, service.Text(catalog.FieldRisk)),
+					service.Integer(catalog.FieldEffort)
 				efforts[stage.Key+service.Ref(catalog.FieldTeam).String()] += effort
 				column.Services = append(column.Services, PortfolioService{
 					*r.Ref(service.ID), value.Label, risk, costs[service.ID.String()], effort,

@@ -206,11 +206,11 @@ func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Bod
 		}
 	}
 	for planned, conflicts := range schedule.AllConflicts(func(planned *change.Planned) bool { return mine[planned.ID] }) {
-		one := ConflictingChange{Change: v.RecordSummary(planned.ID)}
+		entry := ConflictingChange{Change: v.RecordSummary(planned.ID)}
 		for _, conflict := range conflicts {
-			one.Clashes = append(one.Clashes, conflictView(v, &conflict))
+			entry.Clashes = append(entry.Clashes, conflictView(v, &conflict))
 		}
-		all.Changes = append(all.Changes, one)
+		all.Changes = append(all.Changes, entry)
 	}
 	return api.Respond(all, nil)
 }
@@ -239,17 +239,17 @@ func assessRisk(v *api.Services, state *record.State) RiskView {
 		view.Score = &found.Score
 	}
 	for _, question := range model.Questions {
-		one := RiskQuestion{Key: question.Key, Label: question.Label, Weight: question.Weight, Answers: question.Answers}
+		entry := RiskQuestion{Key: question.Key, Label: question.Label, Weight: question.Weight, Answers: question.Answers}
 		if answerIndex, given := answers[question.Key]; given {
-			one.Answer = &answerIndex
+			entry.Answer = &answerIndex
 		}
 		if question.Key == change.QuestionHistory {
 			past, by := worstTrackRecord(v, state)
 			if least, known := past.SuggestedAnswer(); known {
-				one.Past = &RiskHistory{TrackRecordView(past), by, least}
+				entry.Past = &RiskHistory{TrackRecordView(past), by, least}
 			}
 		}
-		view.Questions = append(view.Questions, one)
+		view.Questions = append(view.Questions, entry)
 	}
 	return view
 }

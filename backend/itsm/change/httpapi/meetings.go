@@ -102,8 +102,8 @@ func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
 	}) {
 		linked[id] = false
 	}
-	for _, one := range links {
-		linked[one.To] = true
+	for _, edge := range links {
+		linked[edge.To] = true
 	}
 	r := v.NewReadContext()
 	items := []AgendaItem{}

@@ -97,8 +97,8 @@ func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) 
 	if len(touched) == 0 {
 		touched = v.Refs(state.Refs(change.FieldAssets))
 	}
-	for _, one := range touched {
-		notice.Affected = append(notice.Affected, one.Title)
+	for _, ref := range touched {
+		notice.Affected = append(notice.Affected, ref.Title)
 	}
 	slices.Sort(notice.Affected)
 	return notice
@@ -114,7 +114,8 @@ func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, er
 		}
 		if impacted != nil {
 			ids = append(
-				ids, impacted.Shown(asset.FieldUser).AsRef(), impacted.Shown(trait.FieldOwner).AsRef(), impacted.Shown(catalog.FieldDeputy).AsRef(),
+				ids, impacted.Shown(asset.FieldUser).AsRef(), impacted.Shown(trait.FieldOwner).AsRef(),
+				impacted.Shown(catalog.FieldDeputy).AsRef(),
 			)
 		}
 	}

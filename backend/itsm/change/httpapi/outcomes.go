@@ -103,13 +103,13 @@ func impactedRecords(v *api.Services, state *record.State) []record.ID {
 func affectedItems(v *api.Services, state *record.State) ([]record.ID, error) {
 	links, err := v.Desk.Links(state)
 	var about []record.ID
-	for _, one := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
-		row, _ := v.Tables.Row(one.To)
-		if row.Kind == change.Change && one.As == link.CausedBy {
+	for _, linked := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
+		row, _ := v.Tables.Row(linked.To)
+		if row.Kind == change.Change && linked.As == link.CausedBy {
 			return nil, err
 		}
 		if v.Kinds.Has(row.Kind, trait.HasDependencies) {
-			about = append(about, one.To)
+			about = append(about, linked.To)
 		}
 	}
 	return about, err
@@ -142,10 +142,10 @@ func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[C
 		impacted[id] = true
 	}
 	for _, id := range incidents {
-		one, err := v.Store.View(id)
+		incident, err := v.Store.View(id)
 		var about []record.ID
-		if err == nil && one != nil && one.Kind == ticket.Incident {
-			about, err = affectedItems(v, one)
+		if err == nil && incident != nil && incident.Kind == ticket.Incident {
+			about, err = affectedItems(v, incident)
 		}
 		switch {
 		case err != nil:
@@ -185,10 +185,10 @@ func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[
 			!slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
 			continue
 		}
-		one, err := v.Store.View(id)
+		candidate, err := v.Store.View(id)
 		var began, ended clock.Stamp
-		if err == nil && one != nil {
-			began, ended, err = implementationPeriod(ctx, v, one)
+		if err == nil && candidate != nil {
+			began, ended, err = implementationPeriod(ctx, v, candidate)
 		}
 		if err != nil {
 			return nil, err
@@ -273,9 +273,9 @@ func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRe
 		ids := slices.DeleteFunc(changesReferencing(
 			v, same[1:], []string{change.Review, change.Closed}, same[0],
 		), func(id record.ID) bool { return id == state.ID })
-		one := trackRecord(v, ids[:min(len(ids), change.MaxHistory)])
-		if answer, known := one.SuggestedAnswer(); known && answer > worst {
-			past, by, worst = one, same[0], answer
+		history := trackRecord(v, ids[:min(len(ids), change.MaxHistory)])
+		if answer, known := history.SuggestedAnswer(); known && answer > worst {
+			past, by, worst = history, same[0], answer
 		}
 	}
 	return past, by

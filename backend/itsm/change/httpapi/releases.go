@@ -52,16 +52,16 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Relea
 		return nil, err
 	}
 	var content release.Content
-	for _, one := range changes {
-		item := releaseItem(v, one)
-		if one.Shown(change.FieldOutage).AsFlag() {
+	for _, included := range changes {
+		item := releaseItem(v, included)
+		if included.Shown(change.FieldOutage).AsFlag() {
 			content.Outage = append(content.Outage, item)
 		}
-		item.Reason = one.Shown(change.FieldReason).AsText()
+		item.Reason = included.Shown(change.FieldReason).AsText()
 		content.Changes = append(content.Changes, item)
 	}
-	for _, one := range fixes {
-		content.Fixes = append(content.Fixes, releaseItem(v, one))
+	for _, fix := range fixes {
+		content.Fixes = append(content.Fixes, releaseItem(v, fix))
 	}
 	return api.Respond(ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}, nil)
 }
@@ -70,12 +70,12 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Relea
 func referencedRecords(v *api.Services, state *record.State, field string) ([]*record.State, error) {
 	var all []*record.State
 	for _, element := range state.Fields[field].Elements {
-		one, err := v.Store.View(element.Value.AsRef())
+		referenced, err := v.Store.View(element.Value.AsRef())
 		if err != nil {
 			return nil, err
 		}
-		if one != nil {
-			all = append(all, one)
+		if referenced != nil {
+			all = append(all, referenced)
 		}
 	}
 	return all, nil

@@ -82,13 +82,13 @@ func runningEvents(r *api.ReadContext) []RunningEvent {
 		}
 		seen[records[0].ID] = true
 		view := eventView(r, plan.EventOf(records))
-		one := RunningEvent{Event: r.RecordSummary(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
+		event := RunningEvent{Event: r.RecordSummary(state.ID), Real: view.Real, Start: view.Start, Yours: []string{}}
 		for _, step := range view.Steps {
 			if len(step.Given) > 1 || step.Mine && (step.Status == string(plan.Ready) || step.Status == string(plan.UnderWay)) {
-				one.Yours = append(one.Yours, step.Title)
+				event.Yours = append(event.Yours, step.Title)
 			}
 		}
-		running = append(running, one)
+		running = append(running, event)
 	}
 	return running
 }

@@ -121,13 +121,13 @@ func printOutcome(p *pdf.Document, event *plan.Event, view *EventView, localizer
 	}
 	p.Fields(facts)
 	services := localizer.NewTable("Service", "Back after", "RTO", "RPO")
-	for _, one := range view.Services {
+	for _, recovery := range view.Services {
 		rpo := "–"
-		if one.RPO != nil && view.DataLost != nil {
-			rpo = compareWithObjective(localizer, *view.DataLost, *one.RPO)
+		if recovery.RPO != nil && view.DataLost != nil {
+			rpo = compareWithObjective(localizer, *view.DataLost, *recovery.RPO)
 		}
 		services.Rows = append(services.Rows, []string{
-			one.Service.Title, localizer.Minutes(one.Back), compareWithRTO(localizer, one.Back, one.RTO), rpo,
+			recovery.Service.Title, localizer.Minutes(recovery.Back), compareWithRTO(localizer, recovery.Back, recovery.RTO), rpo,
 		})
 	}
 	if len(services.Rows) > 0 {

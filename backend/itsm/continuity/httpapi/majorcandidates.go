@@ -96,9 +96,9 @@ func majorReasons(r *api.ReadContext, row *query.Row) []string {
 // findMajorIncident returns the major incident of a ticket or of its parent, or nil. It prefers one that was not rejected.
 func findMajorIncident(r *api.ReadContext, id record.ID) (found *api.RecordSummary) {
 	for _, incident := range slices.Insert(r.Cache.LinkedAs(link.PartOf, id), 0, id) {
-		for _, one := range r.RecordSummaries(r.Cache.Referring(major.Kind, major.FieldIncident, incident)) {
+		for _, summary := range r.RecordSummaries(r.Cache.Referring(major.Kind, major.FieldIncident, incident)) {
 			if found == nil || found.Status == major.Rejected {
-				found = &one
+				found = &summary
 			}
 		}
 	}

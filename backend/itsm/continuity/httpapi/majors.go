@@ -105,17 +105,17 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 		return MajorView{}, err
 	}
 	incident := state.Shown(major.FieldIncident).AsRef()
-	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(one *record.State) bool {
-		return one.ID == state.ID
+	others := slices.DeleteFunc(r.Cache.Referring(major.Kind, major.FieldIncident, incident), func(other *record.State) bool {
+		return other.ID == state.ID
 	})
 	view := MajorView{
 		OpenMajor: openMajor(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{},
 	}
-	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(one *record.State) bool {
-		return !outage.FromRecord(one).HasEnded(r.AsOf)
+	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(linked *record.State) bool {
+		return !outage.FromRecord(linked).HasEnded(r.AsOf)
 	})
-	for _, one := range append(others, state) {
-		for _, u := range major.Updates(one) {
+	for _, proposal := range append(others, state) {
+		for _, u := range major.Updates(proposal) {
 			view.Updates = append(view.Updates, MajorUpdate{
 				At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others,
 			})

@@ -49,13 +49,15 @@ func eventOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 		event := plan.EventOf(records)
 		forecast := event.Forecast(plan.RolesOf(r.Cache, event.Steps), cmp.Or(event.Ended, r.AsOf))
 		for _, service := range plan.RestoredServices(event.Steps) {
-			one := outage.Outage{Extent: outage.Down, From: event.Start}
+			period := outage.Outage{Extent: outage.Down, From: event.Start}
 			back := forecast.RestoredAt[service]
 			if !event.Ended.IsZero() || back.Before(r.AsOf) {
-				one.To = back
+				period.To = back
 			}
 			named := api.Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.Ref(service).TitleOrEmpty()}
-			known = append(known, knownOutage{Outage: one, services: []record.ID{service}, view: OutageView{Outage: named, Expected: back}})
+			known = append(known, knownOutage{
+				Outage: period, services: []record.ID{service}, view: OutageView{Outage: named, Expected: back},
+			})
 		}
 	}
 	return known
@@ -74,22 +76,22 @@ func alertedOutages(r *api.ReadContext, from time.Time) (known []knownOutage) {
 			if !listed {
 				continue
 			}
-			one := outage.Outage{
+			period := outage.Outage{
 				Extent: outage.Down, From: clock.TimeOrZero(table.Date(&row, trait.FieldStart)),
 				To: clock.TimeOrZero(table.Date(&row, trait.FieldEnd)),
 			}
 			if slices.Contains(table.Values(&row, alert.FieldHandling), alert.Silenced) {
-				one.Extent, one.Announced = outage.Maintenance, true
+				period.Extent, period.Announced = outage.Maintenance, true
 			}
-			if !one.HasEnded(from) && !one.From.Equal(one.To) {
+			if !period.HasEnded(from) && !period.From.Equal(period.To) {
 				named := api.Ref{ID: id.String(), Kind: alert.Kind, Title: service.Shown(trait.FieldTitle).AsText()}
-				own = append(own, knownOutage{Outage: one, services: []record.ID{service.ID}, view: OutageView{Outage: named}})
+				own = append(own, knownOutage{Outage: period, services: []record.ID{service.ID}, view: OutageView{Outage: named}})
 			}
 		}
 		slices.SortFunc(own, func(a, b knownOutage) int { return cmp.Or(cmp.Compare(a.Extent, b.Extent), a.From.Compare(b.From)) })
-		for i, one := range own {
-			if i == 0 || !known[len(known)-1].Absorb(one.Outage) {
-				known = append(known, one)
+		for i, next := range own {
+			if i == 0 || !known[len(known)-1].Absorb(next.Outage) {
+				known = append(known, next)
 			}
 		}
 	}

@@ -46,8 +46,8 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	p.addRunbooks(p.addPlans())
 	p.addAssets()
 	titles := make([]string, len(p.chapters))
-	for i, one := range p.chapters {
-		titles[i] = api.JoinNonEmpty(": ", one.label, one.title)
+	for i, part := range p.chapters {
+		titles[i] = api.JoinNonEmpty(": ", part.label, part.title)
 	}
 	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
@@ -58,9 +58,9 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 		d.Text(p.localizer.Translate("Call people, choose the plan, note the time of each step."))
 		d.Heading(p.localizer.Translate("Contents"))
 		d.Contents(titles)
-		for _, one := range p.chapters {
-			d.Chapter(one.label, one.title)
-			one.write(d)
+		for _, part := range p.chapters {
+			d.Chapter(part.label, part.title)
+			part.write(d)
 		}
 	}
 	return p.Cache.Err()
@@ -95,9 +95,9 @@ func (p *packBuilder) addContacts() {
 		return contact.printable("\n")
 	}
 	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
-	for _, one := range callTreeContacts(p.ReadContext) {
+	for _, entry := range callTreeContacts(p.ReadContext) {
 		table.Rows = append(table.Rows, []string{
-			one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty(),
+			entry.Role.Title, api.JoinNonEmpty("\n", cell(entry.Holder), entry.Hotline), cell(entry.Deputy), entry.CalledBy.TitleOrEmpty(),
 		})
 	}
 	p.addTable("Call tree", table)
@@ -176,7 +176,7 @@ func (p *packBuilder) writeStep(d api.Document, step RecoveryStep) {
 	for _, contact := range step.Contacts {
 		lines = append(lines, fact("Whom to call", contact.printable()))
 	}
-	if at := slices.IndexFunc(p.runbooks, func(one api.Runbook) bool { return one.Path == step.Runbook }); at >= 0 {
+	if at := slices.IndexFunc(p.runbooks, func(book api.Runbook) bool { return book.Path == step.Runbook }); at >= 0 {
 		lines = append(lines, fact("Runbook", p.runbooks[at].Title))
 	}
 	if len(step.Answers) > 0 {

@@ -57,7 +57,7 @@ func createPlanFromRunbook(ctx context.Context, r *api.ReadContext, in *fromRunb
 		if err != nil {
 			return api.RecordView{}, err
 		}
-		at := slices.IndexFunc(all.Runbooks, func(one api.Runbook) bool { return one.Path == in.Body.Path })
+		at := slices.IndexFunc(all.Runbooks, func(book api.Runbook) bool { return book.Path == in.Body.Path })
 		if at < 0 {
 			return api.RecordView{}, fault.Newf(fault.NotFound, "api.planFromRunbook", "There is no published runbook at %s.", in.Body.Path)
 		}

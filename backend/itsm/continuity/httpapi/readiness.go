@@ -83,16 +83,16 @@ func ComputeReadiness(_ context.Context, r *api.ReadContext, _ *api.None) (Readi
 		for _, service := range restored {
 			proven[service] = true
 		}
-		one := PlanReadiness{
+		entry := PlanReadiness{
 			Plan: r.RecordSummary(state.ID), Site: r.Ref(state.Shown(plan.FieldSite).AsRef()),
 			Here: r.Cache.AppliesToSite(state, plan.FieldSite, r.Actor.Site), Steps: len(forecast.Steps),
 			Recovery: forecast.RecoveryMinutes(), RTO: plan.RTO(state, services, continuityservice.RecoveryObjectives(r.Cache)),
 			Findings: len(findings), Exercised: last, Due: plan.ExerciseDue(state, last),
 		}
-		if one.Here && one.Plan.Status == plan.InForce {
-			view.Plans = append(view.Plans, one)
+		if entry.Here && entry.Plan.Status == plan.InForce {
+			view.Plans = append(view.Plans, entry)
 		} else {
-			elsewhere = append(elsewhere, one)
+			elsewhere = append(elsewhere, entry)
 		}
 	}
 	view.Plans = append(view.Plans, elsewhere...)

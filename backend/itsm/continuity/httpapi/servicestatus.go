@@ -99,21 +99,21 @@ func buildStatusBoard(r *api.ReadContext, days int) *StatusBoard {
 func FillOutages(r *api.ReadContext, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
 	dependants, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return dependentServices(r, service) }),
 		map[record.ID][]outage.Outage{}
-	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
+	for _, known := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
 		var affected []record.ID
-		for _, named := range one.services {
+		for _, named := range known.services {
 			for _, service := range dependants(named) {
 				if !slices.Contains(affected, service) {
 					affected = append(affected, service)
-					outages[service] = append(outages[service], one.Outage)
+					outages[service] = append(outages[service], known.Outage)
 				}
 			}
 		}
-		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.Refs(affected), one.From, one.To
-		if one.view.Message != "" {
-			one.view.HTML = r.Markdown.HTML(one.view.Message)
+		known.view.Extent, known.view.Services, known.view.Start, known.view.End = known.Extent, r.Refs(affected), known.From, known.To
+		if known.view.Message != "" {
+			known.view.HTML = r.Markdown.HTML(known.view.Message)
 		}
-		board.add(one.Outage, one.view)
+		board.add(known.Outage, known.view)
 	}
 	for _, list := range [][]OutageView{board.Current, board.Coming, board.Past} {
 		slices.SortStableFunc(list, func(a, b OutageView) int {
@@ -125,11 +125,11 @@ func FillOutages(r *api.ReadContext, board *StatusBoard, from time.Time) map[rec
 }
 
 // add appends an outage to the current, past or coming ones, as of the board's time.
-func (b *StatusBoard) add(one outage.Outage, view OutageView) {
+func (b *StatusBoard) add(period outage.Outage, view OutageView) {
 	switch {
-	case one.IsOngoing(b.At):
+	case period.IsOngoing(b.At):
 		b.Current = append(b.Current, view)
-	case one.HasEnded(b.At):
+	case period.HasEnded(b.At):
 		b.Past = append(b.Past, view)
 	default:
 		b.Coming = append(b.Coming, view)
@@ -165,7 +165,9 @@ func serviceStatuses(r *api.ReadContext, from time.Time, outages map[record.ID][
 		if len(serviceOutages) == 0 && !IsLive(r, service.ID) {
 			continue
 		}
-		a := outage.ComputeAvailability(r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, serviceOutages)
+		a := outage.ComputeAvailability(
+			r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, serviceOutages,
+		)
 		mttr, mtbf := a.MeanTimes()
 		status := ServiceStatus{
 			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(serviceOutages, r.AsOf), extentOperational),

@@ -24,8 +24,8 @@ func StatusHTML(v *api.Services, german bool, zone *time.Location) (html string,
 	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{German: german})
 	board := buildStatusBoard(r, statusDays)
 	board.render(page, api.Localizer{German: german, Location: zone}, true)
-	for _, one := range board.Current {
-		current = append(current, one.Outage.Title)
+	for _, view := range board.Current {
+		current = append(current, view.Outage.Title)
 	}
 	return page.Body(), current, r.Cache.Err()
 }
@@ -60,11 +60,11 @@ func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
 // plainText returns the current and planned outages as text to read out or paste.
 func (b *StatusBoard) plainText(localizer api.Localizer) string {
 	paragraphs := []string{localizer.Translate("IT status") + ", " + localizer.DateTimeWithZone(b.At)}
-	for _, one := range slices.Concat(b.Current, b.Coming) {
+	for _, view := range slices.Concat(b.Current, b.Coming) {
 		paragraphs = append(
 			paragraphs,
 			api.JoinNonEmpty(
-				"\n", one.Outage.Title, one.describe(b.At, localizer), strings.NewReplacer("**", "", "`", "").Replace(one.Message),
+				"\n", view.Outage.Title, view.describe(b.At, localizer), strings.NewReplacer("**", "", "`", "").Replace(view.Message),
 			),
 		)
 	}
@@ -80,19 +80,19 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	if len(b.Current) == 0 {
 		d.Heading(extentLabels[extentOperational].sign + " " + localizer.Translate("No outage is known."))
 	}
-	for _, one := range slices.Concat(b.Current, b.Coming) {
-		d.Heading(extentLabels[one.Extent].sign + " " + one.Outage.Title)
-		d.Text(one.describe(b.At, localizer))
-		d.Markdown(one.Message, true)
+	for _, view := range slices.Concat(b.Current, b.Coming) {
+		d.Heading(extentLabels[view.Extent].sign + " " + view.Outage.Title)
+		d.Text(view.describe(b.At, localizer))
+		d.Markdown(view.Message, true)
 	}
 	services := localizer.NewTable("Service", "Status")
 	if history {
 		services.Headings = append(services.Headings, fmt.Sprintf(localizer.Translate("Available in %d days"), b.Days))
 	}
-	for _, one := range b.Services {
+	for _, status := range b.Services {
 		row := []string{
-			one.Service.Title, extentLabels[one.Extent].sign + " " + localizer.Translate(extentLabels[one.Extent].word),
-			localizer.Percent(one.Availability),
+			status.Service.Title, extentLabels[status.Extent].sign + " " + localizer.Translate(extentLabels[status.Extent].word),
+			localizer.Percent(status.Availability),
 		}
 		services.Rows = append(services.Rows, row[:len(services.Headings)])
 	}
@@ -104,9 +104,9 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 		return
 	}
 	past := localizer.NewTable("Outage", "Services", "Start", "End")
-	for _, one := range b.Past {
+	for _, view := range b.Past {
 		past.Rows = append(past.Rows, []string{
-			one.Outage.Title, api.JoinTitles(one.Services), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
+			view.Outage.Title, api.JoinTitles(view.Services), localizer.DateTime(view.Start), localizer.TimeOfDay(&view.End, view.Start),
 		})
 	}
 	d.Heading(localizer.Translate("Past outages"))

@@ -132,8 +132,9 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 // readStep builds a step from its record and the step that includes its plan. ends maps earlier step records to the keys to wait for.
 func (x *expander) readStep(state *record.State, including *Step, ends map[record.ID][]string) Step {
 	step := Step{
-		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
-		Role: cmp.Or(state.Shown(FieldRole).AsRef(), including.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
+		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From,
+		Minutes: boundedMinutes(state.Shown(FieldMinutes)),
+		Role:    cmp.Or(state.Shown(FieldRole).AsRef(), including.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
 		OnlyIf: slices.Clip(including.OnlyIf),
 	}
 	for _, id := range prerequisites(state) {

@@ -101,19 +101,19 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 	overrides := api.ParseOverrides(in.Words)
 	rows := make([][]tabular.Cell, len(list.Endings))
 	for i := range list.Endings {
-		one := &list.Endings[i]
-		on, _ := sla.ParseDate(one.On) // FormatDate produced both dates, so they parse
-		notice, _ := sla.ParseDate(one.NoticeUntil)
+		expiry := &list.Endings[i]
+		on, _ := sla.ParseDate(expiry.On) // FormatDate produced both dates, so they parse
+		notice, _ := sla.ParseDate(expiry.NoticeUntil)
 		owner := ""
-		if one.Owner != nil {
-			owner = one.Owner.Title
+		if expiry.Owner != nil {
+			owner = expiry.Owner.Title
 		}
-		what := cmp.Or(one.Class, expiryLabels[one.What])
+		what := cmp.Or(expiry.Class, expiryLabels[expiry.What])
 		rows[i] = []tabular.Cell{
 			{
 				Text: cmp.Or(overrides[what], what),
-			}, {Text: one.Record.Number}, {Text: one.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner},
-			api.MoneyCell(one.Cost),
+			}, {Text: expiry.Record.Number}, {Text: expiry.Record.Title}, api.DateCell(on), api.DateCell(notice), {Text: owner},
+			api.MoneyCell(expiry.Cost),
 		}
 	}
 	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
@@ -171,9 +171,9 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
 	for _, what := range []string{"contract", "licence", "expiry", "warranty"} {
 		sum := ExpiryTotal{What: what}
 		for i := range list.Endings {
-			if one := &list.Endings[i]; one.What == what {
+			if expiry := &list.Endings[i]; expiry.What == what {
 				sum.Count++
-				sum.Cost += one.Cost
+				sum.Cost += expiry.Cost
 			}
 		}
 		if sum.Count > 0 {
@@ -189,7 +189,7 @@ func expiryView(v *api.Services, state *record.State, what, date string, today s
 		return nil
 	}
 	last := sla.FieldDate(state, date, zone)
-	one := &Expiry{
+	expiry := &Expiry{
 		Record: v.RecordSummary(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last),
 		Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
 		Cost:  state.Shown("price").AsInteger(),
@@ -201,15 +201,15 @@ func expiryView(v *api.Services, state *record.State, what, date string, today s
 			return nil
 		}
 		terms := termsView(v, state, today, zone)
-		one.On, one.NoticeUntil, one.AutoRenews, one.Cost = terms.End, terms.NoticeUntil, terms.RenewsUntil != "", terms.Yearly
+		expiry.On, expiry.NoticeUntil, expiry.AutoRenews, expiry.Cost = terms.End, terms.NoticeUntil, terms.RenewsUntil != "", terms.Yearly
 		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // only the end of the term remains
 			end, _ := sla.ParseDate(terms.End) // FormatDate produced it, so it parses
-			one.DaysLeft = today.DaysUntil(end)
+			expiry.DaysLeft = today.DaysUntil(end)
 		} else {
-			one.DaysLeft = terms.DaysLeft
+			expiry.DaysLeft = terms.DaysLeft
 		}
 	case "expiry", "warranty":
-		one.Class = v.Label(asset.Asset, asset.FieldClass, state.Shown(asset.FieldClass).AsText())
+		expiry.Class = v.Label(asset.Asset, asset.FieldClass, state.Shown(asset.FieldClass).AsText())
 	}
-	return one
+	return expiry
 }

@@ -131,10 +131,10 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.ZonePar
 		return position, err
 	}
 	owned := make([]licence.Entitlement, len(pool))
-	for i, one := range pool {
-		owned[i] = licence.EntitlementOf(one, zone)
+	for i, member := range pool {
+		owned[i] = licence.EntitlementOf(member, zone)
 		counts := !today.Before(owned[i].From) && (owned[i].Until.IsZero() || !owned[i].Until.Before(today))
-		position.Parts = append(position.Parts, LicencePart{*v.Ref(one.ID), owned[i].Seats, api.FormatDate(owned[i].Until), counts})
+		position.Parts = append(position.Parts, LicencePart{*v.Ref(member.ID), owned[i].Seats, api.FormatDate(owned[i].Until), counts})
 	}
 	needs := make([]licence.Use, len(uses))
 	for i, use := range uses {
@@ -193,8 +193,8 @@ func licenceUses(v *api.Services, program, metric string, pool []*record.State) 
 func usesByPerson(v *api.Services, installed []installation, pool []*record.State) []LicenceUse {
 	var uses []LicenceUse
 	at := map[string]int{}
-	for _, one := range pool {
-		for _, user := range one.Fields[licence.FieldUsers].Elements {
+	for _, member := range pool {
+		for _, user := range member.Fields[licence.FieldUsers].Elements {
 			if person := v.Ref(user.Value.AsRef()); person != nil {
 				if _, listed := at[person.ID]; !listed {
 					at[person.ID] = len(uses)
@@ -203,22 +203,22 @@ func usesByPerson(v *api.Services, installed []installation, pool []*record.Stat
 			}
 		}
 	}
-	for _, one := range installed {
-		if one.Person == nil {
-			uses = append(uses, one.LicenceUse)
+	for _, install := range installed {
+		if install.Person == nil {
+			uses = append(uses, install.LicenceUse)
 			continue
 		}
-		i, listed := at[one.Person.ID]
+		i, listed := at[install.Person.ID]
 		if !listed {
-			at[one.Person.ID] = len(uses)
-			uses = append(uses, one.LicenceUse)
+			at[install.Person.ID] = len(uses)
+			uses = append(uses, install.LicenceUse)
 			continue
 		}
-		if licence.IsNewer(one.Version, uses[i].Version) { // a user of several versions needs a seat for the newest
-			uses[i].Version, uses[i].Edition = one.Version, one.Edition
+		if licence.IsNewer(install.Version, uses[i].Version) { // a user of several versions needs a seat for the newest
+			uses[i].Version, uses[i].Edition = install.Version, install.Edition
 		}
 		if uses[i].Device == nil {
-			uses[i].Device = one.Device
+			uses[i].Device = install.Device
 		}
 	}
 	return uses
@@ -252,14 +252,14 @@ func installations(v *api.Services, program string) ([]installation, error) {
 	}
 	var found []installation
 	seen := map[record.ID]bool{}
-	add := func(device *record.State, one asset.Program) {
+	add := func(device *record.State, app asset.Program) {
 		if device == nil || seen[device.ID] || device.Archived || v.InPhase(device, workflow.Closed) {
 			return
 		}
 		seen[device.ID] = true
 		found = append(found, installation{
 			LicenceUse: LicenceUse{
-				Device: v.Ref(device.ID), Person: v.Ref(device.Shown(asset.FieldUser).AsRef()), Version: one.Version, Edition: one.Edition,
+				Device: v.Ref(device.ID), Person: v.Ref(device.Shown(asset.FieldUser).AsRef()), Version: app.Version, Edition: app.Edition,
 				Seats: 1,
 			},
 			processors: int(device.Shown(fieldProcessors).AsInteger()), cores: int(device.Shown(fieldCores).AsInteger()),
@@ -287,14 +287,14 @@ func installations(v *api.Services, program string) ([]installation, error) {
 		if software == nil || software.Archived || v.InPhase(software, workflow.Closed) {
 			continue
 		}
-		one := asset.Program{Version: software.Shown(fieldVersion).AsText()}
+		app := asset.Program{Version: software.Shown(fieldVersion).AsText()}
 		device := software
 		if parent := software.Shown(asset.FieldParent).AsRef(); parent != (record.ID{}) {
 			if device, err = v.Store.View(parent); err != nil {
 				return nil, err
 			}
 		}
-		add(device, one)
+		add(device, app)
 	}
 	slices.SortFunc(found, func(a, b installation) int {
 		return cmp.Or(

@@ -264,8 +264,8 @@ func deliveryTimes(ctx context.Context, v *api.Services, id record.ID) (ordered,
 // scoreContracts adds a supplier's contracts and their annual cost to view.
 func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) error {
 	var ended []api.RecordSummary
-	for _, one := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
-		state, err := v.Store.View(one)
+	for _, contractID := range v.Tables.For(contract.Contract).Matching(map[string][]string{contract.FieldSupplier: {id.String()}}) {
+		state, err := v.Store.View(contractID)
 		if err != nil {
 			return err
 		}
@@ -273,10 +273,10 @@ func scoreContracts(v *api.Services, view *SupplierScorecard, id record.ID) erro
 			continue
 		}
 		if v.InPhase(state, workflow.Closed) {
-			ended = append(ended, v.RecordSummary(one))
+			ended = append(ended, v.RecordSummary(contractID))
 			continue
 		}
-		view.Contracts = append(view.Contracts, v.RecordSummary(one))
+		view.Contracts = append(view.Contracts, v.RecordSummary(contractID))
 		if state.Shown(trait.FieldStatus).AsText() == contract.Active {
 			view.Yearly += state.Shown(contract.FieldAnnualCost).AsInteger()
 		}

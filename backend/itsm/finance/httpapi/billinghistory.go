@@ -51,15 +51,15 @@ func billingHistory(ctx context.Context, r *api.ReadContext, in *api.LocalizedBy
 		return history, err
 	}
 	for _, input := range finance.InputsOf(state.Kind) {
-		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
+		entry := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
 		for _, v := range financeservice.Timeline(r.Cache, state, input, r.AsOf) {
 			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, localizer), "–")}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
 			}
-			one.Versions = append(one.Versions, version)
+			entry.Versions = append(entry.Versions, version)
 		}
-		history.Inputs = append(history.Inputs, one)
+		history.Inputs = append(history.Inputs, entry)
 	}
 	return history, nil
 }

@@ -64,14 +64,14 @@ func downloadAuditPack(
 		b.Add(audit.Sheet{
 			Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}},
 		})
-		for _, one := range sample.Records {
-			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(one.ID)))
+		for _, summary := range sample.Records {
+			b.addRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
 		}
 	}
 	b.AddChapter("Findings and their actions")
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
-		for _, one := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
-			b.addRecord(ctx, one)
+		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
+			b.addRecord(ctx, related)
 		}
 	}
 	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.History(ctx, w) }, r.Audit.Signer())
@@ -86,8 +86,8 @@ func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.St
 		facts := []audit.Fact{{Label: "Light today", Text: auditorRating(view.Light)}}
 		for _, result := range view.Proofs {
 			text := result.Text + " (" + auditorRating(result.Light) + ")"
-			for _, one := range result.Records {
-				text += "\n" + api.JoinNonEmpty(" ", one.Number, one.Title)
+			for _, summary := range result.Records {
+				text += "\n" + api.JoinNonEmpty(" ", summary.Number, summary.Title)
 			}
 			facts = append(facts, audit.Fact{Label: result.Label, Text: text})
 		}

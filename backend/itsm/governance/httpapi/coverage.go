@@ -53,8 +53,8 @@ func (localizer routes) registerCoverage(router huma.API) {
 func getCoverage(ctx context.Context, r *api.ReadContext, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
 	frameworks, err := governanceconfig.Frameworks(r.Config.Published().Configuration())
 	var keys []string
-	for _, one := range frameworks {
-		keys, view.Frameworks = append(keys, one.Key), append(view.Frameworks, api.Choice{Key: one.Key, Label: one.Label})
+	for _, framework := range frameworks {
+		keys, view.Frameworks = append(keys, framework.Key), append(view.Frameworks, api.Choice{Key: framework.Key, Label: framework.Label})
 	}
 	at := slices.Index(keys, strings.ToLower(in.Name))
 	if at < 0 {

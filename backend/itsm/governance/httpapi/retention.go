@@ -88,9 +88,9 @@ func dryRunRetention(
 		return run, err
 	}
 	run.Total = len(due)
-	for _, one := range due[:min(len(due), maxRecordsPerRun)] {
-		run.Records = append(run.Records, r.RecordSummary(one.id))
-		run.targets = append(run.targets, one.targets...)
+	for _, expired := range due[:min(len(due), maxRecordsPerRun)] {
+		run.Records = append(run.Records, r.RecordSummary(expired.id))
+		run.targets = append(run.targets, expired.targets...)
 	}
 	run.Texts = len(run.targets)
 	run.MayRemove, err = canErase(r)
@@ -115,7 +115,7 @@ func findExpired(ctx context.Context, r *api.ReadContext, ids []record.ID, befor
 		}
 		return nil
 	})
-	return slices.DeleteFunc(all, func(one expiredRecord) bool { return len(one.targets) == 0 }), err
+	return slices.DeleteFunc(all, func(entry expiredRecord) bool { return len(entry.targets) == 0 }), err
 }
 
 // erasableContent returns the texts and files that people added to a record.

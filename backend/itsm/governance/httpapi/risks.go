@@ -101,15 +101,17 @@ func getRisk(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, loc
 	view := rateRisk(ctx, r, state, localizer)
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	view.Currency = books.Currency
-	for _, one := range append([]*record.State{state}, r.Cache.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
+	for _, option := range append(
+		[]*record.State{state}, r.Cache.Referring(governance.KindAlternative, governance.FieldRisk, state.ID)...,
+	) {
 		residual := view.Residual // doing nothing keeps the effective controls
-		if one != state {
-			residual = residual.AfterTreatment(one)
+		if option != state {
+			residual = residual.AfterTreatment(option)
 		}
 		view.Alternatives = append(view.Alternatives, TreatmentOption{
-			Record: r.RecordSummary(one.ID), Cost: one.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, one),
+			Record: r.RecordSummary(option.ID), Cost: option.Integer(governance.FieldCost), Yearly: governance.AnnualCost(state, option),
 			Residual: residual,
-			Chosen:   one.ID == state.Ref(governance.FieldChosen),
+			Chosen:   option.ID == state.Ref(governance.FieldChosen),
 		})
 	}
 	return view, nil

@@ -225,7 +225,8 @@ func trafficLine(r *api.ReadContext, message *record.State, outcomeField string)
 		Record: *r.Ref(message.ID), About: r.Ref(message.Ref(connection.FieldAbout)), At: message.Created.At.Time(),
 		Who:     cmp.Or(message.Text(connection.FieldSender), r.Ref(message.Ref(connection.FieldRecipient)).TitleOrEmpty()),
 		Outcome: r.Label(message.Kind, outcomeField, message.Text(outcomeField)), Bad: message.Text(outcomeField) == connection.Failed,
-		Answer: message.Text(connection.FieldLastResponse), NextTry: message.Time(connection.FieldNextAttempt), Start: message.Time(trait.FieldStart),
-		End: message.Time(trait.FieldEnd),
+		Answer: message.Text(connection.FieldLastResponse), NextTry: message.Time(connection.FieldNextAttempt),
+		Start: message.Time(trait.FieldStart),
+		End:   message.Time(trait.FieldEnd),
 	}
 }

@@ -63,13 +63,13 @@ func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[
 		if state == nil || !knowledge.NeedsAttention(state, now) {
 			continue
 		}
-		one := ArticleToReview{Article: *v.Ref(id), ChangedAt: state.Changed.When().Time()}
+		entry := ArticleToReview{Article: *v.Ref(id), ChangedAt: state.Changed.When().Time()}
 		if knowledge.IsReviewDue(state, now) {
 			on := state.Shown(knowledge.FieldReviewOn).AsInstant().Time()
-			one.ReviewOn = &on
+			entry.ReviewOn = &on
 		}
-		one.Remarks = slices.DeleteFunc(feedbackViews(v, state), func(r ArticleFeedback) bool { return r.Answered })
-		list.Articles = append(list.Articles, one)
+		entry.Remarks = slices.DeleteFunc(feedbackViews(v, state), func(r ArticleFeedback) bool { return r.Answered })
+		list.Articles = append(list.Articles, entry)
 	}
 	slices.SortFunc(list.Articles, func(a, b ArticleToReview) int {
 		return cmp.Or(api.CompareDeadlines(a.ReviewOn, b.ReviewOn), cmp.Compare(a.Article.ID, b.Article.ID))
@@ -82,7 +82,8 @@ func feedbackViews(v *api.Services, article *record.State) []ArticleFeedback {
 	views := []ArticleFeedback{}
 	for _, feedback := range knowledge.FeedbackOf(article) {
 		view := ArticleFeedback{
-			Item: feedback.ID.String(), Text: feedback.Text, Helped: feedback.Helped, By: v.Ref(feedback.Author), At: api.OriginTime(feedback.Origin),
+			Item: feedback.ID.String(), Text: feedback.Text, Helped: feedback.Helped, By: v.Ref(feedback.Author),
+			At:       api.OriginTime(feedback.Origin),
 			Answered: feedback.Answer != nil, Answer: feedback.AnswerText(),
 		}
 		if feedback.Answer != nil {

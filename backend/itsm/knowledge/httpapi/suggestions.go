@@ -43,8 +43,8 @@ func (s routes) registerSuggestions(router huma.API) {
 // countHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
 func countHelpedTickets(v *api.Services, article *record.State) (count int, err error) {
 	links, err := v.Desk.Links(article)
-	for _, one := range links {
-		if of := v.Ref(one.To); one.As == link.Explains && of != nil && ticket.IsTicket(of.Kind) {
+	for _, linked := range links {
+		if of := v.Ref(linked.To); linked.As == link.Explains && of != nil && ticket.IsTicket(of.Kind) {
 			count++
 		}
 	}

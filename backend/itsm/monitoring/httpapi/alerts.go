@@ -79,8 +79,8 @@ func listIncidentAlerts(ctx context.Context, r *api.ReadContext, in *api.ByID) (
 	}
 	merged, err := ticketservice.MergedFrom(r.Desk, incident)
 	var incidents []string
-	for _, one := range append(merged, incident) {
-		incidents = append(incidents, one.ID.String())
+	for _, state := range append(merged, incident) {
+		incidents = append(incidents, state.ID.String())
 	}
 	view.Firing = addAlerts(r, &view, incidents, alert.Firing)
 	view.Cleared = addAlerts(r, &view, incidents, alert.Cleared)
@@ -95,11 +95,11 @@ func addAlerts(r *api.ReadContext, view *IncidentAlerts, incidents []string, sta
 		})
 		count += len(ids)
 		for _, id := range ids[:min(len(ids), maxAlertsShown-len(view.Alerts))] {
-			if one := r.Cache.Get(id); one != nil {
-				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldOmitted).AsInteger()))
+			if state := r.Cache.Get(id); state != nil {
+				view.Unlisted = max(view.Unlisted, int(state.Shown(alert.FieldOmitted).AsInteger()))
 				view.Alerts = append(view.Alerts, AlertView{
-					Alert: r.RecordSummary(id), Severity: severity.Label, Count: one.Fields[alert.FieldCount].Sum,
-					Start: one.Time(trait.FieldStart), End: one.Time(trait.FieldEnd),
+					Alert: r.RecordSummary(id), Severity: severity.Label, Count: state.Fields[alert.FieldCount].Sum,
+					Start: state.Time(trait.FieldStart), End: state.Time(trait.FieldEnd),
 				})
 			}
 		}

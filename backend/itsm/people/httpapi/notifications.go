@@ -62,11 +62,11 @@ func listNotifications(_ context.Context, r *api.ReadContext, _ *api.None) (Noti
 		if state == nil {
 			continue
 		}
-		for _, one := range slices.Backward(notification.ForRecord(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge &&
-				one.Occasion != notification.SLAWarning && !notification.IsForRequester(one.Occasion) {
-				by := r.Desk.NameOf(one.Author)
-				all.News = append(all.News, Notification{one.Key(), *r.Ref(state.ID), one.Category(), by, one.At.Time()})
+		for _, notice := range slices.Backward(notification.ForRecord(state, r.Desk.PhaseOf(state))) {
+			if notice.Person == r.Actor.Person && notice.On == 0 && r.AsOf.Sub(notice.At.Time()) < maxNotificationAge &&
+				notice.Occasion != notification.SLAWarning && !notification.IsForRequester(notice.Occasion) {
+				by := r.Desk.NameOf(notice.Author)
+				all.News = append(all.News, Notification{notice.Key(), *r.Ref(state.ID), notice.Category(), by, notice.At.Time()})
 				break
 			}
 		}

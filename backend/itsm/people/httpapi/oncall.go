@@ -79,23 +79,23 @@ func onCallBetween(r *api.ReadContext, from, to time.Time) OnCall {
 	for _, state := range r.Cache.Find(rota.Kind, nil) {
 		rotation := peopleservice.RotaOf(r.Cache, state, r.AsOf)
 		latest := rotation.Latest()
-		one := RotaView{
+		entry := RotaView{
 			Rota: r.RecordSummary(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{},
 			Members: []api.Ref{},
 		}
 		for _, person := range latest.Members {
-			one.Members = append(one.Members, *r.Ref(person))
+			entry.Members = append(entry.Members, *r.Ref(person))
 		}
 		if latest.From.After(r.AsOf) {
-			one.ChangesAt = &latest.From
+			entry.ChangesAt = &latest.From
 		}
 		for _, person := range rotation.EscalationChain(r.AsOf) {
-			one.Chain = append(one.Chain, *r.Ref(person))
+			entry.Chain = append(entry.Chain, *r.Ref(person))
 		}
 		for _, shift := range rotation.Shifts(from, to) {
-			all, one.Shifts = append(all, shift), append(one.Shifts, ShiftView{r.Ref(shift.Person), shift.From, shift.To})
+			all, entry.Shifts = append(all, shift), append(entry.Shifts, ShiftView{r.Ref(shift.Person), shift.From, shift.To})
 		}
-		view.Rotas = append(view.Rotas, one)
+		view.Rotas = append(view.Rotas, entry)
 	}
 	gaps, overlaps := rota.GapsAndOverlaps(all, from, to)
 	view.Gaps, view.Overlaps = spanViews(gaps), spanViews(overlaps)
@@ -148,10 +148,10 @@ func spanViews(spans []sla.Span) []ShiftView {
 // onCallCalendar returns an iCalendar feed of all on-call shifts from a month ago to six months ahead.
 func onCallCalendar(_ context.Context, r *api.ReadContext, _ *api.LocaleParams, localizer api.Localizer) (*huma.StreamResponse, error) {
 	var events []icalendar.Event
-	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
-		for _, shift := range one.Shifts {
+	for _, view := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
+		for _, shift := range view.Shifts {
 			events = append(events, icalendar.Event{
-				UID: fmt.Sprintf("%s-%d", one.Rota.ID, shift.Start.Unix()), Summary: one.Rota.Title + ": " + shift.Person.TitleOrEmpty(),
+				UID: fmt.Sprintf("%s-%d", view.Rota.ID, shift.Start.Unix()), Summary: view.Rota.Title + ": " + shift.Person.TitleOrEmpty(),
 				Status: icalendar.Confirmed, From: shift.Start, To: shift.End, Changed: r.AsOf,
 			})
 		}

@@ -131,7 +131,7 @@ func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
 	var persons []customer.Affiliation
 	absent := map[string]bool{}
-	if slices.ContainsFunc(customers, func(one customer.Membership) bool { return len(one.Groups) > 0 }) {
+	if slices.ContainsFunc(customers, func(member customer.Membership) bool { return len(member.Groups) > 0 }) {
 		for _, person := range s.persons() {
 			if person.Archived && !person.Origin(record.FieldArchived).When().Time().After(asOf) {
 				continue

@@ -36,8 +36,8 @@ func (k *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fac
 	}
 	for _, service := range k.Cache.Find(catalog.Service, nil) {
 		own, since := outages[service.ID], service.Created.When().Time()
-		for _, one := range own {
-			since = slices.MinFunc([]time.Time{since, one.From}, time.Time.Compare)
+		for _, downtime := range own {
+			since = slices.MinFunc([]time.Time{since, downtime.From}, time.Time.Compare)
 		}
 		if len(own) == 0 && !continuityapi.IsLive(k.ReadContext, service.ID) || !since.Before(q.To) {
 			continue

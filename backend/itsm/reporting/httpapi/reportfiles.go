@@ -110,7 +110,7 @@ func reportsFor(ctx context.Context, r *api.ReadContext, in *reportFileInput, lo
 			{Figure: "change_success"},
 			{Figure: "cost", By: "category"},
 		}
-		if slices.ContainsFunc(in.Where, func(one string) bool { return strings.HasPrefix(one, customer.FieldCustomer) }) {
+		if slices.ContainsFunc(in.Where, func(filter string) bool { return strings.HasPrefix(filter, customer.FieldCustomer) }) {
 			tiles[len(tiles)-1] = metrics.Tile{Figure: "charge", By: "service"}
 		}
 	}

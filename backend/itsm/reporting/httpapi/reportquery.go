@@ -149,10 +149,10 @@ func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, w
 		known = append(known, api.Choice{Key: key, Label: k.keyLabel(d, key)})
 	}
 	var labels []string
-	for _, one := range known {
-		labels = append(labels, one.Label)
-		if strings.EqualFold(one.Key, word) || strings.EqualFold(one.Label, word) || one.Phase == word {
-			keys = append(keys, one.Key)
+	for _, choice := range known {
+		labels = append(labels, choice.Label)
+		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) || choice.Phase == word {
+			keys = append(keys, choice.Key)
 		}
 	}
 	if len(keys) == 0 {
@@ -187,7 +187,7 @@ func customersByPerson(r *api.ReadContext) map[string]string {
 	return api.Memo(r, func() customerByPerson {
 		customers := r.Cache.Find(customer.Customer, nil)
 		var persons []*record.State
-		if slices.ContainsFunc(customers, func(one *record.State) bool { return len(one.Texts(customer.FieldGroups)) > 0 }) {
+		if slices.ContainsFunc(customers, func(state *record.State) bool { return len(state.Texts(customer.FieldGroups)) > 0 }) {
 			persons = r.Cache.Find(identity.Person, nil)
 		}
 		return customer.CustomersOf(customers, persons)

@@ -209,8 +209,10 @@ func (k *reportBuilder) compute(cached *metrics.Facts, params ReportParams, dril
 		r.Definition = k.localizer.Translate(k.q.Definition) + " " + k.localizer.Translate(lateEditsNote)
 		traces := k.q.Details(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
-		for _, one := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
-			r.Records = append(r.Records, ReportRecord{k.RecordSummary(one.ID), time.UnixMilli(one.At).UTC(), k.describeContribution(one)})
+		for _, trace := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
+			r.Records = append(r.Records, ReportRecord{
+				k.RecordSummary(trace.ID), time.UnixMilli(trace.At).UTC(), k.describeContribution(trace),
+			})
 		}
 	}
 	return nil

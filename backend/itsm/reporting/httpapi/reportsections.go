@@ -81,11 +81,13 @@ func serviceReportSections(ctx context.Context, r *api.ReadContext, of *Report, 
 	}
 	outages, board := localizer.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
-	for _, one := range slices.Concat(board.Current, board.Past) {
-		affected := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
-		if len(affected) > 0 && one.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(one.Outage.ID))) {
+	for _, view := range slices.Concat(board.Current, board.Past) {
+		affected := slices.DeleteFunc(view.Services, func(service api.Ref) bool {
+			return !isRelevant(record.ID{}, uuid.MustParse(service.ID))
+		})
+		if len(affected) > 0 && view.Start.Before(period.To) && r.InSites(r.Cache.Get(uuid.MustParse(view.Outage.ID))) {
 			outages.Rows = append(outages.Rows, []string{
-				one.Outage.Title, api.JoinTitles(affected), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start),
+				view.Outage.Title, api.JoinTitles(affected), localizer.DateTime(view.Start), localizer.TimeOfDay(&view.End, view.Start),
 			})
 		}
 	}

@@ -131,9 +131,9 @@ func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[
 	}
 	list := AttentionList{Tickets: []AttentionView{}}
 	found, list.MoreComing, list.MoreOverdue = selectForHandover(found, clock.At(v.Now()))
-	for _, one := range found {
-		view, at := AttentionView{RecordSummary: v.RecordSummary(one.ticket)}, one.at.Time()
-		if one.held {
+	for _, item := range found {
+		view, at := AttentionView{RecordSummary: v.RecordSummary(item.ticket)}, item.at.Time()
+		if item.held {
 			view.HeldUntil = &at
 		} else {
 			view.Due = &at
@@ -155,14 +155,14 @@ func selectForHandover(found []attentionItem, now clock.Stamp) (chosen []attenti
 	earliestFirst := func(a, b attentionItem) int { return cmp.Compare(a.at, b.at) }
 	slices.SortFunc(found, earliestFirst)
 	var held, due, overdue []attentionItem
-	for _, one := range found {
+	for _, item := range found {
 		switch {
-		case one.held:
-			held = append(held, one)
-		case one.at > now:
-			due = append(due, one)
+		case item.held:
+			held = append(held, item)
+		case item.at > now:
+			due = append(due, item)
 		default:
-			overdue = append(overdue, one)
+			overdue = append(overdue, item)
 		}
 	}
 	coming := slices.Concat(held[:min(len(held), maxHeld)], due[:min(len(due), maxDue)])

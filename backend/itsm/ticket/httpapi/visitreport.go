@@ -69,8 +69,8 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 }
 
 // visitStart returns the first recorded time of a visit, or nil.
-func visitStart(one *VisitView) *time.Time {
-	for _, at := range []*time.Time{one.SetOff, one.Arrived, one.Left} {
+func visitStart(view *VisitView) *time.Time {
+	for _, at := range []*time.Time{view.SetOff, view.Arrived, view.Left} {
 		if at != nil {
 			return at
 		}
@@ -97,9 +97,9 @@ func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.F
 		add("Belongs to", strings.TrimSpace(job.About.Number+" "+job.About.Title))
 	}
 	devices := make([]string, 0, len(visits.Devices))
-	for _, one := range visits.Devices {
-		if !one.Presumed { // a presumed device does not belong on a signed report
-			devices = append(devices, one.Device.Title)
+	for _, entry := range visits.Devices {
+		if !entry.Presumed { // a presumed device does not belong on a signed report
+			devices = append(devices, entry.Device.Title)
 		}
 	}
 	add("Device", strings.Join(devices, ", "))
@@ -119,10 +119,10 @@ func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day
 		table.Headings = append(table.Headings, localizer.Translate(heading))
 	}
 	for i := range visits.Visits {
-		one := &visits.Visits[i]
+		view := &visits.Visits[i]
 		table.Rows = append(table.Rows, []string{
-			one.Technician.TitleOrEmpty(), localizer.TimeOfDay(one.SetOff, day), localizer.TimeOfDay(one.Arrived, day),
-			localizer.TimeOfDay(one.Left, day), localizer.Duration(one.Travel), localizer.Duration(one.Work),
+			view.Technician.TitleOrEmpty(), localizer.TimeOfDay(view.SetOff, day), localizer.TimeOfDay(view.Arrived, day),
+			localizer.TimeOfDay(view.Left, day), localizer.Duration(view.Travel), localizer.Duration(view.Work),
 		})
 	}
 	if len(visits.Visits) > 1 {
@@ -135,7 +135,7 @@ func printTimes(p *pdf.Document, visits *JobVisits, localizer api.Localizer, day
 
 // printWork prints each technician's description of the work, or else the ticket's resolution.
 func printWork(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
-	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
+	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(view VisitView) bool { return strings.TrimSpace(view.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(described) == 0 && resolution == "" {
 		return
@@ -144,20 +144,20 @@ func printWork(v *api.Services, p *pdf.Document, state *record.State, visits *Jo
 	if len(described) == 0 {
 		p.Markdown(resolution, true)
 	}
-	for _, one := range described {
+	for _, view := range described {
 		if len(described) > 1 {
-			p.Byline(one.Technician.TitleOrEmpty(), "")
+			p.Byline(view.Technician.TitleOrEmpty(), "")
 		}
-		p.Markdown(one.Done, true)
+		p.Markdown(view.Done, true)
 	}
 }
 
 // printPhotos prints the images that technicians attached after setting off. It omits those from requesters and internal notes.
 func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	taken := func(f attachment.File) bool {
-		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
-			at := visitStart(&one)
-			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() &&
+		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(view VisitView) bool {
+			at := visitStart(&view)
+			return at != nil && view.Technician != nil && view.Technician.ID == f.Origin.Author.String() &&
 				!api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
 		})
 	}
@@ -203,12 +203,12 @@ func signedLine(line visit.StatementLine, localizer api.Localizer) string {
 		day = line.Arrived
 	}
 	parts := []string{line.Technician, localizer.Date(day)}
-	for _, one := range []struct {
+	for _, moment := range []struct {
 		word string
 		at   time.Time
 	}{{"Set off", line.SetOff}, {"Arrived", line.Arrived}, {"Left", line.Left}} {
-		if !one.at.IsZero() {
-			parts = append(parts, localizer.Translate(one.word)+" "+localizer.TimeOfDay(&one.at, day))
+		if !moment.at.IsZero() {
+			parts = append(parts, localizer.Translate(moment.word)+" "+localizer.TimeOfDay(&moment.at, day))
 		}
 	}
 	return strings.Join(append(parts, line.Parts...), " · ")

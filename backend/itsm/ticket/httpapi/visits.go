@@ -229,9 +229,9 @@ func jobView(v *api.Services, state *record.State) (JobView, error) {
 	if err != nil {
 		return job, err
 	}
-	for _, one := range visits {
-		if one.Mine {
-			newest := one
+	for _, view := range visits {
+		if view.Mine {
+			newest := view
 			job.Visit = &newest
 		}
 	}
@@ -329,8 +329,8 @@ func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[re
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, one := range slices.Concat(merged, tasks) {
-		more, waiting, err := loadVisits(v, one.ID)
+	for _, related := range slices.Concat(merged, tasks) {
+		more, waiting, err := loadVisits(v, related.ID)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -359,8 +359,8 @@ func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 		return view, err
 	}
 	view.Visits = visitViews(v, reports, pending)
-	for _, one := range view.Visits {
-		view.Travel, view.Work = view.Travel+one.Travel, view.Work+one.Work
+	for _, entry := range view.Visits {
+		view.Travel, view.Work = view.Travel+entry.Travel, view.Work+entry.Work
 	}
 	for _, part := range visit.SumParts(reports) {
 		view.Parts = append(view.Parts, part.String())
