@@ -182,7 +182,8 @@ func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []recor
 			continue
 		}
 		draft := record.Draft{
-			Space: sibling.Space, Author: actor.Person, Action: ActionFulfil, Mutations: []record.Mutation{TransitionTo(sibling, task.Open)},
+			Space: sibling.Space, Author: actor.Person, Action: ActionFulfil,
+			Mutations: []record.Mutation{TransitionTo(sibling, task.Open)},
 		}
 		if d.CheckLocally("desk.openAfter", draft) == nil {
 			drafts = append(drafts, draft)

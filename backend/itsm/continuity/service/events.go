@@ -36,7 +36,9 @@ func StartEvent(
 	records := d.Records()
 	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
-			return event[slices.IndexFunc(event, func(state *record.State) bool { return plan.EndOf([]*record.State{state}).IsZero() })], nil
+			return event[slices.IndexFunc(event, func(state *record.State) bool {
+				return plan.EndOf([]*record.State{state}).IsZero()
+			})], nil
 		}
 	}
 	steps, _ := plan.ExpandSteps(records, of)

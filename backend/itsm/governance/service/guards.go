@@ -24,8 +24,8 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) string {
 	case state.Kind == governance.KindRisk && to == governance.Treated && records.Get(state.Ref(governance.FieldChosen)) == nil:
 		return "Choose one of the alternatives first."
 	case state.Kind == governance.KindAudit && to == governance.Closed:
-		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(finding *record.State) bool {
-			return !d.IsFinished(finding)
+		if slices.ContainsFunc(records.Referring(governance.KindFinding, governance.FieldAudit, state.ID), func(found *record.State) bool {
+			return !d.IsFinished(found)
 		}) {
 			return "Close its findings first."
 		}
