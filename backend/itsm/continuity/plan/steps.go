@@ -134,8 +134,9 @@ func (x *expander) readStep(state *record.State, including *Step, ends map[recor
 	step := Step{
 		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From,
 		Minutes: boundedMinutes(state.Shown(FieldMinutes)),
-		Role:    cmp.Or(state.Shown(FieldRole).AsRef(), including.Role), Restores: state.Refs(FieldRestores), Answers: DecisionAnswers(state),
-		OnlyIf: slices.Clip(including.OnlyIf),
+		Role:    cmp.Or(state.Shown(FieldRole).AsRef(), including.Role), Restores: state.Refs(FieldRestores),
+		Answers: DecisionAnswers(state),
+		OnlyIf:  slices.Clip(including.OnlyIf),
 	}
 	for _, id := range prerequisites(state) {
 		step.After = append(step.After, ends[id]...)
