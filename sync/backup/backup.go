@@ -74,41 +74,45 @@ type Result struct {
 // Create writes a backup and verifies it by restoring it into Scratch. The file gets its final name only if every space has the same
 // digest as here. Errors: fault.Conflict (the file exists), fault.DiskFull, fault.ReadOnly, fault.Corrupt (the trial restore failed, so
 // the store or the disk is damaged).
-func Create(ctx context.Context, m Request) (Result, error) {
+func Create(ctx context.Context, request Request) (Result, error) {
 	const op = "backup.Make"
-	if info, err := os.Stat(m.File); err == nil && info.IsDir() {
+	if info, err := os.Stat(request.File); err == nil && info.IsDir() {
 		return Result{}, fault.New(
-			fault.Invalid, op, m.File+" is a folder. Name a new file in it, such as "+filepath.Join(m.File, "holdfast-monday.age")+".",
+			fault.Invalid, op,
+			request.File+" is a folder. Name a new file in it, such as "+filepath.Join(request.File, "holdfast-monday.age")+".",
 		)
 	}
-	if _, err := os.Stat(filepath.Dir(m.File)); errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(filepath.Dir(request.File)); errors.Is(err, fs.ErrNotExist) {
 		return Result{}, fault.New(
-			fault.NotFound, op, "There is no folder "+filepath.Dir(m.File)+". Is its disk there? Nothing was written.",
+			fault.NotFound, op, "There is no folder "+filepath.Dir(request.File)+". Is its disk there? Nothing was written.",
 		)
 	}
-	if _, err := os.Stat(m.File); !errors.Is(err, fs.ErrNotExist) {
-		return Result{}, fault.New(fault.Conflict, op, "The file "+m.File+" exists already. Name a new one; backups are never overwritten.")
+	if _, err := os.Stat(request.File); !errors.Is(err, fs.ErrNotExist) {
+		return Result{}, fault.New(
+			fault.Conflict, op, "The file "+request.File+" exists already. Name a new one; backups are never overwritten.",
+		)
 	}
 	trial, err := age.GenerateX25519Identity() // used only for the trial restore and never stored
 	if err != nil {
 		return Result{}, err
 	}
-	part := m.File + ".part"
-	result, err := m.writeFile(ctx, part, trial.Recipient())
+	part := request.File + ".part"
+	result, err := request.writeFile(ctx, part, trial.Recipient())
 	if err == nil {
-		err = trialRestore(ctx, part, trial, m.Scratch, &result)
+		err = trialRestore(ctx, part, trial, request.Scratch, &result)
 	}
 	if err == nil {
-		err = diskfile.Rename(part, m.File)
+		err = diskfile.Rename(part, request.File)
 	}
 	if err == nil {
-		return result, diskfile.SyncFolder(filepath.Dir(m.File))
+		return result, diskfile.SyncFolder(filepath.Dir(request.File))
 	}
 	// The partial file is useless, and the original error matters more.
 	_ = os.Remove(part)
-	return Result{}, fileError(err, op, m.File)
+	return Result{}, fileError(err, op, request.File)
 }
 
+// fileError gives a disk error a code and a user-facing message. Nil and errors that already have a code are returned unchanged.
 func fileError(err error, op, file string) error {
 	var known *fault.Fault
 	if err == nil || errors.As(err, &known) {
@@ -122,7 +126,7 @@ func fileError(err error, op, file string) error {
 	)
 }
 
-// writeFile writes the backup to the path part, encrypted to both the recovery key and the trial key.
+// writeFile writes the backup to the path part and syncs it. It is encrypted to both the recovery key and the trial key.
 func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
 	public, err := ssh.NewPublicKey(m.Recipient)
 	if err != nil {
@@ -155,7 +159,8 @@ func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipien
 	return result, err
 }
 
-// writeContent writes the header, the store's snapshot, the attached files and the end marker.
+// writeContent writes the header, the store's snapshot, the attached files and the end marker, and fills in result. Damaged attachments
+// are counted and left out.
 func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
 	snapshot, err := m.Store.FullSnapshot(ctx)
 	if err != nil {
@@ -194,6 +199,7 @@ func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 	return out.writePiece(pieceEnd, nil)
 }
 
+// writeBlob writes an attached file to the backup as a hash piece followed by content pieces.
 func (m *Request) writeBlob(hash record.Hash, out *pieceWriter) error {
 	file, err := m.Store.Blobs().Open(hash)
 	if err != nil {
@@ -213,6 +219,7 @@ type onlyReader struct{ io.Reader }
 // pieceWriter writes pieces.
 type pieceWriter struct{ w io.Writer }
 
+// writePiece writes the piece's kind, the body's length and the body.
 func (p *pieceWriter) writePiece(kind byte, body []byte) error {
 	head := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
 	if _, err := p.w.Write(head); err != nil {
@@ -228,13 +235,14 @@ type pieceStreamWriter struct {
 	kind byte
 }
 
-func (s *pieceStreamWriter) Write(part []byte) (int, error) {
-	for chunk := range slices.Chunk(part, chunkBytes) {
+// Write splits data into pieces of at most chunkBytes and writes them.
+func (s *pieceStreamWriter) Write(data []byte) (int, error) {
+	for chunk := range slices.Chunk(data, chunkBytes) {
 		if err := s.to.writePiece(s.kind, chunk); err != nil {
 			return 0, err
 		}
 	}
-	return len(part), nil
+	return len(data), nil
 }
 
 // damagedError returns the error for a file that is not a complete backup.

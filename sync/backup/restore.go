@@ -61,7 +61,7 @@ type restorer struct {
 	body []byte
 }
 
-// next reads the next piece.
+// next reads the next piece into r.kind and r.body.
 func (r *restorer) next() error {
 	var head [5]byte
 	if _, err := io.ReadFull(r.in, head[:]); err != nil {
@@ -78,6 +78,8 @@ func (r *restorer) next() error {
 	return nil
 }
 
+// run restores the snapshot and the attached files from the decrypted stream into the store, checks the store's frontiers against the
+// header, and returns the header.
 func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	if err := r.next(); err != nil {
 		return head, err
@@ -112,6 +114,7 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	return head, verifyFrontiers(&head, r.into)
 }
 
+// restoreBlob stores the attached file that begins at the current piece and checks its hash. A file that has been erased is skipped.
 func (r *restorer) restoreBlob(ctx context.Context) error {
 	if r.kind != pieceBlob || len(r.body) != len(record.Hash{}) {
 		return damagedError(errors.New("a piece is in the wrong place"))
@@ -168,7 +171,8 @@ func verifyFrontiers(head *Header, s *store.Store) error {
 	return nil
 }
 
-// trialRestore restores a backup into a temporary folder, encrypted with a throwaway key, and verifies it.
+// trialRestore restores a backup into a temporary store in scratch and verifies its frontiers. It records the number of tentative edits
+// in result. The folder is removed before and afterwards.
 func trialRestore(ctx context.Context, file string, key age.Identity, scratch string, result *Result) (err error) {
 	secret := make([]byte, 32)
 	if _, err := rand.Read(secret); err != nil {

@@ -126,6 +126,7 @@ func (c *Content) space(name record.Space) *SpaceContent {
 	return &c.Spaces[len(c.Spaces)-1]
 }
 
+// addCommits counts a run of commits that starts at number from, and extends the range From to To over it.
 func (s *SpaceContent) addCommits(from, count uint64) {
 	if s.Commits == 0 && !s.Snapshot {
 		s.From = from

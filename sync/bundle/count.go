@@ -11,7 +11,7 @@ import (
 
 func timeOf(milliseconds int64) time.Time { return time.UnixMilli(milliseconds).UTC() }
 
-// countSection adds a section's messages to counts.
+// countSection reads the rest of a section and adds its messages to counts, without importing them.
 func countSection(ctx context.Context, o *openSection, counts *Content) error {
 	space := counts.space(o.Space)
 	for {
@@ -29,6 +29,8 @@ func countSection(ctx context.Context, o *openSection, counts *Content) error {
 	}
 }
 
+// countMessage adds what a message carries to the counts: edits, commits, a snapshot and the generation go to space, and a file's last
+// chunk counts as one file in counts.
 func countMessage(m session.Message, space *SpaceContent, counts *Content) {
 	switch m := m.(type) {
 	case *session.Hello:

@@ -59,16 +59,16 @@ func Export(ctx context.Context, cfg Config, folder string, request ExportReques
 	if err != nil {
 		return ExportResult{}, err
 	}
-	x.volume = &partSet{folder: folder, head: head{
+	x.parts = &partSet{folder: folder, head: head{
 		Bundle: x.result.Bundle, Cluster: cfg.cluster(), Key: cfg.Credentials.Device().PublicKey(), Made: cfg.Wall().UnixMilli(),
 	}}
-	defer x.volume.removeIfIncomplete()
+	defer x.parts.removeIfIncomplete()
 	for _, space := range spaces {
 		if err := x.writeSpace(ctx, space); err != nil {
 			return ExportResult{}, err
 		}
 	}
-	x.result.Parts, err = x.volume.finish(cfg.Credentials.Device().Sign)
+	x.result.Parts, err = x.parts.finish(cfg.Credentials.Device().Sign)
 	return x.result, err
 }
 
@@ -78,7 +78,7 @@ type exporter struct {
 	request ExportRequest
 	framing *framing
 	readers map[record.Space]recipients
-	volume  *partSet
+	parts   *partSet
 	result  ExportResult
 
 	// The state of the space being written.
@@ -99,20 +99,20 @@ func (x *exporter) selectSpaces() ([]record.Space, error) {
 	all = slices.DeleteFunc(slices.Compact(all), func(space record.Space) bool {
 		return !identity.MayRead(space) || !x.request.For.IsZero() && !x.cfg.MayRead(x.request.For, space)
 	})
-	reading := map[record.DeviceID]bool{}
+	readerIDs := map[record.DeviceID]bool{}
 	for _, space := range all {
 		keys := x.cfg.Readers(space)
 		for _, key := range keys {
-			reading[record.DeviceOf(key)] = true
+			readerIDs[record.DeviceOf(key)] = true
 		}
 		own := x.cfg.Credentials.Device().PublicKey()
-		if !reading[x.cfg.self()] {
+		if !readerIDs[x.cfg.self()] {
 			keys = append(keys, own) // so that the writer can inspect its own bundle
 		}
 		x.readers[space] = recipientsOf(keys, x.cfg.Log)
 	}
-	delete(reading, x.cfg.self())
-	x.result.Readers = len(reading)
+	delete(readerIDs, x.cfg.self())
+	x.result.Readers = len(readerIDs)
 	if x.result.Readers == 0 {
 		return nil, fault.New(
 			NoReaders,
@@ -123,7 +123,8 @@ func (x *exporter) selectSpaces() ([]record.Space, error) {
 	return all, nil
 }
 
-// baseFrontier returns the frontier after which commits are written: the lowest known one among the readers.
+// baseFrontier returns the frontier after which a space's commits are written: the lowest that the intended readers are known to hold.
+// It is the empty frontier if nothing useful is known about them, or if the request is not for missing commits only.
 func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 	none := record.Frontier{Space: space}
 	if x.request.Commits == All || x.request.Commits == None {
@@ -236,7 +237,8 @@ func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.M
 	return nil
 }
 
-// recordMessage writes and counts a message that the reader needs, and reports whether it is a snapshot offer.
+// recordMessage writes a session's message to the bundle, counts it, notes the files that its edits refer to, and reports whether it is
+// a snapshot offer. It increments received for a message that must be acknowledged. Requests and missing files are not written.
 func (x *exporter) recordMessage(m session.Message, received *uint64) (offered bool, err error) {
 	counts := x.result.space(x.space)
 	switch m := m.(type) {
@@ -305,8 +307,8 @@ func (x *exporter) addAllFilesIfNeeded() error {
 	if !counts.Snapshot && !counts.Incomplete || !x.request.Files || x.cfg.Blobs == nil {
 		return nil
 	}
-	named, err := x.cfg.Blobs.ReferencedIn(x.space)
-	for _, hash := range named {
+	referenced, err := x.cfg.Blobs.ReferencedIn(x.space)
+	for _, hash := range referenced {
 		x.files[hash] = true
 	}
 	return err
@@ -327,14 +329,15 @@ func (x *exporter) writeFiles(ctx context.Context, s *session.Session, received 
 	return nil
 }
 
-// write adds a message to the bundle, starting a new part if the current one is full.
+// write adds a message to the bundle and reports progress, starting a new part if the current one is full. It fails with fault.Invalid
+// if the message alone exceeds the part size.
 func (x *exporter) write(m session.Message) error {
 	frame, err := x.encode(m)
 	if err != nil {
 		return err
 	}
 	if limit := x.request.PartBytes; limit > 0 && x.section.partSizeAfter(len(frame)) > limit {
-		if x.sectionEmpty && x.volume.hasSingleSection() {
+		if x.sectionEmpty && x.parts.hasSingleSection() {
 			return fault.Newf(
 				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
 				limit,
@@ -352,14 +355,15 @@ func (x *exporter) write(m session.Message) error {
 	}
 	x.sectionEmpty = false
 	if err := x.section.write(frame); err != nil {
-		return x.volume.wrapError(err)
+		return x.parts.wrapError(err)
 	}
 	if x.request.Progress != nil {
-		x.request.Progress(x.volume.size())
+		x.request.Progress(x.parts.size())
 	}
 	return nil
 }
 
+// encode returns a session message as a transport frame.
 func (x *exporter) encode(m session.Message) ([]byte, error) {
 	raw, err := session.Encode(m)
 	if err != nil {
@@ -373,7 +377,7 @@ func (x *exporter) continueInNewPart() error {
 	if err := x.endSection(); err != nil {
 		return err
 	}
-	if err := x.volume.closePart(); err != nil {
+	if err := x.parts.closePart(); err != nil {
 		return err
 	}
 	return x.beginSection()
@@ -381,15 +385,15 @@ func (x *exporter) continueInNewPart() error {
 
 // beginSection starts the space's section with the writer's certificate, its Hello and any snapshot offer in progress.
 func (x *exporter) beginSection() error {
-	part, err := x.volume.partForNewSection()
+	part, err := x.parts.partForNewSection()
 	if err != nil {
 		return err
 	}
 	if x.section, err = newSectionWriter(part, x.readers[x.space]); err != nil {
-		return x.volume.wrapError(err)
+		return x.parts.wrapError(err)
 	}
 	raw, err := record.Encode(sectionHeader{
-		Bundle: x.result.Bundle, Number: uint64(x.volume.number()), Certificate: x.cfg.Credentials.Membership().Certificate, Space: x.space,
+		Bundle: x.result.Bundle, Number: uint64(x.parts.number()), Certificate: x.cfg.Credentials.Membership().Certificate, Space: x.space,
 	})
 	if err != nil {
 		return err
@@ -400,11 +404,11 @@ func (x *exporter) beginSection() error {
 		return err
 	}
 	frames = append(frames, first)
-	greeting := []session.Message{x.hello}
+	opening := []session.Message{x.hello}
 	if x.offer != nil {
-		greeting = append(greeting, x.offer)
+		opening = append(opening, x.offer)
 	}
-	for _, m := range greeting {
+	for _, m := range opening {
 		frame, err := x.encode(m)
 		if err != nil {
 			return err
@@ -414,10 +418,10 @@ func (x *exporter) beginSection() error {
 	x.sectionEmpty = true
 	for _, frame := range frames {
 		if err := x.section.write(frame); err != nil {
-			return x.volume.wrapError(err)
+			return x.parts.wrapError(err)
 		}
 	}
 	return nil
 }
 
-func (x *exporter) endSection() error { return x.volume.wrapError(x.section.close()) }
+func (x *exporter) endSection() error { return x.parts.wrapError(x.section.close()) }

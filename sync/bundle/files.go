@@ -24,6 +24,7 @@ func (o *sectionBlobs) Wanted(int) []record.Hash {
 	return slices.DeleteFunc(slices.Clone(o.next), o.Has)
 }
 
+// isWanted reports whether a stored edit refers to the file and the file was missing when this was first called.
 func (o *sectionBlobs) isWanted(hash record.Hash) bool {
 	if o.wanted == nil {
 		o.wanted = map[record.Hash]bool{}
@@ -34,7 +35,8 @@ func (o *sectionBlobs) isWanted(hash record.Hash) bool {
 	return o.wanted[hash]
 }
 
-// importFileChunk stores a chunk of an attached file if a stored edit refers to the file.
+// importFileChunk stores a chunk of an attached file if a stored edit refers to the file, skipping bytes that are already here. It
+// counts the file once it is complete.
 func (t *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) error {
 	if t.files == nil || m.Missing || len(m.Bytes) == 0 && m.Total > 0 {
 		return nil
@@ -45,17 +47,17 @@ func (t *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) er
 		}
 	}
 	end := int64(m.Offset) + int64(len(m.Bytes))
-	if t.from < 0 || int64(m.Offset) > t.from || end <= t.from && m.Total > 0 {
+	if t.fileOffset < 0 || int64(m.Offset) > t.fileOffset || end <= t.fileOffset && m.Total > 0 {
 		return nil
 	}
-	m.Bytes = m.Bytes[t.from-int64(m.Offset):]
-	m.Offset = uint64(t.from)
+	m.Bytes = m.Bytes[t.fileOffset-int64(m.Offset):]
+	m.Offset = uint64(t.fileOffset)
 	if err := t.step(ctx, m); err != nil {
 		return err
 	}
-	t.from = end
+	t.fileOffset = end
 	if end == int64(m.Total) {
-		t.from = -1
+		t.fileOffset = -1
 		if t.files.Has(m.Hash) {
 			t.result.Files++
 		}
@@ -65,7 +67,7 @@ func (t *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) er
 
 // beginFile makes the session request the next file, if it is wanted and no other session is fetching it.
 func (t *importer) beginFile(ctx context.Context, hash record.Hash) error {
-	t.file, t.from, t.files.next = hash, -1, nil
+	t.file, t.fileOffset, t.files.next = hash, -1, nil
 	if !t.files.isWanted(hash) {
 		return nil
 	}

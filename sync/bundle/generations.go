@@ -33,7 +33,8 @@ func (c *Config) generationsForExport() session.Generations {
 	return readOnlyGenerations{c.Generations}
 }
 
-// learnRecoveries stores the recovery statements in a bundle. The authority signed each, so it does not matter who carries them.
+// learnRecoveries stores the recovery statements in a bundle. The authority signed each, so it does not matter who carries them. It
+// fails with fault.Unavailable if they show that a recovery has replaced this node.
 func (c *Config) learnRecoveries(ctx context.Context, statements [][]byte) error {
 	if c.Generations == nil {
 		return nil
@@ -48,25 +49,27 @@ func (c *Config) learnRecoveries(ctx context.Context, statements [][]byte) error
 	return err
 }
 
-func (c *Config) isAbandoned(front record.Frontier) bool {
-	return c.Generations != nil && c.Generations.IsAbandoned(front)
+func (c *Config) isAbandoned(frontier record.Frontier) bool {
+	return c.Generations != nil && c.Generations.IsAbandoned(frontier)
 }
 
-// areGenerationsExplained reports whether the known recoveries explain how two frontiers of different generations relate.
+// areGenerationsExplained reports whether two frontiers can be compared: one is empty, both are of one generation, or the known
+// recoveries cover both generations.
 func (c *Config) areGenerationsExplained(mine, theirs record.Frontier) bool {
 	return mine.Commit == 0 || theirs.Commit == 0 || mine.Generation == theirs.Generation ||
 		c.Generations != nil && max(mine.Generation, theirs.Generation) <= c.Generations.Generation()
 }
 
-// checkGenerations rejects the bundle's commits if a recovery separates them from the local ones.
+// checkGenerations makes the importer skip the bundle's commits, with a reason, if a recovery separates them from the local ones.
+// Commits of an abandoned branch are then imported as tentative edits instead.
 func (t *importer) checkGenerations(mine record.Frontier) {
 	switch {
-	case t.cfg.isAbandoned(t.theirs):
+	case t.cfg.isAbandoned(t.writerFrontier):
 		t.unsignedEdits = map[record.Incarnation][]record.Sealed{}
 		t.refuseCommits(session.CodeGenerationBehind, writerAbandonedMessage)
 	case t.cfg.isAbandoned(mine) && !t.trusted:
 		t.refuseCommits(session.CodeGenerationBehind, readerAbandonedMessage)
-	case !t.cfg.isAbandoned(mine) && !t.cfg.areGenerationsExplained(mine, t.theirs):
+	case !t.cfg.isAbandoned(mine) && !t.cfg.areGenerationsExplained(mine, t.writerFrontier):
 		t.refuseCommits(session.CodeGenerationBehind, unexplainedGenerationMessage)
 	}
 }
@@ -77,23 +80,23 @@ const unsignedEditsMax = 4 * limit.BatchEdits
 // importCommitsAsEdits imports the commits of an abandoned branch as tentative edits, to be decided again.
 func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits) error {
 	for i := range m.Rows {
-		place, err := record.DecodeOutcomeHeader(m.Rows[i].Outcome)
+		header, err := record.DecodeOutcomeHeader(m.Rows[i].Outcome)
 		if err != nil {
 			return invalidContentError(err)
 		}
-		of, sealed := place.Edit.Incarnation, m.Rows[i].Sealed
-		if sealed == nil || len(t.unsignedEdits[of]) >= unsignedEditsMax || len(t.unsignedEdits) >= unsignedEditsMax {
-			delete(t.unsignedEdits, of)
+		incarnation, sealed := header.Edit.Incarnation, m.Rows[i].Sealed
+		if sealed == nil || len(t.unsignedEdits[incarnation]) >= unsignedEditsMax || len(t.unsignedEdits) >= unsignedEditsMax {
+			delete(t.unsignedEdits, incarnation)
 			continue
 		}
-		run := append(t.unsignedEdits[of], *sealed)
-		t.unsignedEdits[of] = run
+		run := append(t.unsignedEdits[incarnation], *sealed)
+		t.unsignedEdits[incarnation] = run
 		if len(sealed.Signature) == 0 {
 			continue
 		}
-		delete(t.unsignedEdits, of)
-		from := place.Edit.Sequence + 1 - min(place.Edit.Sequence, uint64(len(run)))
-		if err := t.importEdits(ctx, &session.Edits{Space: t.space, Incarnation: of, From: from, Run: run}); err != nil {
+		delete(t.unsignedEdits, incarnation)
+		from := header.Edit.Sequence + 1 - min(header.Edit.Sequence, uint64(len(run)))
+		if err := t.importEdits(ctx, &session.Edits{Space: t.space, Incarnation: incarnation, From: from, Run: run}); err != nil {
 			return err
 		}
 	}
@@ -102,6 +105,6 @@ func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits)
 
 // skipCommitsOnAbandonedBranch counts commits that cannot be applied because this device is itself on an abandoned branch.
 func (t *importer) skipCommitsOnAbandonedBranch(rows int) {
-	t.out.SkippedCommits += rows
-	t.out.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
+	t.spaceResult.SkippedCommits += rows
+	t.spaceResult.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
 }

@@ -31,12 +31,14 @@ type SpaceResult struct {
 	Reasons []*fault.Fault
 }
 
+// addReason records why data was skipped, unless a reason with the same code is already recorded.
 func (t *SpaceResult) addReason(why *fault.Fault) {
 	if !slices.ContainsFunc(t.Reasons, func(f *fault.Fault) bool { return f.Code == why.Code }) {
 		t.Reasons = append(t.Reasons, why)
 	}
 }
 
+// resultFor returns the result of a space, adding an empty one if it is missing.
 func (r *ImportResult) resultFor(space record.Space) *SpaceResult {
 	for i := range r.Results {
 		if r.Results[i].Space == space {
@@ -53,7 +55,7 @@ type countingReplica struct {
 	accepted, known, quarantined, applied int
 }
 
-// Receive stores a run and counts the results.
+// Receive stores a run of edits in the replica and counts how many were new, known or quarantined.
 func (t *countingReplica) Receive(
 	ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed,
 ) (store.Received, error) {
@@ -66,7 +68,7 @@ func (t *countingReplica) Receive(
 	return received, err
 }
 
-// ApplyRun counts what was applied.
+// ApplyRun applies entries to the replica and, if that succeeds, counts their commits.
 func (t *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, at store.RaftPosition) (bool, error) {
 	applied, err := t.Replica.ApplyRun(ctx, entries, at)
 	if applied && err == nil {
@@ -79,35 +81,36 @@ func (t *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, 
 
 // importer plays the receiving side of the session that a section recorded.
 type importer struct {
-	cfg     *Config
-	result  *ImportResult
-	out     *SpaceResult
-	space   record.Space
-	theirs  record.Frontier // the writer's frontier
-	session *session.Session
-	counter *countingReplica
-	files   *sectionBlobs
+	cfg            *Config
+	result         *ImportResult
+	spaceResult    *SpaceResult
+	space          record.Space
+	writerFrontier record.Frontier // the writer's frontier
+	session        *session.Session
+	counter        *countingReplica
+	files          *sectionBlobs
 
 	trusted      bool // the writer is a node, so its snapshot may replace this device's committed state
 	skipCommits  bool // the bundle's commits are not imported
 	skipSilently bool // skipping them is expected and is not reported
 	// unsignedEdits collects the edits of abandoned commits until the signed end of their batch arrives. It is nil unless commits are
 	// imported as edits.
-	unsignedEdits map[record.Incarnation][]record.Sealed
-	snapshot      bool // the session has accepted a snapshot offer
-	after         []byte
-	file          record.Hash // the file being read
-	from          int64       // the offset at which this device continues it; negative if it is not wanted
+	unsignedEdits     map[record.Incarnation][]record.Sealed
+	importingSnapshot bool // the session has accepted a snapshot offer
+	snapshotCursor    []byte
+	file              record.Hash // the file being read
+	fileOffset        int64       // the offset at which this device continues it; negative if it is not wanted
 }
 
-// importSection imports one decrypted section.
+// importSection imports one decrypted section into the replica and adds the counts to result. It also stores the section's recovery
+// statements and a trusted author's frontier. A space that this device may not read is ignored.
 func importSection(ctx context.Context, cfg *Config, o *openSection, author Author, result *ImportResult) error {
-	first, err := o.next()
+	firstMessage, err := o.next()
 	if err != nil {
 		return invalidContentError(err)
 	}
-	hello, is := first.(*session.Hello)
-	if !is {
+	hello, isHello := firstMessage.(*session.Hello)
+	if !isHello {
 		return invalidContentError(errors.New("a section does not begin with a greeting"))
 	}
 	if !cfg.Credentials.Identity().MayRead(o.Space) {
@@ -116,33 +119,33 @@ func importSection(ctx context.Context, cfg *Config, o *openSection, author Auth
 	if err := cfg.learnRecoveries(ctx, hello.Generations); err != nil {
 		return err
 	}
-	t := &importer{cfg: cfg, result: result, space: o.Space, counter: &countingReplica{Replica: cfg.Store}, from: -1}
+	t := &importer{cfg: cfg, result: result, space: o.Space, counter: &countingReplica{Replica: cfg.Store}, fileOffset: -1}
 	result.space(o.Space)
-	t.out = result.resultFor(o.Space)
+	t.spaceResult = result.resultFor(o.Space)
 	countMessage(hello, result.space(o.Space), &result.Content)
 	t.startSession(hello, author)
 	defer func() {
 		t.session.End()
-		t.out.NewEdits += t.counter.accepted
-		t.out.KnownEdits += t.counter.known
-		t.out.Quarantined += t.counter.quarantined
-		t.out.NewCommits += t.counter.applied
+		t.spaceResult.NewEdits += t.counter.accepted
+		t.spaceResult.KnownEdits += t.counter.known
+		t.spaceResult.Quarantined += t.counter.quarantined
+		t.spaceResult.NewCommits += t.counter.applied
 	}()
 	if err := t.importMessages(ctx, hello, o); err != nil {
 		return err
 	}
 	if author.Trust == Trusted && author.Device != cfg.self() {
-		return peerprogress.Save(ctx, cfg.Store, author.Device, []record.Frontier{t.theirs})
+		return peerprogress.Save(ctx, cfg.Store, author.Device, []record.Frontier{t.writerFrontier})
 	}
 	return nil
 }
 
 // startSession creates the session and decides what may be imported from the section. It rewrites hello to announce only that.
 func (t *importer) startSession(hello *session.Hello, author Author) {
-	t.theirs.Space = t.space
+	t.writerFrontier.Space = t.space
 	for _, position := range hello.Positions {
 		if position.Frontier.Space == t.space {
-			t.theirs = position.Frontier
+			t.writerFrontier = position.Frontier
 		}
 	}
 	t.trusted = author.Role == enrol.Node && author.Trust == Trusted
@@ -150,7 +153,7 @@ func (t *importer) startSession(hello *session.Hello, author Author) {
 	switch {
 	case t.cfg.CommitsFromRaft:
 		t.skipCommits, t.skipSilently = true, true
-		if t.cfg.isAbandoned(t.theirs) {
+		if t.cfg.isAbandoned(t.writerFrontier) {
 			t.skipSilently = false
 			t.checkGenerations(mine)
 		}
@@ -167,7 +170,7 @@ func (t *importer) startSession(hello *session.Hello, author Author) {
 	default:
 		t.checkGenerations(mine)
 	}
-	position := session.Position{Frontier: t.theirs}
+	position := session.Position{Frontier: t.writerFrontier}
 	if t.skipCommits {
 		position.Frontier = record.Frontier{Space: t.space}
 	}
@@ -188,12 +191,14 @@ func (t *importer) startSession(hello *session.Hello, author Author) {
 	t.session.Start()
 }
 
+// refuseCommits makes the importer skip the section's commits and records the reason for the user.
 func (t *importer) refuseCommits(code fault.Code, sentence string) {
 	t.skipCommits = true
-	t.out.addReason(fault.New(code, "bundle.Read", sentence))
+	t.spaceResult.addReason(fault.New(code, "bundle.Read", sentence))
 }
 
-// importMessages feeds the Hello and the section's messages to the session.
+// importMessages feeds the Hello and the section's messages to the session, and counts them. A differing history or generation ends the
+// section with a recorded reason instead of an error.
 func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *openSection) error {
 	err := t.step(ctx, hello)
 	for err == nil {
@@ -212,7 +217,7 @@ func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *
 	switch fault.CodeOf(err) {
 	case session.CodeHistoryDiffers, session.CodeGenerationBehind:
 		// This concerns only this space, and nothing of it was written.
-		t.out.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
+		t.spaceResult.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
 		return nil
 	case session.CodeProtocol:
 		return fault.Wrap(
@@ -227,7 +232,7 @@ func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *
 	return err
 }
 
-// importMessage imports one message.
+// importMessage passes a message to the importer for its kind. A kind that does not belong in a bundle is InvalidContent.
 func (t *importer) importMessage(ctx context.Context, m session.Message) error {
 	switch m := m.(type) {
 	case *session.Introductions:
@@ -237,7 +242,7 @@ func (t *importer) importMessage(ctx context.Context, m session.Message) error {
 	case *session.Commits:
 		return t.importCommits(ctx, m)
 	case *session.OutOfReach:
-		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	case *session.SnapshotOffer:
 		return t.importOffer(ctx, m)
@@ -251,20 +256,24 @@ func (t *importer) importMessage(ctx context.Context, m session.Message) error {
 
 const missingCommitsMessage = "Some of the bundle builds on agreed changes that this device lacks. Make a bundle with all agreed changes on the other device, or let the two meet."
 
+// importEdits passes tentative edits to the session, and counts those that it did not store as skipped.
 func (t *importer) importEdits(ctx context.Context, m *session.Edits) error {
 	before := t.counter.accepted + t.counter.known + t.counter.quarantined
 	err := t.step(ctx, m)
-	t.out.SkippedEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
+	t.spaceResult.SkippedEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
 	return err
 }
 
+// importCommits passes commits to the session and counts those already known or skipped. It skips them all if commits are refused, this
+// device is on an abandoned branch, or earlier commits are missing. Commits of the writer's abandoned branch are imported as tentative
+// edits.
 func (t *importer) importCommits(ctx context.Context, m *session.Commits) error {
 	frontier, rows := t.cfg.Store.Frontier(t.space), uint64(len(m.Rows))
 	switch {
 	case t.skipCommits && t.skipSilently:
 		return nil
 	case t.skipCommits:
-		t.out.SkippedCommits += len(m.Rows)
+		t.spaceResult.SkippedCommits += len(m.Rows)
 		if t.unsignedEdits != nil {
 			return t.importCommitsAsEdits(ctx, m)
 		}
@@ -273,8 +282,8 @@ func (t *importer) importCommits(ctx context.Context, m *session.Commits) error 
 		t.skipCommitsOnAbandonedBranch(len(m.Rows))
 		return nil
 	case m.From > frontier.Commit+1:
-		t.out.SkippedCommits += len(m.Rows)
-		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		t.spaceResult.SkippedCommits += len(m.Rows)
+		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	}
 	known := 0
@@ -283,8 +292,8 @@ func (t *importer) importCommits(ctx context.Context, m *session.Commits) error 
 	}
 	before := t.counter.applied
 	err := t.step(ctx, m)
-	t.out.KnownCommits += known
-	t.out.SkippedCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
+	t.spaceResult.KnownCommits += known
+	t.spaceResult.SkippedCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
 	return err
 }
 
@@ -295,13 +304,13 @@ func (t *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) er
 		return nil
 	}
 	if frontier.Commit > 0 && !t.trusted {
-		t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	}
 	if err := t.step(ctx, m); err != nil {
 		return err
 	}
-	if !t.snapshot {
+	if !t.importingSnapshot {
 		return fault.New(
 			fault.Unavailable,
 			"bundle.Read",
@@ -313,10 +322,10 @@ func (t *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) er
 
 // importSnapshotChunk imports a chunk of a snapshot, without the rows that an earlier read has imported.
 func (t *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot) error {
-	if !t.snapshot {
+	if !t.importingSnapshot {
 		return nil
 	}
-	for len(m.Chunk.Rows) > 0 && bytes.Compare(m.Chunk.Rows[0].Key, t.after) <= 0 {
+	for len(m.Chunk.Rows) > 0 && bytes.Compare(m.Chunk.Rows[0].Key, t.snapshotCursor) <= 0 {
 		m.Chunk.Rows = m.Chunk.Rows[1:]
 	}
 	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
@@ -325,9 +334,9 @@ func (t *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot)
 	if err := t.step(ctx, m); err != nil {
 		return err
 	}
-	t.after = m.Chunk.Last
+	t.snapshotCursor = m.Chunk.Last
 	if m.Chunk.Done {
-		t.snapshot, t.out.Snapshot = false, true
+		t.importingSnapshot, t.spaceResult.Snapshot = false, true
 	}
 	return nil
 }
@@ -344,17 +353,17 @@ func (t *importer) inspectReplies(replies []session.Message) {
 	for _, m := range replies {
 		switch m := m.(type) {
 		case *session.WantEdits, *session.WantCommits:
-			t.out.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+			t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		case *session.WantDevices:
-			t.out.addReason(fault.New(
+			t.spaceResult.addReason(fault.New(
 				"author_unknown", "bundle.Read",
 				"Some changes are by devices that this device does not know yet. They are taken once it does.",
 			))
 		case *session.SnapshotWant:
-			t.snapshot, t.after = true, m.After
+			t.importingSnapshot, t.snapshotCursor = true, m.After
 		case *session.BlobWant:
 			if m.Hash == t.file {
-				t.from = int64(m.Offset)
+				t.fileOffset = int64(m.Offset)
 			}
 		}
 	}

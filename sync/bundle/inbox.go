@@ -43,6 +43,7 @@ func OpenInbox(folder string) (*Inbox, error) {
 	return &Inbox{folder: folder}, nil
 }
 
+// inboxError gives a disk error a code and a user-facing message. Nil and errors that already have a code are returned unchanged.
 func inboxError(err error) error {
 	if err == nil || fault.CodeOf(err) != fault.Internal {
 		return err
@@ -90,6 +91,7 @@ func (b *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh
 	return part, fresh, inboxError(err)
 }
 
+// checkFile verifies the part in a file with Check and returns its metadata.
 func checkFile(ctx context.Context, path string) (Part, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -99,7 +101,8 @@ func checkFile(ctx context.Context, path string) (Part, error) {
 	return Check(ctx, file)
 }
 
-// storePart moves a verified part into its bundle's folder. It returns false if the part is already there or was read.
+// storePart moves a verified part into its bundle's folder, which it creates if needed. It returns false if the part is already there
+// or was read, and fails with Altered if the part does not match the bundle's manifest.
 func (b *Inbox) storePart(path string, part *Part) (bool, error) {
 	folder := filepath.Join(b.folder, part.Bundle.String())
 	want, err := encodeManifest(part)
@@ -134,7 +137,7 @@ func readMarkerName(number int) string { return strconv.Itoa(number) + ".read" }
 
 // createBundleFolder creates a bundle's folder, dropping the bundle that has waited longest if there are too many. Its parts can be
 // read again from their source.
-func (b *Inbox) createBundleFolder(folder string, about []byte) error {
+func (b *Inbox) createBundleFolder(folder string, manifestBytes []byte) error {
 	waiting, err := b.listPending()
 	if err != nil {
 		return err
@@ -148,7 +151,7 @@ func (b *Inbox) createBundleFolder(folder string, about []byte) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
-	return diskfile.Replace(filepath.Join(folder, manifestFile), about, partMode)
+	return diskfile.Replace(filepath.Join(folder, manifestFile), manifestBytes, partMode)
 }
 
 // Pending returns the incomplete bundles, in order of their IDs.
@@ -170,6 +173,7 @@ func (b *Inbox) Find(id ID) (PendingBundle, error) {
 	return w, inboxError(err)
 }
 
+// listPending loads every bundle in the inbox, skipping folders without a manifest. The caller holds mu.
 func (b *Inbox) listPending() ([]PendingBundle, error) {
 	entries, err := os.ReadDir(b.folder)
 	if err != nil {
@@ -200,14 +204,18 @@ func (b *Inbox) loadBundle(id ID) (PendingBundle, error) {
 	if err != nil {
 		return PendingBundle{}, err
 	}
-	var of manifest
-	if err := record.Decode(raw, &of); err != nil || of.Parts == 0 || of.Parts > PartsMax || len(of.Device) != len(record.DeviceID{}) {
+	var stored manifest
+	if err := record.Decode(raw, &stored); err != nil || stored.Parts == 0 || stored.Parts > PartsMax ||
+		len(stored.Device) != len(record.DeviceID{}) {
 		return PendingBundle{}, fault.Newf(
 			fault.Corrupt, "bundle.Inbox", "The folder %s is damaged. Remove it and read the bundle again.", folder,
 		)
 	}
 	w := PendingBundle{
-		Part: Part{Bundle: id, Parts: int(of.Parts), Cluster: of.Cluster, Device: record.DeviceID(of.Device), Made: timeOf(of.Made)},
+		Part: Part{
+			Bundle: id, Parts: int(stored.Parts), Cluster: stored.Cluster, Device: record.DeviceID(stored.Device),
+			Made: timeOf(stored.Made),
+		},
 	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {

@@ -70,6 +70,7 @@ type partWriter struct {
 	sections int // sections begun so far
 }
 
+// newPartWriter writes a part's first line and head, and returns the writer for its sections.
 func newPartWriter(to io.Writer, h *head) (*partWriter, error) {
 	w := &partWriter{out: bufio.NewWriterSize(to, 1<<18), sum: sha256.New()}
 	raw, err := record.Encode(h)
@@ -82,6 +83,7 @@ func newPartWriter(to io.Writer, h *head) (*partWriter, error) {
 	return w, w.writeBlock(blockHead, raw)
 }
 
+// write writes raw bytes and adds them to the part's hash and size.
 func (w *partWriter) write(p []byte) error {
 	w.sum.Write(p)
 	w.size += int64(len(p))
@@ -89,9 +91,10 @@ func (w *partWriter) write(p []byte) error {
 	return err
 }
 
+// writeBlock writes the block's kind, the body's length and the body.
 func (w *partWriter) writeBlock(kind byte, body []byte) error {
-	lead := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
-	if err := w.write(lead); err != nil {
+	blockHeader := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
+	if err := w.write(blockHeader); err != nil {
 		return err
 	}
 	return w.write(body)
@@ -177,11 +180,11 @@ func (r *partReader) addToHash(p []byte) {
 
 // next returns the next block, whose bytes are valid until the next call. The tail is not included in the hash.
 func (r *partReader) next() (byte, []byte, error) {
-	var lead [blockHeadBytes]byte
-	if err := r.readFull(lead[:]); err != nil {
+	var blockHeader [blockHeadBytes]byte
+	if err := r.readFull(blockHeader[:]); err != nil {
 		return 0, nil, err
 	}
-	kind, size := lead[0], binary.BigEndian.Uint32(lead[1:])
+	kind, size := blockHeader[0], binary.BigEndian.Uint32(blockHeader[1:])
 	if size > dataBytesMax || kind == blockTail && size > tailBytesMax {
 		return 0, nil, alteredError("a block is too long")
 	}
@@ -197,12 +200,13 @@ func (r *partReader) next() (byte, []byte, error) {
 	}
 	r.last = kind
 	if kind != blockTail {
-		r.addToHash(lead[:])
+		r.addToHash(blockHeader[:])
 		r.addToHash(body)
 	}
 	return kind, body, nil
 }
 
+// readFull fills p. If the file ends first, the error is Truncated.
 func (r *partReader) readFull(p []byte) error {
 	_, err := io.ReadFull(r.in, p)
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -211,7 +215,8 @@ func (r *partReader) readFull(p []byte) error {
 	return err
 }
 
-// finish verifies a part against its tail, and that nothing follows the tail.
+// finish verifies the signature in the encoded tail against the bytes read so far, checks that nothing follows, and returns the part's
+// metadata.
 func (r *partReader) finish(raw []byte) (Part, error) {
 	var end tail
 	if record.Decode(raw, &end) != nil || end.Parts < r.head.Number || end.Parts > PartsMax {
@@ -220,7 +225,7 @@ func (r *partReader) finish(raw []byte) (Part, error) {
 	if len(end.Signature) != ed25519.SignatureSize || !ed25519.Verify(r.head.Key, signedBytes(end.Parts, r.sum.Sum(nil)), end.Signature) {
 		return Part{}, alteredError("the signature does not fit")
 	}
-	if again, err := record.Encode(end); err != nil || !bytes.Equal(again, raw) {
+	if reencoded, err := record.Encode(end); err != nil || !bytes.Equal(reencoded, raw) {
 		return Part{}, alteredError("the tail is not as it is written")
 	}
 	if _, err := r.in.ReadByte(); !errors.Is(err, io.EOF) {
@@ -255,7 +260,7 @@ func Check(ctx context.Context, from io.Reader) (Part, error) {
 type sectionReader struct {
 	part   *partReader
 	unread []byte
-	over   bool
+	ended  bool
 }
 
 // nextSection advances to the next section. It returns nil at the end of the part.
@@ -267,16 +272,17 @@ func (r *partReader) nextSection() (*sectionReader, error) {
 	return &sectionReader{part: r}, nil
 }
 
+// Read returns the bytes of the section's data blocks, and io.EOF at its end block.
 func (s *sectionReader) Read(p []byte) (int, error) {
 	for len(s.unread) == 0 {
-		if s.over {
+		if s.ended {
 			return 0, io.EOF
 		}
 		kind, body, err := s.part.next()
 		if err != nil {
 			return 0, err
 		}
-		s.unread, s.over = body, kind == blockEnd
+		s.unread, s.ended = body, kind == blockEnd
 	}
 	n := copy(p, s.unread)
 	s.unread = s.unread[n:]

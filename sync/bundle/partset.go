@@ -38,11 +38,13 @@ type writtenPart struct {
 	sum  []byte
 }
 
+// number returns the number of the current or next part, counted from 1.
 func (v *partSet) number() int { return len(v.parts) + 1 }
 
 // hasSingleSection reports whether the current part has only one section, in which case a new part would offer no more room.
 func (v *partSet) hasSingleSection() bool { return v.current != nil && v.current.sections == 1 }
 
+// size returns the bytes written so far to all parts.
 func (v *partSet) size() int64 {
 	size := int64(0)
 	for _, part := range v.parts {
@@ -91,7 +93,7 @@ func (v *partSet) closePart() error {
 	return v.wrapError(err)
 }
 
-// finish signs every part and returns their sizes.
+// finish closes the current part, appends a signed tail to every part, syncs them and returns their sizes.
 func (v *partSet) finish(sign func([]byte) []byte) ([]int64, error) {
 	if err := v.closePart(); err != nil {
 		return nil, err
@@ -134,6 +136,7 @@ func (v *partSet) removeIfIncomplete() {
 	}
 }
 
+// wrapError gives a disk error a code and a user-facing message. Nil and errors that already have a code are returned unchanged.
 func (v *partSet) wrapError(err error) error {
 	if err == nil || fault.CodeOf(err) != fault.Internal {
 		return err

@@ -86,6 +86,7 @@ type sectionVisitor struct {
 	closed int
 }
 
+// visitPart calls visitSection for every section of a part, stopping at the first error. made is when the bundle was written.
 func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made time.Time) error {
 	framing, err := newFraming()
 	if err != nil {
@@ -113,6 +114,8 @@ func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made tim
 	}
 }
 
+// visitSection decrypts a section, verifies its author and calls each. A section that is encrypted only for other devices is just
+// counted as closed.
 func (v *sectionVisitor) visitSection(
 	ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time,
 ) error {
@@ -132,7 +135,8 @@ func (v *sectionVisitor) visitSection(
 	return v.each(ctx, o, author)
 }
 
-// verifyAuthor identifies who wrote a section. The key that signed the part must be the one that the cluster's authority certified.
+// verifyAuthor identifies who wrote a section, and whether that device is trusted, revoked or had an expired certificate. It fails
+// unless the cluster's authority certified the key that signed the part.
 func (v *sectionVisitor) verifyAuthor(o *openSection, key []byte, made time.Time) (Author, error) {
 	identity, err := v.cfg.Credentials.Verify(o.Certificate)
 	if err != nil {
@@ -207,7 +211,8 @@ func Read(ctx context.Context, cfg Config, inbox *Inbox, id ID, progress func(pa
 	return result, nil
 }
 
-// readPart imports one part and returns how many of its sections could be decrypted.
+// readPart imports one part from the inbox, marks it as read, updates result and returns how many of its sections could be decrypted. A
+// part that fails permanently is deleted from the inbox.
 func readPart(ctx context.Context, cfg *Config, inbox *Inbox, result *ImportResult, number int) (int, error) {
 	file, err := inbox.openPart(result.Bundle, number)
 	if err != nil {

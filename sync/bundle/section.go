@@ -67,6 +67,7 @@ type sectionWriter struct {
 	plain int64
 }
 
+// newSectionWriter begins a section in the part and returns a writer that encrypts to the recipients.
 func newSectionWriter(part *partWriter, to recipients) (*sectionWriter, error) {
 	if err := part.writeBlock(blockBegin, nil); err != nil {
 		return nil, err
@@ -89,6 +90,7 @@ func (w *sectionWriter) partSizeAfter(n int) int64 {
 	return w.begun + encryptedSizeBound(w.plain+int64(n)) + tailBytesMax
 }
 
+// close flushes the encryption and writes the section's end block.
 func (w *sectionWriter) close() error {
 	if err := w.age.Close(); err != nil {
 		return err
@@ -104,6 +106,7 @@ func newFraming() (*framing, error) {
 	return &framing{codec}, err
 }
 
+// frame returns a payload as one transport frame.
 func (f *framing) frame(payload []byte) ([]byte, error) {
 	var out bytes.Buffer
 	err := transport.NewFrameWriter(&out, f.codec).WriteFrame(payload)
@@ -119,7 +122,8 @@ type openSection struct {
 	frames *transport.FrameReader
 }
 
-// open decrypts a section and checks that it belongs to its part.
+// open decrypts a section, reads its header and checks that it belongs to its part. It returns errNotReadable if the section is not
+// encrypted for the identity.
 func (f *framing) open(s *sectionReader, identity age.Identity) (*openSection, error) {
 	guard := &headerLimiter{from: s, left: ageHeaderBytesMax}
 	plain, err := age.Decrypt(guard, identity)
@@ -183,6 +187,7 @@ type headerLimiter struct {
 	passed bool
 }
 
+// Read reads from the underlying reader. Until the header has been parsed, it fails once the limit is used up.
 func (g *headerLimiter) Read(p []byte) (int, error) {
 	if g.passed {
 		return g.from.Read(p)

@@ -131,7 +131,8 @@ func parse(packet []byte) (isQuery bool, answers []announcement) {
 // announcementSet collects the announcements of one message by instance name.
 type announcementSet []announcement
 
-// readSection reads the records of one section. It returns false if the rest of the message cannot be read.
+// readSection adds the ports, salts and tags in one section of a DNS message to the set. It returns false if the rest of the message
+// cannot be read.
 func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, error), skip func() error, p *dnsmessage.Parser) bool {
 	for range recordsMax {
 		header, err := next()
@@ -179,6 +180,7 @@ func (g *announcementSet) findOrAdd(instance string) *announcement {
 	return &(*g)[len(*g)-1]
 }
 
+// readTXT replaces the announcement's salt and tags with those in a TXT record, ignoring malformed values.
 func (a *announcement) readTXT(texts []string) {
 	a.salt, a.tags = nil, nil
 	for _, text := range texts[:min(len(texts), recordsMax)] {

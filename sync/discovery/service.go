@@ -72,8 +72,8 @@ func New(c Config) (*Service, error) {
 	n := &Service{cfg: c, secret: tagKey(c.Authority), wake: make(chan struct{}, 1)}
 	n.own = announcement{instance: hex.EncodeToString(random[saltBytes:]), salt: random[:saltBytes], port: c.Port}
 	n.own.tags = siteTags(n.secret, n.own.salt, c.Sites)
-	ctx, end := context.WithCancel(context.Background())
-	n.cancel = end
+	ctx, cancel := context.WithCancel(context.Background())
+	n.cancel = cancel
 	n.running.Go(func() { n.run(ctx) })
 	return n, nil
 }
@@ -128,6 +128,7 @@ func (n *Service) run(ctx context.Context) {
 	}
 }
 
+// pause sleeps for the given time or until ctx ends.
 func (n *Service) pause(ctx context.Context, length time.Duration) {
 	timer := time.NewTimer(length)
 	defer timer.Stop()
@@ -140,29 +141,29 @@ func (n *Service) pause(ctx context.Context, length time.Duration) {
 // sendLoop announces this device and sends queries while searching, until the interfaces change.
 func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
 	n.announce(s)
-	again := time.NewTimer(queryIntervalMin) // an announcement may be lost
-	defer again.Stop()
-	look := time.NewTicker(interfaceCheckInterval)
-	defer look.Stop()
-	asking := time.NewTimer(0)
-	defer asking.Stop()
+	reannounce := time.NewTimer(queryIntervalMin) // an announcement may be lost
+	defer reannounce.Stop()
+	interfaceCheck := time.NewTicker(interfaceCheckInterval)
+	defer interfaceCheck.Stop()
+	queryTimer := time.NewTimer(0)
+	defer queryTimer.Stop()
 	pause := queryIntervalMin
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-again.C:
+		case <-reannounce.C:
 			n.announce(s)
 		case <-n.wake:
 			pause = queryIntervalMin
-			asking.Reset(0)
-		case <-asking.C:
+			queryTimer.Reset(0)
+		case <-queryTimer.C:
 			if n.isSearching() {
 				n.query(s)
-				asking.Reset(pause)
+				queryTimer.Reset(pause)
 				pause = min(2*pause, queryIntervalMax)
 			}
-		case <-look.C:
+		case <-interfaceCheck.C:
 			if now, err := n.cfg.Interfaces(); err != nil || !sameInterfaces(now, interfaces) {
 				return
 			}
@@ -170,12 +171,14 @@ func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interfac
 	}
 }
 
+// announce multicasts this device's announcement, unless it listens on no port. A failure is only logged.
 func (n *Service) announce(s *socket) {
 	if n.cfg.Port != 0 {
 		n.logErrorOnce(s.send(n.own.pack))
 	}
 }
 
+// query multicasts a query for Holdfast devices. A failure is only logged.
 func (n *Service) query(s *socket) {
 	n.logErrorOnce(s.send(func(netip.Addr) ([]byte, error) { return packQuery() }))
 }
@@ -187,10 +190,10 @@ func (n *Service) logErrorOnce(err error) {
 		message = err.Error()
 	}
 	n.mu.Lock()
-	fresh := message != n.lastError
+	isNew := message != n.lastError
 	n.lastError = message
 	n.mu.Unlock()
-	if fresh && message != "" {
+	if isNew && message != "" {
 		n.cfg.Log.Warn(
 			"Devices nearby cannot be looked for: this computer or its network does not let multicast pass. Devices whose address is known are reached as always.",
 			"error",
@@ -199,7 +202,7 @@ func (n *Service) logErrorOnce(err error) {
 	}
 }
 
-// receiveLoop reads packets until the socket is closed.
+// receiveLoop passes packets from the local network to handlePacket until the socket is closed or failuresMax reads in a row fail.
 func (n *Service) receiveLoop(s *socket) {
 	packet := make([]byte, packetBytesMax+1)
 	for failures := 0; failures < failuresMax; {

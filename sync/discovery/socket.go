@@ -33,7 +33,7 @@ func Interfaces(host string) ([]Interface, error) {
 	if host != "" && err != nil {
 		return nil, nil // a host name: whoever listens at one has already said where to reach it
 	}
-	any := host == "" || only.IsUnspecified()
+	anyAddress := host == "" || only.IsUnspecified()
 	var found []Interface
 	for _, iface := range all {
 		const needed = net.FlagUp | net.FlagMulticast
@@ -41,13 +41,14 @@ func Interfaces(host string) ([]Interface, error) {
 			continue
 		}
 		i := Interface{iface, prefixesOf(iface)}
-		if slices.ContainsFunc(i.Prefixes, func(p netip.Prefix) bool { return any || p.Addr() == only.Unmap() }) {
+		if slices.ContainsFunc(i.Prefixes, func(p netip.Prefix) bool { return anyAddress || p.Addr() == only.Unmap() }) {
 			found = append(found, i)
 		}
 	}
 	return found, nil
 }
 
+// prefixesOf returns an interface's IPv4 addresses with their prefix lengths, or nil if they cannot be read.
 func prefixesOf(iface net.Interface) []netip.Prefix {
 	addresses, err := iface.Addrs()
 	if err != nil {
@@ -74,6 +75,8 @@ type socket struct {
 	sending    sync.Mutex // held from selecting an interface until the packet is sent
 }
 
+// openSocket opens the multicast DNS port and joins the group on the interfaces, of which there must be at least one. It fails if the
+// first cannot join; others that cannot are left out.
 func openSocket(interfaces []Interface) (*socket, error) {
 	// This call shares the port with the operating system's own multicast DNS on every platform.
 	conn, err := net.ListenMulticastUDP("udp4", &interfaces[0].Interface, multicastGroup)
@@ -105,7 +108,7 @@ func (s *socket) send(build func(ip netip.Addr) ([]byte, error)) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()
 	var failed error
-	out := 0
+	sent := 0
 	for i := range s.interfaces {
 		packet, err := build(s.interfaces[i].Prefixes[0].Addr())
 		if err == nil {
@@ -115,11 +118,11 @@ func (s *socket) send(build func(ip netip.Addr) ([]byte, error)) error {
 			_, err = s.conn.WriteToUDP(packet, multicastGroup)
 		}
 		if err == nil {
-			out++
+			sent++
 		}
 		failed = errors.Join(failed, err)
 	}
-	if out > 0 {
+	if sent > 0 {
 		return nil
 	}
 	return failed

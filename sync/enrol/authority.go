@@ -125,6 +125,7 @@ func (a *Authority) Issue(identity Identity, key ed25519.PublicKey, hosts []stri
 	return a.sign(template, a.certificate, key)
 }
 
+// sign gives the template a random serial number and returns the certificate (DER) for key, signed by the authority.
 func (a *Authority) sign(template, parent *x509.Certificate, key ed25519.PublicKey) ([]byte, error) {
 	serial := make([]byte, 16)
 	if _, err := io.ReadFull(a.random, serial); err != nil {
@@ -181,7 +182,8 @@ func OpenAuthority(device *Device, sealed []byte, random io.Reader) (*Authority,
 	return &Authority{cluster: cluster, name: certificate.Subject.CommonName, key: key, certificate: certificate, random: random}, nil
 }
 
-// parseAuthority reads an authority's certificate and checks that it is one, signed by itself.
+// parseAuthority checks that a certificate is the self-signed Ed25519 certificate of a cluster's authority, and returns it with the
+// cluster's ID. Error: NotEnrolled.
 func parseAuthority(der []byte) (*x509.Certificate, uuid.UUID, error) {
 	refused := fault.New(NotEnrolled, "enrol.parseAuthority", "The certificate is not one of a Holdfast cluster's authority.")
 	certificate, err := x509.ParseCertificate(der)

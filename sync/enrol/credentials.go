@@ -90,7 +90,8 @@ func NewCredentials(device *Device, membership *Membership, statusOf func(record
 	return c, c.Replace(membership)
 }
 
-// Replace installs a renewed membership, or one of another cluster.
+// Replace installs a renewed membership, or one of another cluster. It fails unless the membership's authority issued the certificate
+// for this device.
 func (c *Credentials) Replace(membership *Membership) error {
 	trust, err := NewTrust(membership.Authority)
 	if err != nil {
@@ -111,13 +112,13 @@ func (c *Credentials) Replace(membership *Membership) error {
 	if err != nil {
 		return err
 	}
-	shown := &tls.Certificate{
+	chain := &tls.Certificate{
 		Certificate:                  [][]byte{membership.Certificate, membership.Authority},
 		PrivateKey:                   c.device.key,
 		Leaf:                         leaf,
 		SupportedSignatureAlgorithms: []tls.SignatureScheme{tls.Ed25519},
 	}
-	c.current.Store(&credentialSet{membership: membership, trust: trust, identity: identity, certificate: shown})
+	c.current.Store(&credentialSet{membership: membership, trust: trust, identity: identity, certificate: chain})
 	return nil
 }
 

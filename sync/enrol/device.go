@@ -37,6 +37,7 @@ func NewDevice(random io.Reader) (*Device, error) {
 	return deviceFromSeed(seed)
 }
 
+// deviceFromSeed derives a device's signing key, encryption key and ID from a 32-byte seed. Error: fault.Corrupt for another length.
 func deviceFromSeed(seed []byte) (*Device, error) {
 	if len(seed) != ed25519.SeedSize {
 		return nil, fault.New(fault.Corrupt, "enrol.deviceOf", "This is no device key.")

@@ -42,6 +42,8 @@ func LoadOrCreateDevice(path string, folderKey []byte, random io.Reader) (*Devic
 	return device, err
 }
 
+// loadOrCreate loads the device key, from its spare copy if needed, or creates and saves a new one if there is none. An unencrypted
+// file is rewritten encrypted if the folder has a key.
 func (f *deviceFile) loadOrCreate() (*Device, error) {
 	var plain bool
 	device, err := diskfile.Load(f.path, secretMode, func(path string) (device *Device, err error) {
@@ -76,6 +78,8 @@ type deviceFile struct {
 	random io.Reader
 }
 
+// newDeviceFile prepares access to the key file at path, without touching the disk. With a folderKey, it derives the key that encrypts
+// the file.
 func newDeviceFile(path string, folderKey []byte, random io.Reader) (*deviceFile, error) {
 	f := &deviceFile{path: path, random: random}
 	if folderKey == nil {
@@ -88,6 +92,7 @@ func newDeviceFile(path string, folderKey []byte, random io.Reader) (*deviceFile
 	return f, err
 }
 
+// write encodes the device's seed as PEM, encrypted if the folder has a key, and stores it with put.
 func (f *deviceFile) write(d *Device, put func(string, []byte, fs.FileMode) error) error {
 	block := &pem.Block{Type: keyFileType, Headers: map[string]string{keyFileDevice: d.id.String()}, Bytes: d.key.Seed()}
 	if f.aead != nil {
@@ -148,6 +153,8 @@ func (f *deviceFile) load() (device *Device, plain bool, err error) {
 	return device, block.Type == keyFileType, nil
 }
 
+// decrypt returns the seed in an encrypted key file. It fails if the folder has no key or another one, or if the seed is not that of
+// device id.
 func (f *deviceFile) decrypt(sealed []byte, id record.DeviceID) ([]byte, error) {
 	if f.aead == nil || len(sealed) < f.aead.NonceSize() {
 		return nil, errors.New("there is no key for it")

@@ -58,6 +58,7 @@ func (i Identity) MayRead(space record.Space) bool {
 	return i.Role == Node || slices.Contains(i.Spaces(), space)
 }
 
+// validate checks the role, the length of the name, and the number and form of the site codes. Error: fault.Invalid.
 func (i Identity) validate() error {
 	refuse := func(sentence string) error { return fault.New(fault.Invalid, "enrol.Identity", sentence) }
 	switch {

@@ -113,7 +113,7 @@ func (i Invite) Text() (string, error) {
 	return text.String(), nil
 }
 
-// QR returns the text as a PNG picture.
+// QR returns the invite's text as a QR code in PNG format.
 func (i Invite) QR() ([]byte, error) {
 	text, err := i.Text()
 	if err != nil {
@@ -162,6 +162,7 @@ func ParseInvite(text string) (Invite, error) {
 	return invite, nil
 }
 
+// invite converts the decoded form to an Invite and validates it.
 func (w inviteWire) invite() (Invite, error) {
 	i := Invite{
 		Cluster: w.Cluster, ClusterName: w.ClusterName, Site: w.Site, Role: w.Role,
@@ -177,6 +178,8 @@ func (w inviteWire) invite() (Invite, error) {
 	return i, i.validate()
 }
 
+// validate checks the invite's role, site code, cluster name length and addresses, of which there must be at least one. It does not
+// check expiry.
 func (i Invite) validate() error {
 	if err := (Identity{Role: i.Role, Sites: []string{i.Site}}).validate(); err != nil {
 		return err
@@ -191,6 +194,7 @@ func (i Invite) validate() error {
 	return checkAddresses(i.Addresses)
 }
 
+// checkAddresses fails with fault.Invalid if there are too many addresses, or one is empty or too long. It does not check their syntax.
 func checkAddresses(addresses []string) error {
 	tooLong := func(a string) bool { return a == "" || len(a) > limit.AddressBytesMax }
 	if len(addresses) > limit.AddressesMax {

@@ -160,7 +160,8 @@ type tlsConn interface {
 	ConnectionState() tls.ConnectionState
 }
 
-// serveConn runs the issuer's side of one enrolment.
+// serveConn runs the issuer's side of one enrolment: it sends the welcome, reads the request and answers it. A refusal is sent to the
+// device and also returned.
 func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	secured, isTLS := conn.(tlsConn)
 	if !isTLS {
@@ -188,7 +189,7 @@ func (i *Issuer) serveConn(ctx context.Context, conn net.Conn) error {
 	return errors.Join(refusal, send(conn, granted))
 }
 
-// handleRequest decodes and validates a request, then treats it as a renewal or a join.
+// handleRequest decodes and validates a request and compares the two clocks, then treats it as a renewal or a join.
 func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, binding []byte) (*response, error) {
 	var r request
 	if err := record.Decode(signed.Body, &r); err != nil {
@@ -206,6 +207,8 @@ func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, bindin
 	return i.join(ctx, &r, signed, binding)
 }
 
+// validate bounds the lengths of the device's and the person's name, and the number and lengths of the hosts and addresses. It does not
+// check the proofs.
 func (r *request) validate() error {
 	if len(r.Name) > limit.NameBytesMax || len(r.PersonName) > 4*limit.NameBytesMax {
 		return fault.New(fault.Invalid, "enrol.request", "The device's or the person's name is too long.")
@@ -289,7 +292,8 @@ func (i *Issuer) resolvePerson(ctx context.Context, issued IssuedInvite, r *requ
 	return uuid.NewSHA1(i.Authority.Cluster(), append([]byte("person of device "), device[:]...))
 }
 
-// renew replaces a certificate, even an expired one, because a device that was offline for long must be able to hand over its work.
+// renew issues a new certificate, with the device's current sites, to an unrevoked device that proves it holds the key of its old one.
+// The old one may have expired, because a device that was offline for long must be able to hand over its work.
 func (i *Issuer) renew(ctx context.Context, r *request, signed signedRequest, binding []byte) (*response, error) {
 	trust, err := NewTrust(i.Authority.Certificate())
 	if err != nil {
@@ -326,7 +330,8 @@ func revokedError(op string) error {
 	return fault.New(DeviceRevoked, op, "This device was shut out of the cluster. Ask an administrator; its work is kept on it.")
 }
 
-// certify issues the certificate and calls OnAdmit. A zero invite means a renewal.
+// certify issues the certificate, calls OnAdmit, and returns the response with the known peers and the newest recovery statement. A
+// zero invite means a renewal.
 func (i *Issuer) certify(ctx context.Context, identity Identity, r *request, key ed25519.PublicKey, invite InviteID) (*response, error) {
 	certificate, err := i.Authority.Issue(identity, key, r.Hosts, i.Wall())
 	if err != nil {

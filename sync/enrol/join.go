@@ -61,11 +61,11 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error)
 			"Whoever answered is not the cluster of this invite. Check the address, and ask for a new invite.",
 		)
 	}
-	sign := func(bound []byte) signedRequest {
+	sign := func(binding []byte) signedRequest {
 		return signedRequest{
 			Body:        body,
-			InviteProof: ed25519.Sign(invite.Secret.key(), proofText(inviteProof, bound, body)),
-			DeviceProof: a.Device.Sign(proofText(deviceProof, bound, body)),
+			InviteProof: ed25519.Sign(invite.Secret.key(), proofText(inviteProof, binding, body)),
+			DeviceProof: a.Device.Sign(proofText(deviceProof, binding, body)),
 		}
 	}
 	granted, err := a.tryAddresses(ctx, invite.Addresses, check, sign)
@@ -78,7 +78,8 @@ func (a Applicant) Join(ctx context.Context, invite Invite) (*JoinResult, error)
 	return a.verifyResponse(granted, invite.Authority)
 }
 
-// Renew replaces the membership's certificate at the first of the addresses that gives a definite answer.
+// Renew obtains a new certificate from the first of the addresses that gives a definite answer, and returns the renewed membership. The
+// caller saves and installs it.
 func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string) (*JoinResult, error) {
 	trust, err := NewTrust(m.Authority)
 	if err != nil {
@@ -96,8 +97,8 @@ func (a Applicant) Renew(ctx context.Context, m *Membership, addresses []string)
 		}
 		return fault.New(OtherCluster, "enrol.Renew", "Whoever answered belongs to another cluster.")
 	}
-	sign := func(bound []byte) signedRequest {
-		return signedRequest{Body: body, DeviceProof: a.Device.Sign(proofText(deviceProof, bound, body))}
+	sign := func(binding []byte) signedRequest {
+		return signedRequest{Body: body, DeviceProof: a.Device.Sign(proofText(deviceProof, binding, body))}
 	}
 	granted, err := a.tryAddresses(ctx, addresses, check, sign)
 	if err != nil {
@@ -112,7 +113,7 @@ func (a Applicant) tryAddresses(
 	ctx context.Context,
 	addresses []string,
 	check func(*Trust, Identity) error,
-	sign func(bound []byte) signedRequest,
+	sign func(binding []byte) signedRequest,
 ) (*response, error) {
 	const op = "enrol.firstAnswer"
 	var failures []error
@@ -156,7 +157,7 @@ func (a *response) refusal() error {
 
 // requestAt dials one address and runs the enrolment protocol there.
 func (a Applicant) requestAt(
-	ctx context.Context, address string, check func(*Trust, Identity) error, sign func(bound []byte) signedRequest,
+	ctx context.Context, address string, check func(*Trust, Identity) error, sign func(binding []byte) signedRequest,
 ) (*response, error) {
 	dial := a.Dial
 	if dial == nil {
@@ -178,8 +179,8 @@ func (a Applicant) requestAt(
 }
 
 // exchangeMessages checks the issuer's protocol version and clock, sends the signed request and returns the response.
-func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(bound []byte) signedRequest) (*response, error) {
-	bound, err := channelBinding(conn.ConnectionState())
+func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(binding []byte) signedRequest) (*response, error) {
+	binding, err := channelBinding(conn.ConnectionState())
 	if err != nil {
 		return nil, unreachableError(err, address)
 	}
@@ -193,7 +194,7 @@ func (a Applicant) exchangeMessages(conn *tls.Conn, address string, sign func(bo
 	if err := CompareClocks(a.Wall(), time.UnixMilli(hello.Millis)); err != nil {
 		return nil, err
 	}
-	if err := send(conn, sign(bound)); err != nil {
+	if err := send(conn, sign(binding)); err != nil {
 		return nil, unreachableError(err, address)
 	}
 	var granted response

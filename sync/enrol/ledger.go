@@ -52,7 +52,8 @@ func unknownInviteError(op string) error {
 	return fault.New(InviteUnknown, op, "This invite is not known here, or it was withdrawn. Ask for a new one.")
 }
 
-// use implements the rule of Ledger.Use.
+// use marks the invite as used by a device. The same device may repeat it; another gets InviteUsed, and a withdrawn invite gives
+// InviteUnknown.
 func (i *IssuedInvite) use(device record.DeviceID, at time.Time) error {
 	switch {
 	case i.Withdrawn:
@@ -123,12 +124,12 @@ func OpenFileLedger(path string) (*FileLedger, error) {
 	return l, nil
 }
 
-// Add implements Ledger. At most limit.InvitesMax are kept; those of earliest expiry make room.
+// Add stores an invite and saves the file. At most limit.InvitesMax are kept; those that expire first are dropped.
 func (l *FileLedger) Add(_ context.Context, i IssuedInvite) error {
-	return l.update(i.ID, func(held *IssuedInvite, _ bool) error { *held = i; return nil })
+	return l.update(i.ID, func(invite *IssuedInvite, _ bool) error { *invite = i; return nil })
 }
 
-// Find implements Ledger.
+// Find returns an invite, even a used, withdrawn or expired one, or the error InviteUnknown.
 func (l *FileLedger) Find(_ context.Context, id InviteID) (IssuedInvite, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -139,34 +140,34 @@ func (l *FileLedger) Find(_ context.Context, id InviteID) (IssuedInvite, error) 
 	return i, nil
 }
 
-// Use implements Ledger.
+// Use marks an invite as used by a device and saves the file. The same device may repeat it. Errors: InviteUnknown, InviteUsed.
 func (l *FileLedger) Use(_ context.Context, id InviteID, device record.DeviceID, at time.Time) error {
-	return l.update(id, func(held *IssuedInvite, found bool) error {
+	return l.update(id, func(invite *IssuedInvite, found bool) error {
 		if !found {
 			return unknownInviteError("enrol.FileLedger.Use")
 		}
-		return held.use(device, at)
+		return invite.use(device, at)
 	})
 }
 
-// Withdraw implements Ledger.
+// Withdraw marks an unused invite as withdrawn and saves the file. Errors: InviteUnknown, InviteUsed.
 func (l *FileLedger) Withdraw(_ context.Context, id InviteID) error {
-	return l.update(id, func(held *IssuedInvite, found bool) error {
+	return l.update(id, func(invite *IssuedInvite, found bool) error {
 		if !found {
 			return unknownInviteError("enrol.FileLedger.Withdraw")
 		}
-		if !held.UsedBy.IsZero() {
+		if !invite.UsedBy.IsZero() {
 			return fault.New(
 				InviteUsed, "enrol.FileLedger.Withdraw",
 				"This invite was used in the meantime. Shut out the device that it admitted instead.",
 			)
 		}
-		held.Withdrawn = true
+		invite.Withdrawn = true
 		return nil
 	})
 }
 
-// List implements Ledger.
+// List returns all invites, the most recently issued first.
 func (l *FileLedger) List(context.Context) ([]IssuedInvite, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -174,7 +175,7 @@ func (l *FileLedger) List(context.Context) ([]IssuedInvite, error) {
 }
 
 // update applies a function to one invite and saves the ledger. If saving fails, the change is undone.
-func (l *FileLedger) update(id InviteID, rule func(held *IssuedInvite, found bool) error) error {
+func (l *FileLedger) update(id InviteID, rule func(invite *IssuedInvite, found bool) error) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	before, found := l.invites[id]
@@ -194,6 +195,8 @@ func (l *FileLedger) update(id InviteID, rule func(held *IssuedInvite, found boo
 	return nil
 }
 
+// save replaces the file with the current invites, after dropping those that expire first if there are more than limit.InvitesMax. The
+// caller holds mu.
 func (l *FileLedger) save() error {
 	kept := sortedNewestFirst(l.invites, func(i IssuedInvite) time.Time { return i.Expires })
 	for _, surplus := range kept[min(len(kept), limit.InvitesMax):] {
@@ -207,9 +210,9 @@ func (l *FileLedger) save() error {
 }
 
 // sortedNewestFirst returns the invites sorted by the time that at returns, latest first.
-func sortedNewestFirst(held map[InviteID]IssuedInvite, at func(IssuedInvite) time.Time) []IssuedInvite {
-	all := make([]IssuedInvite, 0, len(held))
-	for _, i := range held {
+func sortedNewestFirst(invites map[InviteID]IssuedInvite, at func(IssuedInvite) time.Time) []IssuedInvite {
+	all := make([]IssuedInvite, 0, len(invites))
+	for _, i := range invites {
 		all = append(all, i)
 	}
 	slices.SortFunc(all, func(a, b IssuedInvite) int {

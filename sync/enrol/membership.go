@@ -45,13 +45,13 @@ type ClusterSpec struct {
 }
 
 // CreateCluster creates a new cluster with the device as its first member and holder of the authority.
-func CreateCluster(device *Device, f ClusterSpec, wall clock.Wall, random io.Reader) (*Authority, *Membership, error) {
-	authority, err := NewAuthority(f.ClusterName, wall, random)
+func CreateCluster(device *Device, spec ClusterSpec, wall clock.Wall, random io.Reader) (*Authority, *Membership, error) {
+	authority, err := NewAuthority(spec.ClusterName, wall, random)
 	if err != nil {
 		return nil, nil, err
 	}
 	now := wall()
-	certificate, err := authority.Issue(f.Founder, device.PublicKey(), f.Hosts, now)
+	certificate, err := authority.Issue(spec.Founder, device.PublicKey(), spec.Hosts, now)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -64,7 +64,7 @@ func CreateCluster(device *Device, f ClusterSpec, wall clock.Wall, random io.Rea
 	}, nil
 }
 
-// SaveMembership writes a membership to path, durably and atomically.
+// SaveMembership writes a membership to path as JSON, durably and atomically, and keeps a spare copy.
 func SaveMembership(path string, m *Membership) error {
 	stored := *m
 	stored.Peers = nil
@@ -85,6 +85,8 @@ func LoadMembership(path string) (*Membership, error) {
 	return diskfile.Load(path, secretMode, readMembership)
 }
 
+// readMembership reads one membership file and checks that its peers and certificates can be parsed. Errors: fault.NotFound,
+// fault.Corrupt, and those of the disk.
 func readMembership(path string) (*Membership, error) {
 	raw, err := readStored(
 		path, "enrol.LoadMembership", "This device has not joined a cluster yet. Start a new site, or join one with an invite.",

@@ -17,11 +17,9 @@ import (
 )
 
 // Protocol is the ALPN name of an enrolment connection, on which only the issuing side shows a certificate. It carries three messages,
-// each a length (4 bytes, big-endian) and CBOR:
-//
-//	issuer -> device: welcome   (its clock, so that the device finds out first if one of the two is wrong)
-//	device -> issuer: request   (join or renew, with proofs bound to this very connection)
-//	issuer -> device: answer    (a certificate and what belongs to it, or why not)
+// each a length (4 bytes, big-endian) and CBOR. The issuer sends a welcome with its clock, so that the device finds out first if one of
+// the two clocks is wrong. The device sends a request to join or renew, with proofs bound to this connection. The issuer sends a
+// response with the certificate or the reason for refusing.
 const Protocol = "holdfast-enrol/1"
 
 const (
@@ -86,6 +84,7 @@ func verifyProof(key ed25519.PublicKey, label string, binding, body, signature [
 	return len(key) == ed25519.PublicKeySize && ed25519.Verify(key, proofText(label, binding, body), signature)
 }
 
+// send writes a message as a 4-byte length and CBOR. It refuses one larger than limit.EnrolmentBytesMax.
 func send(w io.Writer, message any) error {
 	raw, err := record.Encode(message)
 	if err != nil {
@@ -98,6 +97,7 @@ func send(w io.Writer, message any) error {
 	return err
 }
 
+// receive reads and decodes one message that send wrote. It refuses one larger than limit.EnrolmentBytesMax.
 func receive(r io.Reader, into any) error {
 	var length [4]byte
 	if _, err := io.ReadFull(r, length[:]); err != nil {

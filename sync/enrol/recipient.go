@@ -8,7 +8,8 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// FileRecipient returns the age recipient that matches the FileIdentity of the device with the key.
+// FileRecipient returns the age recipient that matches the FileIdentity of the device with the key. It fails for a key that nothing can
+// be encrypted to.
 func FileRecipient(key ed25519.PublicKey) (age.Recipient, error) {
 	public, err := ssh.NewPublicKey(key)
 	if err != nil {

@@ -33,7 +33,7 @@ const (
 // replica can recover the cluster.
 type RecoveryKey struct{ secret [recoveryBytes]byte }
 
-// NewRecoveryKey makes a key.
+// NewRecoveryKey returns a new random key.
 func NewRecoveryKey(random io.Reader) (RecoveryKey, error) {
 	var k RecoveryKey
 	_, err := io.ReadFull(random, k.secret[:])

@@ -75,7 +75,8 @@ func (b *History) Statements() [][]byte {
 	return all
 }
 
-// Learn stores the new statements durably. If the authority has not signed one of them, it returns an error and stores none.
+// Learn stores the new statements durably, and calls onRecovery if the newest generation changed. If the authority has not signed one
+// of them, it returns an error and stores none.
 func (b *History) Learn(ctx context.Context, statements [][]byte) error {
 	opened := make([]*Statement, 0, len(statements))
 	for _, raw := range statements {
@@ -98,14 +99,14 @@ func (b *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byt
 	defer b.mu.Unlock()
 	before := b.lineage.Generation()
 	for i, s := range opened {
-		longer, isNew := b.lineage.With(s)
+		extended, isNew := b.lineage.With(s)
 		if !isNew {
 			continue
 		}
 		if err := b.meta.SetMeta(ctx, fmt.Sprintf("%s%016x", keyPrefix, s.Generation), raw[i]); err != nil {
 			return b.lineage, b.lineage.Generation() != before, err
 		}
-		b.lineage = longer
+		b.lineage = extended
 		b.raw[s.Generation] = raw[i]
 	}
 	return b.lineage, b.lineage.Generation() != before, nil

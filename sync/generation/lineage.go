@@ -13,14 +13,14 @@ const StatementsMax = 16
 // Lineage lists the recoveries that a replica knows, oldest first. It is immutable; With returns a new one.
 type Lineage []*Statement
 
-// With returns the lineage with one more statement, and whether it is new.
+// With returns the lineage with the statement added, and whether its generation was new. Only the newest StatementsMax are kept.
 func (l Lineage) With(s *Statement) (Lineage, bool) {
 	at, known := slices.BinarySearchFunc(l, s.Generation, byGeneration)
 	if known {
 		return l, false
 	}
-	longer := slices.Insert(slices.Clone(l), at, s)
-	return longer[max(0, len(longer)-StatementsMax):], true
+	extended := slices.Insert(slices.Clone(l), at, s)
+	return extended[max(0, len(extended)-StatementsMax):], true
 }
 
 func byGeneration(s *Statement, generation uint64) int { return cmp.Compare(s.Generation, generation) }
@@ -41,6 +41,7 @@ func (l Lineage) Generation() uint64 {
 	return 0
 }
 
+// find returns the statement that begins a generation, or nil.
 func (l Lineage) find(generation uint64) *Statement {
 	at, found := slices.BinarySearchFunc(l, generation, byGeneration)
 	if !found {

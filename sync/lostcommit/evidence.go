@@ -39,8 +39,10 @@ type evidence struct {
 	download *download
 }
 
+// isReplayable reports whether the commits are confirmed as missing and can still be recovered by replaying them.
 func (e *evidence) isReplayable() bool { return e.Confirmed != 0 && !e.Diverged && !e.Superseded }
 
+// isExpired reports whether the evidence was confirmed at least limit ago. Unconfirmed evidence never expires.
 func (e *evidence) isExpired(now time.Time, limit time.Duration) bool {
 	return e.Confirmed != 0 && now.Sub(time.Unix(e.Confirmed, 0)).Abs() >= limit
 }

@@ -49,7 +49,8 @@ type Host struct {
 	Changed func()
 }
 
-// Run works through the evidence until ctx ends. It sleeps while there is none.
+// Run reviews the evidence and recovers lost commits until ctx ends, sleeping while there is no evidence. After each round it saves the
+// evidence, wakes the leader, and calls Host.Changed if the status changed.
 func (t *Tracker) Run(ctx context.Context, host Host) {
 	var reported Status
 	for {
@@ -62,15 +63,15 @@ func (t *Tracker) Run(ctx context.Context, host Host) {
 			reported = now
 			host.Changed()
 		}
-		var again <-chan time.Time
+		var recheck <-chan time.Time
 		if len(t.copyOfEvidence()) > 0 {
-			again = time.After(checkInterval)
+			recheck = time.After(checkInterval)
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.wake:
-		case <-again:
+		case <-recheck:
 		}
 	}
 }
@@ -93,10 +94,10 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 		return nil
 	}
 	// Only the leader, once it has applied its whole log, knows that the commits it lacks are not still in transit.
-	leads := host.Raft.Leader().Self
-	certain := leads && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Raft.Barrier(ctx) == nil
+	isLeader := host.Raft.Leader().Self
+	certain := isLeader && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Raft.Barrier(ctx) == nil
 	if host.Raft.Err() != nil { // it applies nothing, and is about to copy everything from the others
-		leads, certain = false, false
+		isLeader, certain = false, false
 	}
 	members, err := host.Raft.Members()
 	if err != nil {
@@ -108,7 +109,7 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 	for i := range all {
 		t.reviewEvidence(&all[i], host.Peers, certain)
 	}
-	if !leads {
+	if !isLeader {
 		return nil
 	}
 	if err := t.save(ctx); err != nil {
@@ -160,7 +161,8 @@ func hasHandedOver(spaces []session.SpaceStatus, abandoned record.Frontier) bool
 	return slices.ContainsFunc(spaces, func(s session.SpaceStatus) bool { return s.Space == abandoned.Space && s.Received })
 }
 
-// chooseSource picks the witness to download from: one at a time, connected ones first, and each in its turn.
+// chooseSource picks the one witness to download from, preferring connected ones and the one that was tried least recently, and
+// reconnects to it. Other witnesses' downloads are dropped. It does nothing while the current source makes progress.
 func (t *Tracker) chooseSource(peers Peers) {
 	var candidates, connected []record.DeviceID
 	for _, e := range t.copyOfEvidence() {
@@ -191,7 +193,8 @@ func (t *Tracker) chooseSource(peers Peers) {
 	peers.Reconnect(source)
 }
 
-// replayDownloaded replays the source's commits once those of all its spaces are here.
+// replayDownloaded replays the source's commits once those of all its spaces are here, and then releases the source. Evidence whose
+// frontier the replay did not reach is marked as diverged.
 func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 	t.mu.Lock()
 	var ready []*evidence
@@ -204,16 +207,16 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 		t.mu.Unlock()
 		return nil
 	}
-	var scripts []*replayQueue
+	var queues []*replayQueue
 	for _, e := range ready {
-		if s, joins := newReplayQueue(e, t.cfg.Store.Frontier(e.Frontier.Space)); joins {
-			scripts = append(scripts, s)
+		if s, connects := newReplayQueue(e, t.cfg.Store.Frontier(e.Frontier.Space)); connects {
+			queues = append(queues, s)
 		}
 	}
 	t.replaying = true
 	t.mu.Unlock()
 
-	err := t.replay(ctx, host.Raft, scripts)
+	err := t.replay(ctx, host.Raft, queues)
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -231,20 +234,21 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 }
 
 // beginGenerationIfDiverged begins a new generation for the histories that have diverged, once everything replayable has been replayed.
+// If that would abandon another node or lose trimmed commits, it sets Status.Manual instead.
 func (t *Tracker) beginGenerationIfDiverged(ctx context.Context, host Host) error {
 	canBegin, now := host.CanBeginGeneration(), t.cfg.Wall()
 	t.mu.Lock()
 	var abandoned []record.Frontier
-	waits := false
+	mustWait := false
 	for _, e := range t.evidence {
-		waits = waits || e.Confirmed == 0 || e.isReplayable() && !e.isExpired(now, t.stopLimit())
+		mustWait = mustWait || e.Confirmed == 0 || e.isReplayable() && !e.isExpired(now, t.stopLimit())
 		if e.Confirmed != 0 && e.Diverged && !e.Superseded {
 			abandoned, canBegin = append(abandoned, e.Frontier), canBegin && !e.Trimmed
 		}
 	}
 	t.manual = len(abandoned) > 0 && !canBegin
 	t.mu.Unlock()
-	if waits || !canBegin || len(abandoned) == 0 {
+	if mustWait || !canBegin || len(abandoned) == 0 {
 		return nil
 	}
 	return host.BeginGeneration(ctx, abandoned)

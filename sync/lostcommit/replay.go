@@ -52,7 +52,8 @@ func isPermanent(err error) bool {
 	return !slices.Contains([]fault.Code{fault.Unavailable, fault.DiskFull, node.NotLeader}, fault.CodeOf(err))
 }
 
-// replayEntry replays the queue's first commits that share one time, since they were one entry.
+// replayEntry removes the leading commits that share one time from the queue, since they were one entry. It stores their edits as
+// tentative and has the leader decide them again at that time.
 func (t *Tracker) replayEntry(ctx context.Context, cluster RaftCluster, s *replayQueue) error {
 	at := s.rows[0].Time
 	var edits []*record.Edit
@@ -68,27 +69,27 @@ func (t *Tracker) replayEntry(ctx context.Context, cluster RaftCluster, s *repla
 
 // storeAsTentative stores the edit of the queue's first commit as a tentative edit, verified like any received one, and returns it.
 func (t *Tracker) storeAsTentative(ctx context.Context, s *replayQueue) (*record.Edit, error) {
-	place, err := record.DecodeOutcomeHeader(s.rows[0].Outcome)
+	header, err := record.DecodeOutcomeHeader(s.rows[0].Outcome)
 	if err != nil {
 		return nil, err
 	}
-	if _, held := t.cfg.Store.PendingEdit(place.Edit); !held {
-		if _, err := t.cfg.Store.Receive(ctx, t.cfg.Devices.KeyOf, s.space, signedRun(s.rows, place.Edit.Incarnation)); err != nil {
+	if _, stored := t.cfg.Store.PendingEdit(header.Edit); !stored {
+		if _, err := t.cfg.Store.Receive(ctx, t.cfg.Devices.KeyOf, s.space, signedRun(s.rows, header.Edit.Incarnation)); err != nil {
 			return nil, err
 		}
 	}
-	edit, held := t.cfg.Store.PendingEdit(place.Edit)
-	if !held || edit.Space != s.space || edit.Sealed.Hash() != place.Hash {
+	edit, stored := t.cfg.Store.PendingEdit(header.Edit)
+	if !stored || edit.Space != s.space || edit.Sealed.Hash() != header.Hash {
 		return nil, fault.New(fault.Conflict, "lostcommit.replay", "This node holds another edit under the id of a lost one.")
 	}
 	return edit, nil
 }
 
 // signedRun returns an incarnation's first edits among the rows, up to one with a signature, which covers those before it.
-func signedRun(rows []session.CommitRow, of record.Incarnation) (run []record.Sealed) {
+func signedRun(rows []session.CommitRow, incarnation record.Incarnation) (run []record.Sealed) {
 	for _, row := range rows {
-		place, err := record.DecodeOutcomeHeader(row.Outcome)
-		if err != nil || place.Edit.Incarnation != of || row.Sealed == nil {
+		header, err := record.DecodeOutcomeHeader(row.Outcome)
+		if err != nil || header.Edit.Incarnation != incarnation || row.Sealed == nil {
 			continue
 		}
 		if run = append(run, *row.Sealed); len(row.Sealed.Signature) > 0 {

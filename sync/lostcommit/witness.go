@@ -41,7 +41,8 @@ func (w witness) find(space record.Space) *evidence {
 	return nil
 }
 
-// Report implements session.Witness.
+// Report records or updates the evidence that this desktop holds commits of a space that the node lacks, and wakes the tracker. It
+// ignores an excluded device, and new evidence beyond evidenceMax.
 func (w witness) Report(found session.Finding) {
 	if w.cfg.IsExcluded(w.device) {
 		return
@@ -61,7 +62,8 @@ func (w witness) Report(found session.Finding) {
 	w.signal()
 }
 
-// Wanted implements session.Witness.
+// Wanted returns a space whose commits still have to be downloaded from this desktop. It returns false if there is none or another
+// witness is the source.
 func (w witness) Wanted() (record.Space, bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -72,7 +74,8 @@ func (w witness) Wanted() (record.Space, bool) {
 	return w.evidence[at].Frontier.Space, true
 }
 
-// AddCommits implements session.Witness.
+// AddCommits buffers downloaded commits for replay and wakes the tracker, if this desktop is the source and its evidence is replayable.
+// A gap restarts the buffer. Beyond downloadBytesMax the buffer is dropped and the evidence is marked as diverged.
 func (w witness) AddCommits(m *session.Commits) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -96,7 +99,8 @@ func (w witness) AddCommits(m *session.Commits) {
 	w.signal()
 }
 
-// Unavailable implements session.Witness.
+// Unavailable records that the desktop cannot supply a space's commits: it drops the download, marks the evidence as diverged (and
+// trimmed, if so) and wakes the tracker.
 func (w witness) Unavailable(space record.Space, trimmed bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

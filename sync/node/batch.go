@@ -29,6 +29,8 @@ func (m *stateMachine) ApplyBatch(logs []*raft.Log) []any {
 	return results
 }
 
+// applySingle applies one command entry and returns its applyResult. For a configuration entry it only records the index and returns
+// nil.
 func (m *stateMachine) applySingle(l *raft.Log) any {
 	if l.Type == raft.LogConfiguration {
 		m.noteConfiguration(l.Index)

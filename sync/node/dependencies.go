@@ -46,12 +46,13 @@ type awaitedEdit struct {
 	since    time.Time
 }
 
-// shouldWait reports whether an edit is still awaited. One that did not arrive in time is not awaited again.
+// shouldWait reports whether an edit has been awaited for less than dependencyWaitMax, and if so sets running. The first call for an
+// edit starts its timer; one that did not arrive in time is not awaited again.
 func (p *dependencyTimer) shouldWait(next record.EditID, now time.Time) bool {
 	if p.awaited[next.Incarnation].sequence != next.Sequence {
 		p.awaited = putInMap(p.awaited, next.Incarnation, awaitedEdit{sequence: next.Sequence, since: now})
 	}
-	still := now.Sub(p.awaited[next.Incarnation].since) < dependencyWaitMax
-	p.running = p.running || still
-	return still
+	waiting := now.Sub(p.awaited[next.Incarnation].since) < dependencyWaitMax
+	p.running = p.running || waiting
+	return waiting
 }

@@ -20,16 +20,17 @@ type encryptedLog struct {
 	box cipher.AEAD
 }
 
-// newLogStore returns the log for Raft to use, encrypted if there is a key.
+// newLogStore returns the log for Raft to use, encrypted if there is a key. It fails with fault.Corrupt if the key does not decrypt the
+// last entry.
 func newLogStore(s *raftlog.Store, key []byte) (raft.LogStore, error) {
 	if key == nil {
 		return s, nil
 	}
-	own, err := hkdf.Key(sha256.New, key, nil, "holdfast raft log 1", sha256.Size)
+	logKey, err := hkdf.Key(sha256.New, key, nil, "holdfast raft log 1", sha256.Size)
 	if err != nil {
 		return nil, err
 	}
-	block, err := aes.NewCipher(own)
+	block, err := aes.NewCipher(logKey)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +51,7 @@ func (s encryptedLog) checkKey() error {
 	return s.GetLog(last, &raft.Log{})
 }
 
-// GetLog implements raft.LogStore.
+// GetLog reads an entry and decrypts its data. It fails with fault.Corrupt if the entry was written with another key.
 func (s encryptedLog) GetLog(index uint64, into *raft.Log) error {
 	if err := s.Store.GetLog(index, into); err != nil {
 		return err
@@ -75,15 +76,15 @@ func (s encryptedLog) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*ra
 func (s encryptedLog) StoreLogs(entries []*raft.Log) error {
 	sealed := make([]*raft.Log, len(entries))
 	for i, entry := range entries {
-		own := *entry
-		own.Data = s.box.Seal(nil, nil, entry.Data, associatedData(entry))
-		sealed[i] = &own
+		encrypted := *entry
+		encrypted.Data = s.box.Seal(nil, nil, entry.Data, associatedData(entry))
+		sealed[i] = &encrypted
 	}
 	return s.Store.StoreLogs(sealed)
 }
 
 // associatedData returns the authenticated data that binds a ciphertext to its entry.
 func associatedData(entry *raft.Log) []byte {
-	place := binary.BigEndian.AppendUint64(nil, entry.Index)
-	return append(binary.BigEndian.AppendUint64(place, entry.Term), byte(entry.Type))
+	position := binary.BigEndian.AppendUint64(nil, entry.Index)
+	return append(binary.BigEndian.AppendUint64(position, entry.Term), byte(entry.Type))
 }

@@ -13,15 +13,15 @@ import (
 
 // run runs the leader loop whenever Raft elects this node, until the node closes.
 func (n *Node) run() {
-	leads := false
+	isLeader := false
 	for n.lifetime.Err() == nil {
-		if leads {
-			leads = n.lead()
+		if isLeader {
+			isLeader = n.lead()
 			continue
 		}
 		select {
 		case <-n.lifetime.Done():
-		case leads = <-n.raft.LeaderCh():
+		case isLeader = <-n.raft.LeaderCh():
 		}
 	}
 }
@@ -53,8 +53,8 @@ func (n *Node) lead() bool {
 	ctx, cancel := context.WithCancel(n.lifetime)
 	defer cancel()
 	l := &leaderTerm{node: n, ctx: ctx, pipelines: map[record.Space]*pipeline{}, results: make(chan *proposal)}
-	if again, ready := l.catchUp(); !ready {
-		return again
+	if reelected, ready := l.catchUp(); !ready {
+		return reelected
 	}
 	changes := n.cfg.Store.Subscribe(1)
 	defer changes.Close()
@@ -63,17 +63,17 @@ func (n *Node) lead() bool {
 		select {
 		case <-ctx.Done():
 			return false
-		case again := <-n.raft.LeaderCh():
-			return again
+		case reelected := <-n.raft.LeaderCh():
+			return reelected
 		case _, open := <-changes.C():
 			if !open {
 				return false
 			}
-		case f := <-l.results:
-			if f.result.halted {
+		case proposed := <-l.results:
+			if proposed.result.halted {
 				return n.handOver()
 			}
-			l.finish(f)
+			l.finish(proposed)
 		case <-n.resume:
 		case <-l.retryTimer():
 			l.expireProposals()
@@ -96,16 +96,16 @@ func (l *leaderTerm) retryTimer() <-chan time.Time {
 
 // catchUp waits until everything that earlier leaders committed is in the store. If ready is false the term is over, and again tells
 // whether this node was re-elected.
-func (l *leaderTerm) catchUp() (again, ready bool) {
+func (l *leaderTerm) catchUp() (reelected, ready bool) {
 	n := l.node
 	for {
-		passed := n.futureResult(n.raft.Barrier(n.cfg.Timing.Apply))
+		barrier := n.futureResult(n.raft.Barrier(n.cfg.Timing.Apply))
 		select {
 		case <-l.ctx.Done():
 			return false, false
-		case again := <-n.raft.LeaderCh():
-			return again, false
-		case err := <-passed:
+		case reelected := <-n.raft.LeaderCh():
+			return reelected, false
+		case err := <-barrier:
 			if err == nil && n.machine.haltReason() != nil {
 				return n.handOver(), false
 			}
@@ -119,8 +119,8 @@ func (l *leaderTerm) catchUp() (again, ready bool) {
 		select {
 		case <-l.ctx.Done():
 			return false, false
-		case again := <-n.raft.LeaderCh():
-			return again, false
+		case reelected := <-n.raft.LeaderCh():
+			return reelected, false
 		case <-time.After(leaderRetryInterval):
 		}
 	}
@@ -128,7 +128,7 @@ func (l *leaderTerm) catchUp() (again, ready bool) {
 
 // handOver transfers leadership because this member has stopped applying entries and cannot decide. It does not know which others are
 // in the same state, so leadership is passed round the voters until one keeps it.
-func (n *Node) handOver() (again bool) {
+func (n *Node) handOver() (reelected bool) {
 	n.cfg.Log.Error("This node cannot write what is agreed and hands the lead over.", "error", n.machine.haltReason())
 	if n.Embedded() {
 		return false
@@ -138,8 +138,8 @@ func (n *Node) handOver() (again bool) {
 		select {
 		case <-n.lifetime.Done():
 			return false
-		case leads := <-n.raft.LeaderCh():
-			if !leads {
+		case isLeader := <-n.raft.LeaderCh():
+			if !isLeader {
 				return false
 			}
 		case <-time.After(leaderRetryInterval):
@@ -147,27 +147,28 @@ func (n *Node) handOver() (again bool) {
 	}
 }
 
-// transferToVoter offers leadership to the voter that is the given number of places after this one.
+// transferToVoter offers leadership to the voter that is the given number of places after this one, wrapping around. It does not wait
+// for the result, and does nothing if that voter is this node.
 func (n *Node) transferToVoter(places int) {
 	configuration, err := n.configuration()
 	if err != nil {
 		return // it is closing
 	}
 	voters := slices.DeleteFunc(configuration.Servers, func(s raft.Server) bool { return s.Suffrage != raft.Voter })
-	own := slices.IndexFunc(voters, func(s raft.Server) bool { return string(s.ID) == n.cfg.Device.String() })
-	if len(voters) < 2 || own < 0 {
+	selfIndex := slices.IndexFunc(voters, func(s raft.Server) bool { return string(s.ID) == n.cfg.Device.String() })
+	if len(voters) < 2 || selfIndex < 0 {
 		return // without another voter it stays leader and decides nothing
 	}
-	if next := voters[(own+places)%len(voters)]; next.ID != voters[own].ID {
+	if next := voters[(selfIndex+places)%len(voters)]; next.ID != voters[selfIndex].ID {
 		n.raft.LeadershipTransferToServer(next.ID, next.Address)
 	}
 }
 
-// generation returns the Raft cluster's generation.
+// generation returns the Raft cluster's generation: the highest of the configured one and those of the store's spaces, at least 1.
 func (n *Node) generation() uint64 {
 	generation := max(n.cfg.Generation, 1)
-	for _, f := range n.cfg.Store.Frontiers() {
-		generation = max(generation, f.Generation)
+	for _, frontier := range n.cfg.Store.Frontiers() {
+		generation = max(generation, frontier.Generation)
 	}
 	return generation
 }
@@ -199,7 +200,8 @@ func (l *leaderTerm) proposeAll() {
 	}
 }
 
-// propose plans and submits one entry of a space. It returns false if there is none to submit now.
+// propose plans one entry of a space and submits it to Raft without waiting; the result arrives on l.results. It returns false if there
+// is none to submit now.
 func (l *leaderTerm) propose(pipe *pipeline) bool {
 	n := l.node
 	pipe.dependencies.running = false
@@ -210,8 +212,8 @@ func (l *leaderTerm) propose(pipe *pipeline) bool {
 	if err != nil {
 		return false // the context ended, and with it the term
 	}
-	for _, trouble := range plan.PoisonCauses {
-		n.cfg.Log.Error("A change is poison.", "space", pipe.space, "why", trouble)
+	for _, cause := range plan.PoisonCauses {
+		n.cfg.Log.Error("A change is poison.", "space", pipe.space, "why", cause)
 	}
 	if plan.Failed != nil {
 		l.failed = true
@@ -227,21 +229,21 @@ func (l *leaderTerm) propose(pipe *pipeline) bool {
 		n.cfg.Log.Error("An entry could not be encoded.", "space", pipe.space, "error", err)
 		return false
 	}
-	f := &proposal{pipeline: pipe, plan: plan, started: time.Now()}
-	pipe.proposals = append(pipe.proposals, f)
+	proposed := &proposal{pipeline: pipe, plan: plan, started: time.Now()}
+	pipe.proposals = append(pipe.proposals, proposed)
 	future := n.raft.Apply(encoded, n.cfg.Timing.Apply)
-	answered := n.futureResult(future)
+	result := n.futureResult(future)
 	n.running.Go(func() {
-		f.setResult(future, <-answered)
+		proposed.setResult(future, <-result)
 		select {
-		case l.results <- f:
+		case l.results <- proposed:
 		case <-l.ctx.Done():
 		}
 	})
 	return true
 }
 
-// format returns the format for the next entry.
+// format returns the format for the next entry, which is the newest that all voters read, and logs when it changes.
 func (l *leaderTerm) format() uint64 {
 	format := l.node.commonFormat()
 	if format != l.lastFormat && len(l.node.cfg.Formats) > 1 {
@@ -253,23 +255,24 @@ func (l *leaderTerm) format() uint64 {
 	return format
 }
 
-// finish records a proposal's result.
-func (l *leaderTerm) finish(f *proposal) {
-	f.done = true
-	if f.result.err != nil {
+// finish passes a proposal's result to its pipeline. It schedules a retry if the entry was invalid or its fate is unknown.
+func (l *leaderTerm) finish(proposed *proposal) {
+	proposed.done = true
+	if proposed.result.err != nil {
 		l.failed = true
 	}
-	f.pipeline.complete(f)
-	if f.unknown != nil {
+	proposed.pipeline.complete(proposed)
+	if proposed.unknown != nil {
 		l.node.cfg.Log.Info(
-			"What became of an entry is not known; its changes are decided again.", "space", f.pipeline.space, "error", f.unknown,
+			"What became of an entry is not known; its changes are decided again.",
+			"space", proposed.pipeline.space, "error", proposed.unknown,
 		)
 		l.failed = true
 	}
 }
 
-// expireProposals stops waiting for proposals that Raft has not answered in time. Deciding again is safe, because applying skips edits
-// that are already committed.
+// expireProposals drops all proposals of a space whose oldest one Raft has not answered in time, and offers leadership to another
+// member. Deciding again is safe, because applying skips edits that are already committed. It also clears the retry flag.
 func (l *leaderTerm) expireProposals() {
 	l.failed = false
 	for _, pipe := range l.pipelines {

@@ -15,12 +15,9 @@ import (
 // A node with damaged data leaves the Raft cluster in two steps before it copies everything from the others. While its log is intact it
 // keeps voting and asks whether the others can do without it. It then permanently stops taking part in the log and has itself removed.
 // By then the others hold everything that it acknowledged, so it may rejoin under the same ID with an empty folder.
-//
+
 // leaveRequest is that node's request. Request and response are each one CBOR value, ended by closing the sending half of the
 // connection.
-
-// leaveRequest is what such a node asks for. It travels as CBOR in one piece, and so does the answer; each side ends what it says by
-// closing its half.
 type leaveRequest struct {
 	Stopped bool `cbor:"1,keyasint"` // it has stopped taking part in the log
 }
@@ -46,21 +43,21 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 		return "", err
 	}
 	defer conn.Close()
-	var answer leaveResponse
+	var response leaveResponse
 	raw, err := record.Encode(leaveRequest{Stopped: stopped})
 	if err == nil {
 		err = errors.Join(conn.SetDeadline(time.Now().Add(leaveTimeout)), writeAndCloseWrite(conn, raw))
 	}
 	if err == nil {
-		err = readAndDecode(conn, &answer)
+		err = readAndDecode(conn, &response)
 	}
 	switch {
 	case err != nil:
 		return "", fault.Wrap(err, fault.Unavailable, op, "The node at "+address+" did not answer. It is asked again.")
-	case answer.Granted || answer.Leader != "":
-		return answer.Leader, nil
+	case response.Granted || response.Leader != "":
+		return response.Leader, nil
 	}
-	return "", fault.New(answer.Code, op, answer.Sentence)
+	return "", fault.New(response.Code, op, response.Sentence)
 }
 
 func writeAndCloseWrite(conn *transport.Conn, raw []byte) error {
@@ -68,6 +65,7 @@ func writeAndCloseWrite(conn *transport.Conn, raw []byte) error {
 	return errors.Join(err, conn.CloseWrite())
 }
 
+// readAndDecode reads until the peer closes its sending half, at most leaveBytesMax bytes, and decodes the CBOR.
 func readAndDecode(conn net.Conn, into any) error {
 	raw, err := io.ReadAll(io.LimitReader(conn, leaveBytesMax))
 	if err != nil {
@@ -85,8 +83,8 @@ func (n *Node) ServeLeaveRequests(listener net.Listener) {
 		}
 		n.running.Go(func() {
 			defer conn.Close()
-			if asked, known := conn.(*transport.Conn); known {
-				if err := n.handleLeaveRequest(asked); err != nil {
+			if peerConn, isPeerConn := conn.(*transport.Conn); isPeerConn {
+				if err := n.handleLeaveRequest(peerConn); err != nil {
 					n.cfg.Log.Info("A node that asked to leave the vote could not be answered.", "error", err)
 				}
 			}
@@ -94,6 +92,8 @@ func (n *Node) ServeLeaveRequests(listener net.Listener) {
 	}
 }
 
+// handleLeaveRequest reads a member's request, decides it with approveLeave, which may remove the member, and sends the answer. A
+// follower answers with the leader's address if it knows it.
 func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
 	ctx, cancel := context.WithTimeout(n.lifetime, leaveTimeout)
 	defer cancel()
@@ -101,18 +101,18 @@ func (n *Node) handleLeaveRequest(conn *transport.Conn) error {
 	if err := errors.Join(conn.SetDeadline(time.Now().Add(leaveTimeout)), readAndDecode(conn, &request)); err != nil {
 		return err
 	}
-	var answer leaveResponse
+	var response leaveResponse
 	err := n.approveLeave(ctx, conn.Peer().Device, request.Stopped)
 	leader := n.Leader()
 	switch {
 	case err == nil:
-		answer.Granted = true
+		response.Granted = true
 	case fault.Is(err, NotLeader) && leader.Address != "" && !leader.Self:
-		answer.Leader = leader.Address
+		response.Leader = leader.Address
 	default:
-		answer.Code, answer.Sentence = fault.CodeOf(err), fault.SentenceOf(err)
+		response.Code, response.Sentence = fault.CodeOf(err), fault.SentenceOf(err)
 	}
-	raw, err := record.Encode(answer)
+	raw, err := record.Encode(response)
 	if err != nil {
 		return err
 	}

@@ -61,11 +61,11 @@ func (n *Node) Members() ([]Member, error) {
 			m.Address = address
 		}
 		failed := n.failedContacts[server.ID]
-		lost := failed.isUnreachable(n.cfg.Wall())
-		if lost {
+		unreachable := failed.isUnreachable(n.cfg.Wall())
+		if unreachable {
 			m.LastContact = failed.last
 		}
-		m.Healthy = m.Self || m.Leader || leader.Self && !lost
+		m.Healthy = m.Self || m.Leader || leader.Self && !unreachable
 		members = append(members, m)
 	}
 	return members, nil
@@ -115,10 +115,10 @@ func (n *Node) Join(ctx context.Context, device record.DeviceID, address string)
 	return n.await(ctx, n.raft.AddNonvoter(transport.RaftID(device), to, 0, n.cfg.Timing.Apply), "node.Join")
 }
 
-// Promote makes a member that has caught up a voter. held returns the commit number that the member reports for a space; it has caught
-// up when it lacks at most caughtUpCommits in every space. Errors: Unavailable until then, and NewerFormat if its program is too old
-// for the format in use.
-func (n *Node) Promote(ctx context.Context, device record.DeviceID, held func(record.Space) uint64) error {
+// Promote makes a member that has caught up a voter. memberCommit returns the commit number that the member reports for a space; it has
+// caught up when it lacks at most caughtUpCommits in every space. Errors: Unavailable until then, and NewerFormat if its program is too
+// old for the format in use.
+func (n *Node) Promote(ctx context.Context, device record.DeviceID, memberCommit func(record.Space) uint64) error {
 	const op = "node.Promote"
 	server, found, err := n.findMember(device)
 	if err != nil {
@@ -131,12 +131,12 @@ func (n *Node) Promote(ctx context.Context, device record.DeviceID, held func(re
 		return nil
 	}
 	for _, f := range n.cfg.Store.Frontiers() {
-		if has := held(f.Space); f.Commit > has+caughtUpCommits || has == 0 && f.Commit > 0 {
+		if commit := memberCommit(f.Space); f.Commit > commit+caughtUpCommits || commit == 0 && f.Commit > 0 {
 			return fault.Newf(
 				fault.Unavailable,
 				op,
 				"The node still takes over what was agreed (%d of %d). Try again when it has caught up.",
-				held(f.Space),
+				memberCommit(f.Space),
 				f.Commit,
 			)
 		}
@@ -150,7 +150,8 @@ func (n *Node) Promote(ctx context.Context, device record.DeviceID, held func(re
 // caughtUpCommits is how far a node may lag and still count as caught up while the cluster keeps committing.
 const caughtUpCommits = 4096
 
-// Remove removes a member from the Raft cluster. It must not rejoin with its existing folder.
+// Remove removes a member from the Raft cluster. It must not rejoin with its existing folder. Errors: fault.NotFound, fault.Conflict
+// (it is the only voter), NotLeader.
 func (n *Node) Remove(ctx context.Context, device record.DeviceID) error {
 	const op = "node.Remove"
 	configuration, err := n.configuration()
@@ -190,6 +191,7 @@ func (n *Node) TrimLog() error {
 	return n.wrapRaftError(err, "node.TrimLog")
 }
 
+// configuration returns the latest Raft configuration that this node knows, which may not be committed yet.
 func (n *Node) configuration() (raft.Configuration, error) {
 	future := n.raft.GetConfiguration()
 	if err := future.Error(); err != nil {
@@ -198,6 +200,7 @@ func (n *Node) configuration() (raft.Configuration, error) {
 	return future.Configuration(), nil
 }
 
+// findMember returns a device's entry in the Raft configuration, and whether it has one.
 func (n *Node) findMember(device record.DeviceID) (raft.Server, bool, error) {
 	configuration, err := n.configuration()
 	if err != nil {

@@ -203,17 +203,17 @@ func (n *Node) Barrier(ctx context.Context) error {
 // futureResult returns a channel that receives a future's error, or ErrRaftShutdown once this node closes. Raft never resolves the
 // futures still queued at shutdown, so waiting on one directly could block forever.
 func (n *Node) futureResult(future raft.Future) <-chan error {
-	own, answered := make(chan error, 1), make(chan error, 1)
-	go func() { own <- future.Error() }()
+	resolved, result := make(chan error, 1), make(chan error, 1)
+	go func() { resolved <- future.Error() }()
 	n.running.Go(func() {
 		select {
-		case err := <-own:
-			answered <- err
+		case err := <-resolved:
+			result <- err
 		case <-n.lifetime.Done():
-			answered <- raft.ErrRaftShutdown
+			result <- raft.ErrRaftShutdown
 		}
 	})
-	return answered
+	return result
 }
 
 // await waits for a future, which may never resolve, until ctx ends.
@@ -247,6 +247,7 @@ func (n *Node) wrapRaftError(err error, op string) error {
 	return fault.Wrap(err, fault.Unavailable, op, "The group of nodes could not do it now. Try again.")
 }
 
+// isWatchedObservation reports whether an observation is a change of leader or a failed or resumed heartbeat.
 func isWatchedObservation(o *raft.Observation) bool {
 	switch o.Data.(type) {
 	case raft.LeaderObservation, raft.FailedHeartbeatObservation, raft.ResumedHeartbeatObservation:

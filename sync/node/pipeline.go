@@ -37,7 +37,9 @@ type proposal struct {
 	unknown  error // set if the entry's fate is unknown
 }
 
-// canPropose reports whether another entry may be planned now.
+// canPropose reports whether another entry may be planned now. With none in flight, any tentative edit or a due generation change is
+// enough; otherwise the pipeline must be healthy and not full, with pipelineThreshold more edits waiting. A stopped leader proposes
+// only generation changes.
 func (w *pipeline) canPropose() bool {
 	st := w.node.cfg.Store
 	if w.node.isStopped() {
@@ -50,16 +52,16 @@ func (w *pipeline) canPropose() bool {
 		return false
 	}
 	editsInFlight := 0
-	for _, f := range w.proposals {
-		editsInFlight += len(f.plan.Entry.Outcomes)
+	for _, proposed := range w.proposals {
+		editsInFlight += len(proposed.plan.Entry.Outcomes)
 	}
 	return st.PendingIn(w.space)-editsInFlight >= pipelineThreshold
 }
 
 // needsNewGeneration reports whether the space is still in an earlier generation than the Raft cluster.
 func (w *pipeline) needsNewGeneration() bool {
-	f := w.node.cfg.Store.Frontier(w.space)
-	return f.Commit > 0 && f.Generation < w.generation
+	frontier := w.node.cfg.Store.Frontier(w.space)
+	return frontier.Commit > 0 && frontier.Generation < w.generation
 }
 
 // planInput returns the planner's input for the state after the proposals in flight.
@@ -69,8 +71,8 @@ func (w *pipeline) planInput(now clock.Stamp) PlanInput {
 		Frontier: w.frontier(), Generation: w.generation, Now: now, Committed: w, Sequence: w.sequence, EditsMax: limit.EntryEdits,
 		PoisonReason: func(id record.EditID) string { return w.poisoned[id] },
 		Refused:      func(id record.ID) bool { return w.isCreationRefused(id) },
-		Pending: func(after store.PendingCursor, most int) []*record.Edit {
-			return st.PendingAfter(w.space, after, most)
+		Pending: func(after store.PendingCursor, pageSize int) []*record.Edit {
+			return st.PendingAfter(w.space, after, pageSize)
 		},
 		Touching: st.PendingOf,
 		Awaits:   func(next record.EditID) bool { return w.dependencies.shouldWait(next, time.Now()) },
@@ -102,25 +104,25 @@ func (w *pipeline) frontier() record.Frontier {
 	if len(w.proposals) > 0 {
 		return w.proposals[len(w.proposals)-1].plan.Frontier
 	}
-	f := w.node.cfg.Store.Frontier(w.space)
-	f.Space = w.space
-	return f
+	frontier := w.node.cfg.Store.Frontier(w.space)
+	frontier.Space = w.space
+	return frontier
 }
 
 // sequence returns an incarnation's committed sequence after the proposals in flight.
-func (w *pipeline) sequence(of record.Incarnation) uint64 {
-	for _, f := range slices.Backward(w.proposals) {
-		if sequence, found := f.plan.Sequences[of]; found {
+func (w *pipeline) sequence(incarnation record.Incarnation) uint64 {
+	for _, proposed := range slices.Backward(w.proposals) {
+		if sequence, found := proposed.plan.Sequences[incarnation]; found {
 			return sequence
 		}
 	}
-	return w.node.cfg.Store.CommittedSequence(w.space, of)
+	return w.node.cfg.Store.CommittedSequence(w.space, incarnation)
 }
 
 // Committed implements record.Reader for the state after the proposals in flight. Other spaces are read as currently committed.
 func (w *pipeline) Committed(id record.ID) (*record.State, error) {
-	for _, f := range slices.Backward(w.proposals) {
-		if state, found := f.plan.States[id]; found {
+	for _, proposed := range slices.Backward(w.proposals) {
+		if state, found := proposed.plan.States[id]; found {
 			return state, nil
 		}
 	}
@@ -136,17 +138,17 @@ func (w *pipeline) isCreationRefused(id record.ID) bool {
 
 // complete records a proposal's result and removes finished proposals in order. Until then a later proposal's states hide an earlier
 // one's.
-func (w *pipeline) complete(f *proposal) {
-	if !slices.Contains(w.proposals, f) {
+func (w *pipeline) complete(proposed *proposal) {
+	if !slices.Contains(w.proposals, proposed) {
 		return // it timed out earlier
 	}
-	if !f.result.applied {
+	if !proposed.result.applied {
 		w.broken = true
 	}
-	if f.result.err != nil {
-		w.isolateInvalidEdit(f)
-	} else if f.result.applied && w.isolating > 0 {
-		w.isolating -= len(f.plan.Entry.Outcomes)
+	if proposed.result.err != nil {
+		w.isolateInvalidEdit(proposed)
+	} else if proposed.result.applied && w.isolating > 0 {
+		w.isolating -= len(proposed.plan.Entry.Outcomes)
 	}
 	for len(w.proposals) > 0 && w.proposals[0].done {
 		w.proposals = w.proposals[1:]
@@ -158,23 +160,26 @@ func (w *pipeline) complete(f *proposal) {
 
 // isolateInvalidEdit narrows down the edit that made an entry invalid. It first switches to one edit per entry, then marks the edit as
 // poison, and finally blocks its incarnation.
-func (w *pipeline) isolateInvalidEdit(f *proposal) {
+func (w *pipeline) isolateInvalidEdit(proposed *proposal) {
 	log := w.node.cfg.Log
-	edits := f.plan.Entry.Edits
+	edits := proposed.plan.Entry.Edits
 	if len(edits) != 1 {
 		w.isolating = max(len(edits), 1)
-		log.Warn("An entry was refused; its changes are tried one by one.", "space", w.space, "changes", len(edits), "error", f.result.err)
+		log.Warn(
+			"An entry was refused; its changes are tried one by one.",
+			"space", w.space, "changes", len(edits), "error", proposed.result.err,
+		)
 		return
 	}
-	for of, sequence := range f.plan.Sequences {
-		id := record.EditID{Incarnation: of, Sequence: sequence}
-		if _, again := w.poisoned[id]; again {
-			w.blocked = putInMap(w.blocked, of, true)
-			log.Error("The changes of a device cannot be committed.", "space", w.space, "edit", id.String(), "error", f.result.err)
+	for incarnation, sequence := range proposed.plan.Sequences {
+		id := record.EditID{Incarnation: incarnation, Sequence: sequence}
+		if _, alreadyPoison := w.poisoned[id]; alreadyPoison {
+			w.blocked = putInMap(w.blocked, incarnation, true)
+			log.Error("The changes of a device cannot be committed.", "space", w.space, "edit", id.String(), "error", proposed.result.err)
 			return
 		}
-		w.poisoned = putInMap(w.poisoned, id, "It cannot be committed: "+fault.SentenceOf(f.result.err))
-		log.Error("A change cannot be committed and becomes poison.", "space", w.space, "edit", id.String(), "error", f.result.err)
+		w.poisoned = putInMap(w.poisoned, id, "It cannot be committed: "+fault.SentenceOf(proposed.result.err))
+		log.Error("A change cannot be committed and becomes poison.", "space", w.space, "edit", id.String(), "error", proposed.result.err)
 	}
 }
 

@@ -150,7 +150,7 @@ func (w *entryBuilder) Committed(id record.ID) (*record.State, error) {
 // would wait for it forever and hold back its device's later edits. Evaluation then finds no such record and parks the edit.
 type readinessReader struct{ *entryBuilder }
 
-// Committed implements record.Reader.
+// Committed returns a record's state including the edits planned so far, or an empty state if its creation was refused.
 func (x readinessReader) Committed(id record.ID) (*record.State, error) {
 	state, err := x.entryBuilder.Committed(id)
 	if state != nil || err != nil || x.input.Refused == nil || !x.input.Refused(id) {
@@ -171,11 +171,11 @@ func (w *entryBuilder) addPendingEdits(ctx context.Context) error {
 				if err := ctx.Err(); err != nil {
 					return err
 				}
-				taken, full := w.consider(ctx, edit)
+				added, full := w.consider(ctx, edit)
 				if full {
 					return nil
 				}
-				edit = w.deferredSuccessor(edit, taken)
+				edit = w.deferredSuccessor(edit, added)
 			}
 		}
 		if len(page) < pageEdits {
@@ -186,9 +186,10 @@ func (w *entryBuilder) addPendingEdits(ctx context.Context) error {
 	}
 }
 
-// deferredSuccessor returns the successor of an edit that was just added, if it was seen earlier and deferred.
-func (w *entryBuilder) deferredSuccessor(e *record.Edit, taken bool) *record.Edit {
-	if !taken {
+// deferredSuccessor removes and returns the next edit of e's incarnation if it was deferred because it came before e. It returns nil if
+// there is none or e was not added.
+func (w *entryBuilder) deferredSuccessor(e *record.Edit, added bool) *record.Edit {
+	if !added {
 		return nil
 	}
 	next := record.EditID{Incarnation: e.ID.Incarnation, Sequence: e.ID.Sequence + 1}
@@ -198,22 +199,22 @@ func (w *entryBuilder) deferredSuccessor(e *record.Edit, taken bool) *record.Edi
 }
 
 // sequence returns an incarnation's committed sequence, including the edits planned so far.
-func (w *entryBuilder) sequence(of record.Incarnation) uint64 {
-	if sequence, taken := w.sequences[of]; taken {
+func (w *entryBuilder) sequence(incarnation record.Incarnation) uint64 {
+	if sequence, planned := w.sequences[incarnation]; planned {
 		return sequence
 	}
-	return w.input.Sequence(of)
+	return w.input.Sequence(incarnation)
 }
 
-// consider decides an edit and adds it to the entry if it is next in its incarnation. It reports whether the edit was added and whether
-// the entry is full.
-func (w *entryBuilder) consider(ctx context.Context, e *record.Edit) (taken, full bool) {
-	of := e.ID.Incarnation
-	committed := w.sequence(of)
+// consider decides an edit and adds it to the entry if it is next in its incarnation. An edit that comes early is deferred, and one
+// that must wait holds back the rest of its incarnation. It reports whether the edit was added and whether the entry is full.
+func (w *entryBuilder) consider(ctx context.Context, e *record.Edit) (added, full bool) {
+	incarnation := e.ID.Incarnation
+	committed := w.sequence(incarnation)
 	switch {
 	case e.ID.Sequence <= committed:
 		return false, false // already in flight
-	case w.stuck[of]:
+	case w.stuck[incarnation]:
 		w.waiting++
 		return false, false
 	case e.ID.Sequence > committed+1:
@@ -228,12 +229,12 @@ func (w *entryBuilder) consider(ctx context.Context, e *record.Edit) (taken, ful
 		outcome, states = w.completeRedaction(ctx, e, outcome, states)
 	}
 	if outcome == nil {
-		w.stuck[of] = true
+		w.stuck[incarnation] = true
 		w.waiting++
 		return false, false
 	}
-	taken, full = w.add(e, outcome, states)
-	return taken, full || outcome.Redacts != nil
+	added, full = w.add(e, outcome, states)
+	return added, full || outcome.Redacts != nil
 }
 
 // completeRedaction completes a redaction's outcome. It returns nil if the redaction must wait, as while entries are in flight.
@@ -257,8 +258,9 @@ func (w *entryBuilder) completeRedaction(
 	return nil, nil
 }
 
-// add appends a decided edit to the entry, unless that would exceed the entry's size limit.
-func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (taken, full bool) {
+// add numbers an edit's outcome and appends both to the entry, with the new record states, unless that would exceed the entry's size
+// limit. The first edit is always added. It reports whether the edit was added and whether the entry is full.
+func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (added, full bool) {
 	outcome.Edit, outcome.Hash = e.ID, e.Sealed.Hash()
 	outcome.Commit = w.entry.EvaluatedAt + uint64(len(w.entry.Outcomes)) + 1
 	encoded := record.EncodeOutcome(outcome)
@@ -279,7 +281,8 @@ func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[r
 	return true, len(w.entry.Outcomes) >= w.input.EditsMax
 }
 
-// decide returns an edit's outcome, or nil when it has to wait.
+// decide returns an edit's outcome and the new record states, or nil if the edit has to wait. An invalid edit becomes poison; any other
+// error of the decider is kept in w.failed and leaves the edit waiting.
 func (w *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
 	if w.input.PoisonReason != nil {
 		if reason := w.input.PoisonReason(e.ID); reason != "" {
@@ -305,13 +308,14 @@ func (p *Planner) readyFunc() func(record.Reader, *record.Edit) bool {
 	if p.Ready != nil {
 		return p.Ready
 	}
-	if checker, waits := p.Decider.(ReadinessChecker); waits {
+	if checker, implemented := p.Decider.(ReadinessChecker); implemented {
 		return checker.Ready
 	}
 	return record.Ready
 }
 
-// callDecider checks that an edit is ready and evaluates it. A panic becomes a poison outcome.
+// callDecider evaluates an edit. It returns a nil outcome if this release does not understand the edit, or if the edit is not ready and
+// has not been given up. A panic becomes a poison outcome.
 func (w *entryBuilder) callDecider(
 	ctx context.Context, e *record.Edit,
 ) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
@@ -332,8 +336,8 @@ func (w *entryBuilder) callDecider(
 	return outcome, states, err
 }
 
-// isGivenUp reports whether an authorised edit has given up e, which changes a record that no tentative edit here creates. e is then
-// decided as it stands, and parked.
+// isGivenUp reports whether e waits for a missing record that no tentative edit here creates, and an authorised tentative edit has
+// asked to stop waiting for it. e is then decided as it stands, and parked.
 func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
 	if w.input.Touching == nil {
 		return false
@@ -342,21 +346,22 @@ func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
 	if err != nil {
 		return false
 	}
-	given := false
+	givenUp := false
 	for _, id := range missing {
 		for _, other := range w.input.Touching(id) {
 			if other.Creates(id) {
 				return false
 			}
-			given = given || other.ResolvesParked(e.ID) && w.planner.Decider.MayGiveUp(w, other, e)
+			givenUp = givenUp || other.ResolvesParked(e.ID) && w.planner.Decider.MayGiveUp(w, other, e)
 		}
 	}
-	return given
+	return givenUp
 }
 
 // sentenceBytesMax bounds the error message in an outcome.
 const sentenceBytesMax = 500
 
+// poisonOutcome returns the outcome that marks an edit as poison, with the reason cut to sentenceBytesMax.
 func (w *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{

@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Purge removes the applied entries from this node's log file, because they may contain data that has been erased. A member that lacks
-// them gets a snapshot instead. The cluster keeps working meanwhile.
+// Purge removes the applied entries from this node's log file and deletes logs that were set aside, because they may contain data that
+// has been erased. A member that lacks the entries gets a snapshot instead. The cluster keeps working meanwhile.
 func (n *Node) Purge(ctx context.Context) error {
 	const op = "node.Purge"
 	usual := n.raft.ReloadableConfig()

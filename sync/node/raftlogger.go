@@ -37,29 +37,29 @@ type repeatFilter struct {
 	last map[string]time.Time
 }
 
-func newRaftLogger(life context.Context, to *slog.Logger, wall clock.Wall) raftLogger {
-	return raftLogger{lifetime: life, target: to, repeats: &repeatFilter{wall: wall, last: map[string]time.Time{}}}
+func newRaftLogger(lifetime context.Context, to *slog.Logger, wall clock.Wall) raftLogger {
+	return raftLogger{lifetime: lifetime, target: to, repeats: &repeatFilter{wall: wall, last: map[string]time.Time{}}}
 }
 
 // isRepeat reports whether a message about the same member was logged within repeatInterval. If not, it records the message as logged
 // now.
 func (s *repeatFilter) isRepeat(message string, args []any) bool {
-	what := message
+	key := message
 	for i := 0; i+1 < len(args); i += 2 {
 		if name := args[i]; name == "target" || name == "peer" || name == "server-id" || name == "remote-addr" {
-			what += fmt.Sprint("\x00", args[i+1])
+			key += fmt.Sprint("\x00", args[i+1])
 		}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.wall()
-	if last, known := s.last[what]; known && now.Sub(last).Abs() < repeatInterval {
+	if last, known := s.last[key]; known && now.Sub(last).Abs() < repeatInterval {
 		return true
 	}
 	if len(s.last) >= rememberedMessagesMax {
 		clear(s.last)
 	}
-	s.last[what] = now
+	s.last[key] = now
 	return false
 }
 
@@ -84,6 +84,7 @@ var peerDownMessages = map[string]string{
 
 var _ hclog.Logger = raftLogger{}
 
+// slogLevel maps Raft's errors to warnings, its warnings to information, and everything else to debug.
 func (q raftLogger) slogLevel(level hclog.Level) slog.Level {
 	switch level {
 	case hclog.Error:
@@ -94,7 +95,8 @@ func (q raftLogger) slogLevel(level hclog.Level) slog.Level {
 	return slog.LevelDebug
 }
 
-// Log implements hclog.Logger.
+// Log writes a Raft message to slog one level lower, dropping trace and debug messages. A repeated error is demoted to debug. A message
+// that only means that a peer is down is reworded and logged as information at most.
 func (q raftLogger) Log(level hclog.Level, message string, args ...any) {
 	to := q.slogLevel(level)
 	if to >= slog.LevelWarn && q.repeats.isRepeat(message, args) {

@@ -31,8 +31,8 @@ func (n *Node) Replay(ctx context.Context, space record.Space, edits []*record.E
 	for last := edits[len(edits)-1].ID; w.sequence(last.Incarnation) < last.Sequence; {
 		s, rest := w.planInput(min(at, clock.At(n.cfg.Wall()))), edits
 		s.Awaits = nil // the order is given
-		s.Pending = func(_ store.PendingCursor, most int) (page []*record.Edit) {
-			page, rest = rest[:min(most, len(rest))], rest[min(most, len(rest)):]
+		s.Pending = func(_ store.PendingCursor, pageSize int) (page []*record.Edit) {
+			page, rest = rest[:min(pageSize, len(rest))], rest[min(pageSize, len(rest)):]
 			return page
 		}
 		plan, err := n.planner.Plan(ctx, s)

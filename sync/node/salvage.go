@@ -57,6 +57,8 @@ func salvageLog(ctx context.Context, entries raft.LogStore, s *store.Store) (app
 	return applied, ctx.Err()
 }
 
+// salvageOne applies the log entry at index to the store and reports whether it was applied. Entries that are not commands, or that
+// every replica would skip as invalid, are skipped without an error.
 func salvageOne(ctx context.Context, entries raft.LogStore, index uint64, s *store.Store) (bool, error) {
 	var log raft.Log
 	if err := entries.GetLog(index, &log); err != nil {

@@ -39,12 +39,13 @@ type snapshotDir struct {
 	box *sealedfile.Box // nil if unencrypted
 }
 
+// newSnapshotDir returns the snapshot folder without touching the disk. With a key, it derives the key that encrypts the files.
 func newSnapshotDir(dir string, key []byte) (snapshotDir, error) {
 	if key == nil {
 		return snapshotDir{dir: dir}, nil
 	}
-	own, err := hkdf.Key(sha256.New, key, nil, "holdfast raft state 1", sha256.Size)
-	return snapshotDir{dir: dir, box: sealedfile.New(own, rand.Reader)}, err
+	fileKey, err := hkdf.Key(sha256.New, key, nil, "holdfast raft state 1", sha256.Size)
+	return snapshotDir{dir: dir, box: sealedfile.New(fileKey, rand.Reader)}, err
 }
 
 // createTemp creates an empty temporary file.
@@ -89,8 +90,9 @@ func (c snapshotDir) open(id string) (snapshotFile, error) {
 	return plainFile{file}, err
 }
 
-// removeStale removes all received snapshots except wanted. If parts is true it also removes temporary files, which must not be in use.
-func (c snapshotDir) removeStale(wanted string, parts bool) error {
+// removeStale removes all received snapshots except wanted. If removeTemp is true it also removes temporary files, which must not be in
+// use.
+func (c snapshotDir) removeStale(wanted string, removeTemp bool) error {
 	entries, err := os.ReadDir(c.dir)
 	if err != nil {
 		return err
@@ -103,7 +105,7 @@ func (c snapshotDir) removeStale(wanted string, parts bool) error {
 				continue
 			}
 		case partSuffix:
-			if !parts {
+			if !removeTemp {
 				continue
 			}
 		default:
@@ -132,7 +134,7 @@ type encryptedFile struct {
 	name string
 }
 
-// Write implements io.Writer.
+// Write encrypts p and appends it to the file.
 func (s encryptedFile) Write(p []byte) (int, error) {
 	if err := s.Append(p); err != nil {
 		return 0, err

@@ -58,12 +58,12 @@ type markFile struct {
 const markFormat = 1
 
 // openSnapshots loads the snapshot mark in dir and removes files that a crash left behind. With a key, snapshot files are encrypted.
-func openSnapshots(life context.Context, dir string, key []byte, s *store.Store) (*snapshotStore, error) {
+func openSnapshots(lifetime context.Context, dir string, key []byte, s *store.Store) (*snapshotStore, error) {
 	contents, err := newSnapshotDir(dir, key)
 	if err != nil {
 		return nil, err
 	}
-	n := &snapshotStore{files: contents, store: s, lifetime: life}
+	n := &snapshotStore{files: contents, store: s, lifetime: lifetime}
 	if err := os.MkdirAll(dir, folderMode); err != nil {
 		return nil, folderError(err, dir)
 	}
@@ -95,13 +95,13 @@ func folderError(err error, dir string) error {
 	)
 }
 
-// removeStale removes all snapshot files except the newest snapshot's, and temporary files too if parts is true.
-func (n *snapshotStore) removeStale(parts bool) error {
+// removeStale removes all snapshot files except the newest snapshot's, and temporary files too if removeTemp is true.
+func (n *snapshotStore) removeStale(removeTemp bool) error {
 	wanted := ""
 	if n.hasContent {
 		wanted = n.newest.ID
 	}
-	return folderError(n.files.removeStale(wanted, parts), n.files.dir)
+	return folderError(n.files.removeStale(wanted, removeTemp), n.files.dir)
 }
 
 // markRestored records that the database now holds the newest snapshot's content, and up to which index, and removes the file.
@@ -119,7 +119,7 @@ func (n *snapshotStore) markRestored() {
 	_ = n.removeStale(false) // what is left over goes at the next start
 }
 
-// List implements raft.SnapshotStore.
+// List returns the metadata of the newest snapshot, the only one that is kept, or nothing if there is none.
 func (n *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -130,7 +130,7 @@ func (n *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	return []*raft.SnapshotMeta{&meta}, nil
 }
 
-// Create implements raft.SnapshotStore.
+// Create begins a snapshot and returns a sink that writes to a temporary file. It becomes the newest snapshot when the sink is closed.
 func (n *snapshotStore) Create(
 	version raft.SnapshotVersion,
 	index, term uint64,
@@ -148,24 +148,26 @@ func (n *snapshotStore) Create(
 	}}, nil
 }
 
-// setNewest makes a snapshot the newest. It rejects a local snapshot that Raft began before another node's snapshot arrived and
-// finished after it, because the log in between is missing.
-func (n *snapshotStore) setNewest(meta *raft.SnapshotMeta, held bool) error {
+// setNewest makes a snapshot the newest, saves its mark and removes older snapshot files. It rejects a local snapshot that Raft began
+// before another node's snapshot arrived and finished after it, because the log in between is missing.
+func (n *snapshotStore) setNewest(meta *raft.SnapshotMeta, hasContent bool) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if !held && n.newest != nil && meta.Index < n.newest.Index {
+	if !hasContent && n.newest != nil && meta.Index < n.newest.Index {
 		return fault.New(fault.Conflict, "node.snapshots", "A newer state was taken over meanwhile.")
 	}
-	if err := n.writeMark(meta, held); err != nil {
+	if err := n.writeMark(meta, hasContent); err != nil {
 		return err
 	}
-	n.newest, n.hasContent = meta, held
+	n.newest, n.hasContent = meta, hasContent
 	return n.removeStale(false)
 }
 
-func (n *snapshotStore) writeMark(meta *raft.SnapshotMeta, held bool) error {
+// writeMark replaces the mark file with a snapshot's metadata and a checksum. hasContent says whether the snapshot's content is in a
+// file.
+func (n *snapshotStore) writeMark(meta *raft.SnapshotMeta, hasContent bool) error {
 	f := markFile{
-		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: held, Ahead: n.ahead,
+		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: hasContent, Ahead: n.ahead,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex,
 	}
 	f.Checksum = f.sum()
@@ -187,47 +189,48 @@ type snapshotSink struct {
 // ID implements raft.SnapshotSink.
 func (k *snapshotSink) ID() string { return k.meta.ID }
 
-// Write implements raft.SnapshotSink.
+// Write buffers content for the temporary file and adds it to the snapshot's size.
 func (k *snapshotSink) Write(p []byte) (int, error) {
 	written, err := k.out.Write(p)
 	k.meta.Size += int64(written)
 	return written, folderError(err, k.snapshots.files.dir)
 }
 
-// Close implements raft.SnapshotSink: the snapshot is durable and the newest when it returns.
+// Close makes the snapshot durable and the newest. A snapshot without content, which is a local one, is stored only as a mark.
 func (k *snapshotSink) Close() error {
 	if k.meta.Size == 0 {
 		return errors.Join(k.Cancel(), k.snapshots.setNewest(k.meta, false))
 	}
-	in := k.snapshots.files
+	files := k.snapshots.files
 	err := errors.Join(k.out.Flush(), k.part.Sync(), k.part.Close())
 	if err == nil {
-		err = in.promote(k.part.Name(), k.meta.ID)
+		err = files.promote(k.part.Name(), k.meta.ID)
 	}
 	if err == nil {
-		err = diskfile.SyncFolder(in.dir)
+		err = diskfile.SyncFolder(files.dir)
 	}
 	if err != nil {
-		return folderError(err, in.dir)
+		return folderError(err, files.dir)
 	}
 	return k.snapshots.setNewest(k.meta, true)
 }
 
-// Cancel implements raft.SnapshotSink.
+// Cancel closes and removes the temporary file.
 func (k *snapshotSink) Cancel() error {
 	return folderError(errors.Join(k.part.Close(), os.Remove(k.part.Name())), k.snapshots.files.dir)
 }
 
-// Open implements raft.SnapshotStore.
+// Open returns the newest snapshot's metadata and content. For a local snapshot it first copies the current database into a temporary
+// file. Any other id is fault.NotFound.
 func (n *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	n.mu.Lock()
-	newest, held := n.newest, n.hasContent
+	newest, hasContent := n.newest, n.hasContent
 	n.mu.Unlock()
 	if newest == nil || newest.ID != id {
 		return nil, nil, fault.New(fault.NotFound, "node.snapshots", "The snapshot was replaced by a newer one.")
 	}
 	meta := *newest
-	file, err := n.openContent(&meta, held)
+	file, err := n.openContent(&meta, hasContent)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -238,8 +241,8 @@ func (n *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 }
 
 // openContent opens the file with a snapshot's content, spooling a temporary one if there is none.
-func (n *snapshotStore) openContent(meta *raft.SnapshotMeta, held bool) (snapshotFile, error) {
-	if !held {
+func (n *snapshotStore) openContent(meta *raft.SnapshotMeta, hasContent bool) (snapshotFile, error) {
+	if !hasContent {
 		return n.spool(meta.Index)
 	}
 	file, err := n.files.open(meta.ID)
@@ -249,7 +252,8 @@ func (n *snapshotStore) openContent(meta *raft.SnapshotMeta, held bool) (snapsho
 	return file, nil
 }
 
-// spool writes the database's content to a file, because raft has to know its size before it sends it.
+// spool writes the database's content to a temporary file that is removed on closing, because Raft has to know the size before it sends
+// it. It fails with fault.Corrupt if the database is behind the Raft index from.
 func (n *snapshotStore) spool(from uint64) (snapshotFile, error) {
 	snapshot, err := n.store.Snapshot(n.lifetime)
 	if err != nil {

@@ -134,14 +134,16 @@ func (n *Node) undoPartialBootstrap(snapshots *snapshotStore) error {
 	return n.log.SetUint64([]byte(keyTerm), 0)
 }
 
-// reconcileLogAndStore compares the positions of the log and the store, because Raft would trust the log blindly.
+// reconcileLogAndStore compares the positions of the log and the store, because Raft would trust the log blindly. It finishes an
+// interrupted restore and handles a store that is behind the log. It fails if the log is older than the store or the store belongs to
+// another Raft cluster.
 func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStore) error {
 	position := n.cfg.Store.RaftPosition().Index
 	last, err := n.log.LastIndex()
 	if err != nil {
 		return err
 	}
-	known, err := raft.HasExistingState(n.entries, n.log, snapshots)
+	hasState, err := raft.HasExistingState(n.entries, n.log, snapshots)
 	if err != nil {
 		return err
 	}
@@ -156,9 +158,9 @@ func (n *Node) reconcileLogAndStore(ctx context.Context, snapshots *snapshotStor
 		snapshots.markRestored() // in case a crash came after the content was restored and before that was recorded
 	}
 	switch {
-	case known && last < position && position > snapshots.ahead:
+	case hasState && last < position && position > snapshots.ahead:
 		return n.logMismatchError("This node's log is older than its data, as after restoring a part of its folder.")
-	case !known && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
+	case !hasState && position > 0 && !n.cfg.Bootstrap && !n.soleMember && !n.Embedded():
 		return fault.New(
 			fault.Conflict, "node.New", "This data folder belonged to another group of nodes. Let the node join with an empty folder.",
 		)
@@ -208,15 +210,15 @@ func (n *Node) hasOtherMembers(newest *raft.SnapshotMeta) (bool, error) {
 
 // logMismatchError returns the error for a node that must no longer vote. An embedded cluster has no one to mislead and starts a new
 // log instead.
-func (n *Node) logMismatchError(what string) error {
+func (n *Node) logMismatchError(reason string) error {
 	if n.Embedded() {
-		n.cfg.Log.Warn("The embedded group begins a new log.", "reason", what)
+		n.cfg.Log.Warn("The embedded group begins a new log.", "reason", reason)
 		return errNeedNewLog
 	}
 	return fault.New(
 		fault.Corrupt,
 		"node.New",
-		what+" Remove the node from the cluster and add it again with an empty folder; the other nodes hold everything that was agreed.",
+		reason+" Remove the node from the cluster and add it again with an empty folder; the other nodes hold everything that was agreed.",
 	)
 }
 
@@ -239,16 +241,17 @@ func (n *Node) finishInterruptedRestore(ctx context.Context, snapshots *snapshot
 
 // setLogAside renames the log and the snapshot mark so that new ones can be created.
 func (n *Node) setLogAside() error {
-	mark := asideSuffix + n.cfg.Wall().UTC().Format("20060102T150405")
+	suffix := asideSuffix + n.cfg.Wall().UTC().Format("20060102T150405")
 	for _, name := range []string{logName, markName} {
 		path := filepath.Join(n.cfg.Dir, name)
-		if err := diskfile.Rename(path, path+mark); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := diskfile.Rename(path, path+suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return folderError(err, n.cfg.Dir)
 		}
 	}
 	return nil
 }
 
+// newTransport returns an in-memory transport for an embedded cluster, and otherwise a network transport over Config.Stream.
 func (n *Node) newTransport() (closableTransport, error) {
 	if n.Embedded() {
 		_, inMemory := raft.NewInmemTransport(embeddedAddress)
@@ -260,6 +263,8 @@ func (n *Node) newTransport() (closableTransport, error) {
 	}), nil
 }
 
+// raftConfig returns Raft's settings for this node. An embedded cluster gets long timeouts and a short log, and a node whose store is
+// behind its log delays its elections.
 func (n *Node) raftConfig() *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(n.cfg.Device.String())
@@ -285,8 +290,8 @@ func (n *Node) raftConfig() *raft.Config {
 // bootstrapIfNeeded creates the initial state of a one-member Raft cluster, if there is none and one is wanted. A store that was in a
 // cluster before continues from its position.
 func (n *Node) bootstrapIfNeeded(snapshots *snapshotStore) error {
-	known, err := raft.HasExistingState(n.entries, n.log, snapshots)
-	if err != nil || known || !n.Embedded() && !n.cfg.Bootstrap && !n.soleMember {
+	hasState, err := raft.HasExistingState(n.entries, n.log, snapshots)
+	if err != nil || hasState || !n.Embedded() && !n.cfg.Bootstrap && !n.soleMember {
 		return err
 	}
 	self := raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(n.cfg.Device.String()), Address: n.local}}}
@@ -307,8 +312,8 @@ func (n *Node) bootstrapIfNeeded(snapshots *snapshotStore) error {
 	}, false)
 }
 
-// initialPosition returns the position after which a new cluster's log starts. State that arrived through sessions, as on a desktop, is
-// placed before the log, so that new members must get it as a snapshot.
+// initialPosition returns the position after which a new cluster's log starts. If the store holds state that arrived through sessions,
+// as on a desktop, it records position 1 in the store, so that new members must get that state as a snapshot.
 func (n *Node) initialPosition() (store.RaftPosition, error) {
 	at := n.cfg.Store.RaftPosition()
 	if at.Index > 0 || len(n.cfg.Store.Frontiers()) == 0 {
@@ -318,6 +323,7 @@ func (n *Node) initialPosition() (store.RaftPosition, error) {
 	return at, n.cfg.Store.NotePosition(n.lifetime, at)
 }
 
+// newRaft starts Raft on the log, with a cache of recent entries. A panic over an unusable log becomes fault.Corrupt.
 func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -335,17 +341,17 @@ func (n *Node) newRaft(snapshots *snapshotStore) (r *raft.Raft, err error) {
 
 // triggerElection makes an embedded cluster elect itself at once. Its timeouts are long so that it costs nothing while idle.
 func (n *Node) triggerElection() error {
-	own, embedded := n.transport.(*raft.InmemTransport)
+	local, embedded := n.transport.(*raft.InmemTransport)
 	if !embedded {
 		return nil
 	}
-	_, hand := raft.NewInmemTransport("hand")
-	hand.Connect(embeddedAddress, own)
-	defer hand.DisconnectAll()
+	_, sender := raft.NewInmemTransport("hand")
+	sender.Connect(embeddedAddress, local)
+	defer sender.DisconnectAll()
 	request := &raft.TimeoutNowRequest{
 		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(n.cfg.Device.String())},
 	}
-	err := hand.TimeoutNow(raft.ServerID(n.cfg.Device.String()), embeddedAddress, request, &raft.TimeoutNowResponse{})
+	err := sender.TimeoutNow(raft.ServerID(n.cfg.Device.String()), embeddedAddress, request, &raft.TimeoutNowResponse{})
 	if err != nil {
 		n.cfg.Log.Debug("The embedded group elects itself later.", "error", err)
 	}

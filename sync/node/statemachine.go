@@ -48,8 +48,9 @@ type applyResult struct {
 // applyRetryInterval is the pause before a write to a full or failing disk is retried.
 const applyRetryInterval = time.Second
 
-// Apply applies one entry. It blocks while the disk refuses writes, because skipping an entry that others apply would make the replicas
-// diverge.
+// Apply decodes one entry, applies it to the store and returns an applyResult. Entries that the store already holds and invalid ones
+// are skipped, and one of a newer format halts the state machine. It blocks while the disk refuses writes, because skipping an entry
+// that others apply would make the replicas diverge.
 func (m *stateMachine) Apply(l *raft.Log) any {
 	at := store.RaftPosition{Index: l.Index, Term: l.Term}
 	if m.haltReason() != nil {
@@ -122,8 +123,8 @@ const divergenceThreshold = 32
 // and reports the error, without changing data. Entries from before the frontier do not count, because a rebuilt database replays them
 // from its log.
 func (m *stateMachine) detectDivergence(entry *record.Entry) bool {
-	space, here := entry.Space, m.store.Frontier(entry.Space)
-	if entry.EvaluatedAt+uint64(len(entry.Outcomes)) <= here.Commit && entry.Generation <= here.Generation {
+	space, frontier := entry.Space, m.store.Frontier(entry.Space)
+	if entry.EvaluatedAt+uint64(len(entry.Outcomes)) <= frontier.Commit && entry.Generation <= frontier.Generation {
 		return false
 	}
 	m.rejected = putInMap(m.rejected, space, m.rejected[space]+1)
@@ -173,13 +174,15 @@ func (m *stateMachine) StoreConfiguration(index uint64, _ raft.Configuration) {
 	m.noteConfiguration(index)
 }
 
+// noteConfiguration advances the last handled index to that of a configuration entry.
 func (m *stateMachine) noteConfiguration(index uint64) {
 	if index > m.last.Index {
 		m.last.Index = index
 	}
 }
 
-// Snapshot is cheap, because the database itself is the snapshot once it is durable.
+// Snapshot returns a mark of the last handled position without copying data, because the database itself is the snapshot once it is
+// durable. It fails if the state machine has halted.
 func (m *stateMachine) Snapshot() (raft.FSMSnapshot, error) {
 	if err := m.haltReason(); err != nil {
 		return nil, err
@@ -204,8 +207,8 @@ func (k *snapshotMark) Persist(raft.SnapshotSink) error {
 // Release has nothing to release.
 func (k *snapshotMark) Release() {}
 
-// Restore replaces the store's content with another node's. The stream may be newer than its Raft index; entries that Raft sends again
-// are skipped.
+// Restore durably replaces the store's content with another node's, and resumes a halted state machine. The stream may be newer than
+// its Raft index; entries that Raft sends again are skipped.
 func (m *stateMachine) Restore(from io.ReadCloser) (err error) {
 	defer from.Close()
 	defer func() {

@@ -22,15 +22,15 @@ const (
 	spacesMax = 256
 )
 
-// Save records a device's frontiers, including spaces without commits. A space that is not in now keeps its stored frontier, and so
-// does one whose stored frontier is later.
-func Save(ctx context.Context, values MetaStore, device record.DeviceID, now []record.Frontier) error {
+// Save records a device's frontiers, including spaces without commits. A space that is not in reported keeps its stored frontier, and
+// so does one whose stored frontier is later.
+func Save(ctx context.Context, values MetaStore, device record.DeviceID, reported []record.Frontier) error {
 	known, err := Load(values, device)
 	if err != nil {
 		return err
 	}
 	merged := slices.Clone(known)
-	for _, frontier := range now {
+	for _, frontier := range reported {
 		at := slices.IndexFunc(merged, func(f record.Frontier) bool { return f.Space == frontier.Space })
 		switch {
 		case at < 0 && len(merged) < spacesMax:

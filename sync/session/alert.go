@@ -21,7 +21,7 @@ func (s *Session) reportAlert() Alert {
 	return s.sentAlert
 }
 
-// handleAlert records the peer's alert and passes it on if the peer is a node. A desktop cannot raise one.
+// handleAlert records any peer's alert in its status, but calls Config.OnAlert only if the peer is a node.
 func (s *Session) handleAlert(alert Alert) {
 	s.peer.Alert = alert
 	if s.cfg.Trusted && s.cfg.OnAlert != nil {

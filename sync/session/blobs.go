@@ -193,11 +193,11 @@ func (s blobTransfer) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
 }
 
 // stopDownload releases a blob so that another session may fetch it. Unless this was the last chunk, the remaining ones are ignored.
-func (s blobTransfer) stopDownload(hash record.Hash, asked *blobDownload, last bool) {
+func (s blobTransfer) stopDownload(hash record.Hash, download *blobDownload, last bool) {
 	s.endDownload(hash)
 	if !last {
-		asked.discard = true
-		s.downloads[hash] = asked
+		download.discard = true
+		s.downloads[hash] = download
 	}
 }
 
@@ -223,8 +223,8 @@ func (s blobTransfer) endDownload(hash record.Hash) {
 
 // releaseBlobs releases the claims on all downloads when the session ends.
 func (s blobTransfer) releaseBlobs() {
-	for hash, asked := range s.downloads {
-		if !asked.discard {
+	for hash, download := range s.downloads {
+		if !download.discard {
 			s.cfg.Claims.release(blobClaimKey(hash))
 		}
 	}

@@ -83,6 +83,7 @@ func Decode(frame []byte) (Message, error) {
 	return m, nil
 }
 
+// validate describes what is wrong with the version ranges, cluster ID, role, recovery statements or positions, or returns "".
 func (m *Hello) validate() string {
 	switch {
 	case m.Protocol.From > m.Protocol.To || m.Format.From > m.Format.To:
@@ -100,6 +101,8 @@ func (m *Hello) validate() string {
 
 func (m *Progress) validate() string { return validatePositions(m.Positions) }
 
+// validatePositions describes why positions are invalid (too many spaces or tails, a bad space name, spaces out of order), or returns
+// "".
 func validatePositions(positions []Position) string {
 	if len(positions) > SpacesMax {
 		return "there are too many spaces"
@@ -120,6 +123,7 @@ func validatePositions(positions []Position) string {
 	return ""
 }
 
+// validateSpace returns a description if a space's name is empty or too long, and otherwise "".
 func validateSpace(space record.Space) string {
 	if space == "" || len(space) > limit.NameBytesMax {
 		return "the name of a space is empty or too long"
@@ -138,6 +142,8 @@ func validateRun(space record.Space, from uint64, rows int) string {
 	return validateSpace(space)
 }
 
+// validateSealed returns a description if a sealed edit or its signature has an impossible size, and otherwise "". It does not verify
+// the signature.
 func validateSealed(s *record.Sealed) string {
 	if len(s.Header) == 0 || len(s.Header)+len(s.Payload) > sealedBytesMax {
 		return "an edit is empty or too long"
@@ -148,6 +154,7 @@ func validateSealed(s *record.Sealed) string {
 	return ""
 }
 
+// validate describes what is wrong with the sizes of the rows, their numbers or the space's name, or returns "".
 func (m *Commits) validate() string {
 	for i := range m.Rows {
 		if len(m.Rows[i].Outcome) == 0 {
@@ -166,6 +173,8 @@ func (m *OutOfReach) validate() string { return validateSpace(m.Space) }
 
 func (m *WantCommits) validate() string { return validateRun(m.Space, m.From, 1) }
 
+// validate describes what is wrong with the sizes or numbers of the edits or the space's name, or returns "". The last edit must carry
+// a signature.
 func (m *Edits) validate() string {
 	for i := range m.Run {
 		if problem := validateSealed(&m.Run[i]); problem != "" {
@@ -180,6 +189,7 @@ func (m *Edits) validate() string {
 
 func (m *WantEdits) validate() string { return validateRun(m.Space, m.From, 1) }
 
+// validate returns a description if the number of devices or the size of a key or certificate is out of bounds, and otherwise "".
 func (m *Introductions) validate() string {
 	if len(m.Devices) == 0 || len(m.Devices) > DevicesMax {
 		return "there are no devices or too many"
@@ -192,6 +202,7 @@ func (m *Introductions) validate() string {
 	return ""
 }
 
+// validate returns a description if no devices or more than DevicesMax are requested, and otherwise "".
 func (m *WantDevices) validate() string {
 	if len(m.IDs) == 0 || len(m.IDs) > DevicesMax {
 		return "there are no devices or too many"
@@ -201,6 +212,7 @@ func (m *WantDevices) validate() string {
 
 func (m *SnapshotOffer) validate() string { return validateSpace(m.Frontier.Space) }
 
+// validate returns a description if the resume key is too long or the space's name is invalid, and otherwise "".
 func (m *SnapshotWant) validate() string {
 	if len(m.After) > snapshotKeyBytesMax {
 		return "a snapshot's key is too long"
@@ -208,6 +220,8 @@ func (m *SnapshotWant) validate() string {
 	return validateSpace(m.Space)
 }
 
+// validate returns a description if a chunk other than the last is empty, a key is too long or the space's name is invalid, and
+// otherwise "".
 func (m *Snapshot) validate() string {
 	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
 		return "a piece of a snapshot is empty"
@@ -220,6 +234,7 @@ func (m *Snapshot) validate() string {
 	return validateSpace(m.Space)
 }
 
+// validate returns a description if there are no states or more than RowsMax, or the space's name is invalid, and otherwise "".
 func (m *Preview) validate() string {
 	if len(m.States) == 0 || len(m.States) > RowsMax {
 		return "a preview is empty or too long"
@@ -229,6 +244,7 @@ func (m *Preview) validate() string {
 
 func (m *BlobHave) validate() string { return "" }
 
+// validate returns a description if the offset exceeds the largest allowed blob, and otherwise "".
 func (m *BlobWant) validate() string {
 	if m.Offset > limit.BlobBytesMax {
 		return "a blob's offset is out of range"
@@ -236,6 +252,8 @@ func (m *BlobWant) validate() string {
 	return ""
 }
 
+// validate returns a description if the chunk lies outside its blob, either is too large, or the chunk is empty without reason, and
+// otherwise "".
 func (m *BlobChunk) validate() string {
 	size := uint64(len(m.Bytes))
 	switch {
@@ -247,6 +265,7 @@ func (m *BlobChunk) validate() string {
 	return ""
 }
 
+// validate returns a description if the code is empty or the code or sentence is too long, and otherwise "".
 func (m *Goodbye) validate() string {
 	if m.Code == "" || len(m.Code) > limit.NameBytesMax || len(m.Sentence) > SentenceBytesMax {
 		return "a farewell is empty or too long"

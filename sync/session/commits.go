@@ -12,16 +12,17 @@ import (
 // applyAttempts bounds the retries of commits when another session or the leader moves the frontier concurrently.
 const applyAttempts = 8
 
-// decodeOutcomePlace reads the edit ID and commit number of an outcome. The rest is validated when the outcome is applied.
-func decodeOutcomePlace(outcome []byte) (record.OutcomeHeader, error) {
-	place, err := record.DecodeOutcomeHeader(outcome)
+// decodeOutcomeHeader reads the edit ID and commit number of an outcome. The rest is validated when the outcome is applied.
+func decodeOutcomeHeader(outcome []byte) (record.OutcomeHeader, error) {
+	header, err := record.DecodeOutcomeHeader(outcome)
 	if err != nil {
-		return place, fault.Wrap(err, CodeViolation, "session.Commits", errorMessages[CodeViolation])
+		return header, fault.Wrap(err, CodeViolation, "session.Commits", errorMessages[CodeViolation])
 	}
-	return place, nil
+	return header, nil
 }
 
-// handleCommits applies the peer's commits, retrying if the frontier moves concurrently. A Raft member never applies them.
+// handleCommits notes the peer's frontier and applies its commits, retrying if the local frontier moves concurrently. A Raft member
+// never applies them, but passes them to the Witness while it downloads lost commits. Commits beyond a requested rewind are dropped.
 func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
@@ -52,7 +53,8 @@ func (s *Session) handleCommits(ctx context.Context, m *Commits) error {
 	)
 }
 
-// applyCommits verifies and applies the new commits in m. It returns false if the frontier moved concurrently.
+// applyCommits verifies and applies the new commits in m, first advancing the space's generation if needed. It ignores them on an
+// abandoned branch, and returns false if the frontier moved concurrently.
 func (s *Session) applyCommits(ctx context.Context, state *spaceState, m *Commits) (bool, error) {
 	frontier := s.replica.Frontier(state.space)
 	frontier.Space = state.space
@@ -77,8 +79,8 @@ func (s *Session) applyCommits(ctx context.Context, state *spaceState, m *Commit
 		return true, err
 	}
 	if m.Generation > frontier.Generation {
-		raise := record.Entry{Format: record.EntryFormat, Space: state.space, Generation: m.Generation}
-		if applied, err := s.replica.ApplyRun(ctx, []record.Entry{raise}, store.RaftPosition{}); err != nil || !applied {
+		generationEntry := record.Entry{Format: record.EntryFormat, Space: state.space, Generation: m.Generation}
+		if applied, err := s.replica.ApplyRun(ctx, []record.Entry{generationEntry}, store.RaftPosition{}); err != nil || !applied {
 			return false, err
 		}
 	}
@@ -115,7 +117,7 @@ func (s *Session) resumeCommitsAfterImport(state *spaceState) {
 func verifyChain(frontier record.Frontier, m *Commits, rows []CommitRow) error {
 	chain := frontier.Chain
 	for i := range rows {
-		outcome, err := decodeOutcomePlace(rows[i].Outcome)
+		outcome, err := decodeOutcomeHeader(rows[i].Outcome)
 		if err != nil {
 			return err
 		}
@@ -183,12 +185,12 @@ func (s *Session) buildEntry(space record.Space, rows []CommitRow) (entry record
 		if rows[i].Sealed != nil {
 			sealed = *rows[i].Sealed
 		} else {
-			outcome, err := decodeOutcomePlace(rows[i].Outcome)
+			outcome, err := decodeOutcomeHeader(rows[i].Outcome)
 			if err != nil {
 				return entry, false, err
 			}
-			held, ok := s.replica.PendingEdit(outcome.Edit)
-			if !ok || held.Sealed.Hash() != outcome.Hash {
+			pending, ok := s.replica.PendingEdit(outcome.Edit)
+			if !ok || pending.Sealed.Hash() != outcome.Hash {
 				return entry, true, nil
 			}
 		}
@@ -269,7 +271,7 @@ func (s *Session) serveTrimmedPeer(ctx context.Context, state *spaceState, front
 	return &OutOfReach{Space: state.space}, nil
 }
 
-// handleOutOfReach stops holding edits back for commits that the peer cannot send.
+// handleOutOfReach stops holding edits back for commits that the peer cannot send, and reports any download of lost commits as failed.
 func (s *Session) handleOutOfReach(m *OutOfReach) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
@@ -306,10 +308,11 @@ func (s *Session) buildCommitsMessage(state *spaceState, frontier record.Frontie
 	return m, nil
 }
 
-// buildCommitRow returns the row for a commit, without the edit if the peer already holds it.
+// buildCommitRow returns the row for a commit, without the edit if the peer already holds it. It forgets the peer's tail of that
+// incarnation once the commits have reached it.
 func (s *Session) buildCommitRow(state *spaceState, commit *store.Commit) (CommitRow, error) {
 	row := CommitRow{Outcome: commit.Outcome, Time: commit.Time}
-	outcome, err := decodeOutcomePlace(commit.Outcome)
+	outcome, err := decodeOutcomeHeader(commit.Outcome)
 	if err != nil {
 		return row, err
 	}
@@ -323,6 +326,7 @@ func (s *Session) buildCommitRow(state *spaceState, commit *store.Commit) (Commi
 	return row, nil
 }
 
+// rowBytes returns the size of a row's outcome and edit, without the signature, for flow control.
 func rowBytes(row *CommitRow) int {
 	size := len(row.Outcome)
 	if row.Sealed != nil {

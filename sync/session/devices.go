@@ -7,7 +7,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// handleIntroductions admits the unknown devices that the peer introduces.
+// handleIntroductions admits the unknown devices that the peer introduces. A device that is refused is only logged; fault.Unavailable
+// ends the session.
 func (s *Session) handleIntroductions(ctx context.Context, m *Introductions) error {
 	for _, device := range m.Devices {
 		id := record.DeviceOf(device.Key)
@@ -26,7 +27,7 @@ func (s *Session) handleIntroductions(ctx context.Context, m *Introductions) err
 	return nil
 }
 
-// handleWantDevices introduces the requested devices that this side knows.
+// handleWantDevices queues an introduction of the requested devices that this side knows.
 func (s *Session) handleWantDevices(m *WantDevices) error {
 	var known []Device
 	for _, id := range m.IDs {
@@ -47,8 +48,8 @@ func (s *Session) introduce(state *spaceState, author record.DeviceID) Message {
 		return nil
 	}
 	s.introduced[author] = true
-	for of := range state.peerHeld {
-		if of.Device == author {
+	for incarnation := range state.peerHeld {
+		if incarnation.Device == author {
 			return nil // the peer holds edits of the author, so it knows the author
 		}
 	}

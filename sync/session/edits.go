@@ -59,7 +59,8 @@ func (s *Session) handleEdits(ctx context.Context, m *Edits) error {
 	return s.storeEdits(ctx, state, m)
 }
 
-// storeEdits writes a run to the replica, and marks the incarnation as forked if it conflicts with stored edits.
+// storeEdits writes a run to the replica and notes that the peer holds it. On a gap it requests the missing edits, and if the run
+// conflicts with stored edits it marks the incarnation as forked.
 func (s *Session) storeEdits(ctx context.Context, state *spaceState, m *Edits) error {
 	incarnation := m.Incarnation
 	received, err := s.replica.Receive(ctx, s.cfg.Devices.KeyOf, state.space, m.Run)
@@ -136,6 +137,7 @@ func (s *Session) retryDroppedEdits(state *spaceState) error {
 	return nil
 }
 
+// handleWantEdits rewinds an incarnation's edit stream to where the peer asks, unless this side does not hold that edit.
 func (s *Session) handleWantEdits(m *WantEdits) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
@@ -145,7 +147,9 @@ func (s *Session) handleWantEdits(m *WantEdits) error {
 	return nil
 }
 
-// nextEditsMessage returns the next run of edits that the peer lacks, or nil. Incarnations are served round-robin.
+// nextEditsMessage returns the next run of edits that the peer lacks and records it as sent, or returns nil. Incarnations are served
+// round-robin. Edits are held back while this side has yet to catch up with the peer's commits, and from a node while this side is on
+// an abandoned branch.
 func (s *Session) nextEditsMessage(state *spaceState, tails []store.Tail) (Message, error) {
 	if s.cfg.Trusted && s.isOnAbandonedBranch(state) {
 		return nil, nil // they follow commits that are withdrawn first
@@ -188,6 +192,7 @@ func (s *Session) sentSequence(state *spaceState, tail store.Tail) uint64 {
 	return max(tail.Committed, state.peerHeld[tail.Incarnation])
 }
 
+// runBytes returns the total size of the sealed edits, with their signatures.
 func runBytes(run []record.Sealed) int {
 	size := 0
 	for i := range run {

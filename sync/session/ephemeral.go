@@ -24,8 +24,8 @@ func (*Ephemeral) Kind() Kind { return KindEphemeral }
 
 func (m *Ephemeral) validate() string { return validateSpace(m.Space) }
 
-// nextEphemeralMessages returns the ephemeral messages to send now. A peer of an older release gets none, because it would end the
-// session over the unknown kind.
+// nextEphemeralMessages drains the queue and returns its messages for shared spaces. A peer of an older release gets none, because it
+// would end the session over the unknown kind.
 func (s *Session) nextEphemeralMessages() []Message {
 	if s.cfg.Ephemeral == nil {
 		return nil

@@ -25,6 +25,8 @@ const (
 	statementBytesMax = 48 << 10
 )
 
+// validateStatements returns a description if there are too many recovery statements or one is too long, and otherwise "". It does not
+// verify them.
 func validateStatements(statements [][]byte) string {
 	if len(statements) > statementsMax {
 		return "there are too many recoveries"
@@ -47,8 +49,8 @@ func (noRecoveries) IsAbandoned(record.Frontier) bool                 { return f
 func (noRecoveries) NextGeneration(record.Frontier) uint64            { return 0 }
 func (noRecoveries) LastCommonCommit(record.Frontier) (commit uint64) { return 0 }
 
-// learnRecoveries stores the peer's recovery statements. It fails on a member of a Raft cluster that a recovery has replaced; the
-// program then makes that node step down.
+// learnRecoveries stores the peer's recovery statements and advances each space into any generation that starts at its frontier. It
+// fails on a member of a Raft cluster that a recovery has replaced; the program then makes that node step down.
 func (s *Session) learnRecoveries(ctx context.Context, m *Hello) error {
 	if err := s.cfg.Generations.Learn(ctx, m.Generations); err != nil {
 		return err
@@ -64,18 +66,21 @@ func (s *Session) learnRecoveries(ctx context.Context, m *Hello) error {
 	return nil
 }
 
-// advanceGeneration moves a space into each later generation that starts exactly at the space's frontier.
+// advanceGeneration moves a space into each later generation that starts exactly at the space's frontier. It does nothing on a Raft
+// member, whose leader does that.
 func (s *Session) advanceGeneration(ctx context.Context, space record.Space) error {
 	if s.cfg.CommitsFromRaft {
 		return nil
 	}
 	for range statementsMax {
-		front := s.replica.Frontier(space)
-		next := s.cfg.Generations.NextGeneration(front)
+		frontier := s.replica.Frontier(space)
+		next := s.cfg.Generations.NextGeneration(frontier)
 		if next == 0 {
 			return nil
 		}
-		entry := record.Entry{Format: record.EntryFormat, Space: space, Generation: next, EvaluatedAt: front.Commit, Before: front.Chain}
+		entry := record.Entry{
+			Format: record.EntryFormat, Space: space, Generation: next, EvaluatedAt: frontier.Commit, Before: frontier.Chain,
+		}
 		if _, err := s.replica.ApplyRun(ctx, []record.Entry{entry}, store.RaftPosition{}); err != nil {
 			return err
 		}
@@ -102,7 +107,8 @@ func (s *Session) mayReplace(mine, offer record.Frontier) bool {
 	return s.cfg.Trusted && offer.Generation > mine.Generation && !s.cfg.Generations.IsAbandoned(offer)
 }
 
-// beginImport starts importing the snapshot that the peer offered.
+// beginImport starts importing the snapshot that the peer offered. If the local commits are abandoned or of an earlier generation, the
+// snapshot replaces them.
 func (s *Session) beginImport(ctx context.Context, state *spaceState) (Sink, error) {
 	mine := s.replica.Frontier(state.space)
 	// the missing commits of the earlier generation have been trimmed

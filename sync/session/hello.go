@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// handleHello checks the peer's identity and version, learns of recoveries, selects the shared spaces and makes the session live.
+// handleHello checks the peer's identity and version, learns of recoveries, selects the shared spaces and makes the session live. On a
+// node it reports commits that only the peer holds; on a desktop it may withdraw the commits of a space that a recovery abandoned.
 func (s *Session) handleHello(ctx context.Context, m *Hello) error {
 	const op = "session.Hello"
 	switch {
@@ -52,7 +53,8 @@ func (s *Session) handleHello(ctx context.Context, m *Hello) error {
 	return nil
 }
 
-// acceptInitialPosition records the position in a space that the peer states in its Hello.
+// acceptInitialPosition records the frontier and tails of a space that the peer states in its Hello. It fails if the frontier cannot be
+// reconciled with the local one.
 func (s *Session) acceptInitialPosition(state *spaceState, position Position) error {
 	theirs, mine := position.Frontier, s.replica.Frontier(state.space)
 	if err := s.checkCompatible(mine, theirs); err != nil {
@@ -71,11 +73,11 @@ func (s *Session) acceptInitialPosition(state *spaceState, position Position) er
 // checkCompatible returns an error for two frontiers that no exchange of commits can reconcile.
 func (s *Session) checkCompatible(mine, theirs record.Frontier) error {
 	const op = "session.compatible"
-	known := s.cfg.Generations
+	generations := s.cfg.Generations
 	switch {
-	case mine.Commit == 0 || theirs.Commit == 0 || known.IsAbandoned(mine) || known.IsAbandoned(theirs):
+	case mine.Commit == 0 || theirs.Commit == 0 || generations.IsAbandoned(mine) || generations.IsAbandoned(theirs):
 		return nil
-	case mine.Generation != theirs.Generation && max(mine.Generation, theirs.Generation) > known.Generation():
+	case mine.Generation != theirs.Generation && max(mine.Generation, theirs.Generation) > generations.Generation():
 		return sessionError(CodeGenerationBehind, op)
 	case mine.Commit == theirs.Commit && mine.Chain != theirs.Chain:
 		return sessionError(CodeHistoryDiffers, op)

@@ -13,7 +13,7 @@ import (
 const pruneAbove = 256
 
 // collectOutgoing returns everything that may be sent now: progress, ephemeral and control messages, then as much data as the send
-// window allows.
+// window allows. It also renews requests for dropped data and missing files, and updates the status. An error ends the session.
 func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	if s.stage != stageLive {
 		return nil, nil
@@ -57,7 +57,8 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 	return out, nil
 }
 
-// nextSpaceMessages returns a space's commits, then its edits, until the send window is full or the peer has everything.
+// nextSpaceMessages first accepts a pending snapshot offer. Unless the session is receive-only, it then returns a space's commits, and
+// its edits with their authors' introductions, until the send window is full or the peer has everything.
 func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tails []store.Tail) ([]Message, error) {
 	if err := s.snapshotTransfer().acceptSnapshotOffer(ctx, state); err != nil {
 		return nil, err
@@ -94,7 +95,8 @@ func (s *Session) trackInFlight(size int) {
 	s.sentCount++
 }
 
-// nextProgress returns a Progress message with what has changed since the last one, or nil if nothing has.
+// nextProgress returns a Progress message with what has changed since the last one and records that as reported, or returns nil if
+// nothing has changed.
 func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 	sentAlert := s.sentAlert
 	m := &Progress{Received: s.receivedCount, Alert: s.reportAlert()}
@@ -129,7 +131,8 @@ func (s *Session) nextProgress(tails map[record.Space][]store.Tail) *Progress {
 	return m
 }
 
-// handleProgress frees the acknowledged part of the send window and records the peer's new positions.
+// handleProgress frees the acknowledged part of the send window and records the peer's alert and new positions. It fails for an
+// impossible acknowledgement or a frontier that cannot be reconciled.
 func (s *Session) handleProgress(m *Progress) error {
 	acknowledged := s.sentCount - uint64(len(s.inFlight))
 	if m.Received < acknowledged || m.Received > s.sentCount {

@@ -150,7 +150,8 @@ func New(cfg Config, replica Replica) *Session {
 	}
 }
 
-// Start returns the Hello. It is called once, before Step.
+// Start records the local position in each space and returns the Hello that announces it. If the Witness wants commits from this peer,
+// it limits the session to that download. It is called once, before Step.
 func (s *Session) Start() []Message {
 	s.stage = stageHello
 	s.beginDownload()
@@ -235,6 +236,7 @@ func (s *Session) AwaitingPeer() (waiting bool, progress uint64) {
 // IsOver reports whether the session has ended.
 func (s *Session) IsOver() bool { return s.stage == stageOver }
 
+// dispatch passes a message to the handler for its kind.
 func (s *Session) dispatch(ctx context.Context, m Message) error {
 	switch m := m.(type) {
 	case *Hello:
@@ -296,7 +298,7 @@ func (s *Session) fail(err error) ([]Message, error) {
 	if s.peerClosed {
 		return nil, err
 	}
-	if _, ours := errorMessages[code]; !ours {
+	if _, isProtocolCode := errorMessages[code]; !isProtocolCode {
 		code = CodeFailure // details of a local failure are not disclosed to the peer
 	}
 	return []Message{&Goodbye{Code: string(code), Sentence: errorMessages[code]}}, err

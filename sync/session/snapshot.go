@@ -36,8 +36,8 @@ func (s snapshotTransfer) isOfferObsolete(state *spaceState) bool {
 		state.peerFrontier.Commit > 0 && !s.peer.AcceptsReplacement)
 }
 
-// nextSnapshotMessage returns a snapshot offer or, once that is accepted, the next chunk. It returns nil while the peer has not
-// answered.
+// nextSnapshotMessage opens a snapshot and returns its offer or, once that is accepted, returns the next chunk. It returns nil while
+// the peer has not answered. After the last chunk it closes the snapshot and counts its commits as sent.
 func (s snapshotTransfer) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
 	if state.source == nil {
 		source, err := s.cfg.Snapshots.Open(ctx, state.space)
@@ -103,6 +103,8 @@ func (s snapshotTransfer) queuePreview(state *spaceState) error {
 	return err
 }
 
+// handlePreview passes the records sent ahead of a snapshot to the running import, so that users see them early. Without an import it
+// is a protocol violation.
 func (s snapshotTransfer) handlePreview(m *Preview) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
@@ -114,6 +116,8 @@ func (s snapshotTransfer) handlePreview(m *Preview) error {
 	return s.asViolation(state.sink.Preview(m.States))
 }
 
+// handleSnapshotOffer remembers an offer for acceptSnapshotOffer, unless an import is already running. A download of lost commits is
+// reported as failed instead. An offer to a side that takes no snapshots is a protocol violation.
 func (s snapshotTransfer) handleSnapshotOffer(m *SnapshotOffer) error {
 	state, err := s.sharedSpace(m.Frontier.Space)
 	if err != nil {
@@ -131,7 +135,8 @@ func (s snapshotTransfer) handleSnapshotOffer(m *SnapshotOffer) error {
 	return nil
 }
 
-// acceptSnapshotOffer accepts a pending offer as soon as no other session is importing a snapshot of the space.
+// acceptSnapshotOffer begins the import of a pending offer and requests its chunks, as soon as no other session is importing a snapshot
+// of the space. It drops an offer that is no longer useful or may not replace the local commits.
 func (s snapshotTransfer) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
 	if state.offer == nil || state.sink != nil {
 		return nil
@@ -189,11 +194,13 @@ func (s snapshotTransfer) handleSnapshot(ctx context.Context, m *Snapshot) error
 
 func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
+// dropSnapshot ends a space's outgoing and incoming snapshot transfers.
 func (s snapshotTransfer) dropSnapshot(state *spaceState) {
 	s.dropSource(state)
 	s.dropSink(state)
 }
 
+// dropSource closes the snapshot that this side offered, if any.
 func (s snapshotTransfer) dropSource(state *spaceState) {
 	if state.source != nil {
 		state.source.Close()
@@ -201,6 +208,7 @@ func (s snapshotTransfer) dropSource(state *spaceState) {
 	}
 }
 
+// dropSink forgets a running import and its offer, and releases the claim on the space. What was imported stays for a later attempt.
 func (s snapshotTransfer) dropSink(state *spaceState) {
 	if state.sink != nil {
 		s.cfg.Claims.release(spaceClaimKey(state))

@@ -74,31 +74,33 @@ func newSpaceState(space record.Space) *spaceState {
 
 // notePeerHeld records that the peer holds an incarnation up to the sequence held. It returns false if the peer exceeds TailsMax
 // incarnations.
-func (st *spaceState) notePeerHeld(of record.Incarnation, held uint64) bool {
-	if _, known := st.peerHeld[of]; !known && len(st.peerHeld) >= TailsMax {
+func (st *spaceState) notePeerHeld(incarnation record.Incarnation, held uint64) bool {
+	if _, known := st.peerHeld[incarnation]; !known && len(st.peerHeld) >= TailsMax {
 		return false
 	}
-	st.peerHeld[of] = max(st.peerHeld[of], held)
-	if known, asked := st.sent[of]; asked {
-		st.sent[of] = max(known, held)
+	st.peerHeld[incarnation] = max(st.peerHeld[incarnation], held)
+	if known, hasSent := st.sent[incarnation]; hasSent {
+		st.sent[incarnation] = max(known, held)
 	}
 	return true
 }
 
 // lowerPeerHeld records that the peer holds less of an incarnation than before, because it set edits aside.
-func (st *spaceState) lowerPeerHeld(of record.Incarnation, held uint64) {
-	st.peerHeld[of] = held
-	delete(st.sent, of)
+func (st *spaceState) lowerPeerHeld(incarnation record.Incarnation, held uint64) {
+	st.peerHeld[incarnation] = held
+	delete(st.sent, incarnation)
 }
 
 // markForked suspends the exchange of an incarnation of which the peer holds a different continuation.
-func (st *spaceState) markForked(of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64) {
-	st.forked[of] = st.committedSequence(of, tails, heldSequence)
+func (st *spaceState) markForked(
+	incarnation record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
+) {
+	st.forked[incarnation] = st.committedSequence(incarnation, tails, heldSequence)
 }
 
 // isForked reports whether the exchange of an incarnation is suspended because of a fork.
-func (st *spaceState) isForked(of record.Incarnation) bool {
-	_, forked := st.forked[of]
+func (st *spaceState) isForked(incarnation record.Incarnation) bool {
+	_, forked := st.forked[incarnation]
 	return forked
 }
 
@@ -107,10 +109,10 @@ func (st *spaceState) isForked(of record.Incarnation) bool {
 func (st *spaceState) retryForks(
 	tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
 ) (resumed []record.Incarnation) {
-	for of, before := range st.forked {
-		if st.committedSequence(of, tails, heldSequence) > before {
-			st.clearFork(of)
-			resumed = append(resumed, of)
+	for incarnation, before := range st.forked {
+		if st.committedSequence(incarnation, tails, heldSequence) > before {
+			st.clearFork(incarnation)
+			resumed = append(resumed, incarnation)
 		}
 	}
 	slices.SortFunc(resumed, record.Incarnation.Compare)
@@ -118,34 +120,36 @@ func (st *spaceState) retryForks(
 }
 
 // clearFork resumes the exchange of an incarnation and forgets what the peer was thought to hold of it.
-func (st *spaceState) clearFork(of record.Incarnation) {
-	delete(st.forked, of)
-	delete(st.peerHeld, of)
-	delete(st.sent, of)
+func (st *spaceState) clearFork(incarnation record.Incarnation) {
+	delete(st.forked, incarnation)
+	delete(st.peerHeld, incarnation)
+	delete(st.sent, incarnation)
 }
 
 // noteEditsRequested records that the peer requests an incarnation's edits starting at from; this side holds them up to held. The peer
 // has none from there on, so it must have set aside any other continuation.
-func (st *spaceState) noteEditsRequested(of record.Incarnation, from, held uint64) {
+func (st *spaceState) noteEditsRequested(incarnation record.Incarnation, from, held uint64) {
 	if from > held {
 		return
 	}
-	if st.isForked(of) {
-		st.clearFork(of)
+	if st.isForked(incarnation) {
+		st.clearFork(incarnation)
 	}
-	st.sent[of] = from - 1
+	st.sent[incarnation] = from - 1
 }
 
 // committedSequence returns the highest sequence of an incarnation that is committed here. An incarnation without a tail has no
 // tentative edits, so all that is held of it is committed.
 func (st *spaceState) committedSequence(
-	of record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
+	incarnation record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
 ) uint64 {
-	i, tentative := slices.BinarySearchFunc(tails, of, func(t store.Tail, of record.Incarnation) int { return t.Incarnation.Compare(of) })
+	i, tentative := slices.BinarySearchFunc(tails, incarnation, func(t store.Tail, target record.Incarnation) int {
+		return t.Incarnation.Compare(target)
+	})
 	if tentative {
 		return tails[i].Committed
 	}
-	return heldSequence(st.space, of)
+	return heldSequence(st.space, incarnation)
 }
 
 // markSetAside marks for reporting the incarnations of which this side now holds less than it reported: a commit set the whole local
@@ -155,13 +159,13 @@ func (st *spaceState) markSetAside(tails []store.Tail, heldSequence func(record.
 	for _, tail := range tails {
 		live[tail.Incarnation] = true
 	}
-	for of, told := range st.reportedHeld {
+	for incarnation, reported := range st.reportedHeld {
 		switch {
-		case live[of]:
-		case heldSequence(st.space, of) < told:
-			st.toReport[of] = true
+		case live[incarnation]:
+		case heldSequence(st.space, incarnation) < reported:
+			st.toReport[incarnation] = true
 		default:
-			delete(st.reportedHeld, of)
+			delete(st.reportedHeld, incarnation)
 		}
 	}
 }
@@ -183,8 +187,8 @@ func (st *spaceState) pruneCommitted(tails []store.Tail, heldSequence func(recor
 	for _, tail := range tails {
 		live[tail.Incarnation] = true
 	}
-	retired := func(of record.Incarnation, upTo uint64) bool {
-		return !live[of] && heldSequence(st.space, of) >= upTo
+	retired := func(incarnation record.Incarnation, upTo uint64) bool {
+		return !live[incarnation] && heldSequence(st.space, incarnation) >= upTo
 	}
 	maps.DeleteFunc(st.peerHeld, retired)
 	maps.DeleteFunc(st.sent, retired)

@@ -144,8 +144,8 @@ func (s *Session) reportLostCommits(positions []Position) (err error) {
 
 // hasAllPeerEdits reports whether this side holds every tentative edit that the peer has reported.
 func (s *Session) hasAllPeerEdits(state *spaceState) bool {
-	for of, held := range state.peerHeld {
-		if !state.isForked(of) && s.replica.HeldSequence(state.space, of) < held {
+	for incarnation, held := range state.peerHeld {
+		if !state.isForked(incarnation) && s.replica.HeldSequence(state.space, incarnation) < held {
 			return false
 		}
 	}

@@ -74,6 +74,7 @@ type cleanMarker struct {
 	JournalBytes int64        `cbor:"4,keyasint"`
 }
 
+// readMarker decodes the clean marker in a store's folder.
 func readMarker(dir string, into *cleanMarker) error {
 	raw, err := os.ReadFile(filepath.Join(dir, markerName))
 	if err != nil {

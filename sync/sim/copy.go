@@ -33,6 +33,7 @@ func copyFolder(from, to string) error {
 	return errors.New("the folder does not hold still")
 }
 
+// copyOnce copies a folder tree and writes the files' names and non-zero content to sum. Files that vanish meanwhile are skipped.
 func copyOnce(from, to string, sum io.Writer) error {
 	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) {
@@ -56,6 +57,7 @@ func copyOnce(from, to string, sum io.Writer) error {
 	})
 }
 
+// copyFile copies a file sparsely and writes its non-zero blocks to sum. A missing source is not an error.
 func copyFile(from, to string, sum io.Writer) (err error) {
 	in, err := os.Open(from)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -88,6 +90,7 @@ func copyFile(from, to string, sum io.Writer) (err error) {
 // blockBytes is the unit of copying. Blocks of zeros are skipped.
 const blockBytes = 64 << 10
 
+// copyBlock copies one block at an offset and writes it to sum, unless it is all zeros, and returns the offset after it.
 func copyBlock(in, out *os.File, at int64, sum io.Writer) (next int64, err error) {
 	block, zeros := make([]byte, blockBytes), make([]byte, blockBytes)
 	n, err := in.ReadAt(block, at)

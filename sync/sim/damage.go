@@ -121,6 +121,7 @@ func dropUnsyncedWrites(dir string, since int64, part float64) error {
 	return zeroRange(last, since+int64(part*float64(end-since)), end)
 }
 
+// zeroRange overwrites a file's bytes from offset from up to offset to with zeros.
 func zeroRange(path string, from, to int64) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {

@@ -28,7 +28,7 @@ type device struct {
 	upgraded         bool         // it runs the newer release
 	journalDamaged   bool
 	damagedDatabases []string            // where the store reported that it moved damaged databases
-	book             *generation.History // what it knows of recoveries; nil if not read since the store was opened
+	recoveries       *generation.History // what it knows of recoveries; nil if not read since the store was opened
 	knownGeneration  uint64              // the newest generation that it has acted on
 	spaces           []record.Space
 	extraKinds       record.Catalogue // kinds that it knows in addition to the simulation's
@@ -68,6 +68,7 @@ func (s *randomSource) Read(p []byte) (int, error) {
 	return s.from.Read(p)
 }
 
+// newRandomSource returns a deterministic source for a seed.
 func newRandomSource(seed uint64) *randomSource {
 	var long [32]byte
 	binary.LittleEndian.PutUint64(long[:], seed)
@@ -114,7 +115,8 @@ func (w *world) introduceAllDevices(d *device) {
 	d.roster = memory.NewRoster(w.keys...)
 }
 
-// openStore opens the device's store. Its wall clock is the world's plus the device's skew.
+// openStore opens the device's store, with the world's clock plus the device's skew, and lets the device act on known recoveries. It
+// waits until the database has flushed, and notes where a later power cut may start to drop writes.
 func (w *world) openStore(d *device) error {
 	opened, err := store.Open(w.ctx, store.Config{
 		Dir: d.dir, Device: d, Kinds: d.kinds(), Random: d.random, Manual: true, Files: d.disk,
@@ -123,7 +125,7 @@ func (w *world) openStore(d *device) error {
 	if err != nil {
 		return err
 	}
-	d.store, d.book, d.knownGeneration = opened, nil, 0
+	d.store, d.recoveries, d.knownGeneration = opened, nil, 0
 	d.damagedDatabases = append(d.damagedDatabases, opened.Health().Rebuilt)
 	if err := w.followRecovery(d); err != nil {
 		return err

@@ -36,7 +36,8 @@ func newDisk(seed uint64) *disk {
 	return &disk{random: rand.New(newRandomSource(seed).from), synced: map[string]int64{}}
 }
 
-// countWrite counts a write operation. cut is true for the one that the power cut interrupts.
+// countWrite counts a write operation. cut is true for the one that the power cut interrupts. It fails on a completely full disk and
+// after the power cut.
 func (d *disk) countWrite() (cut bool, err error) {
 	if d.limitedSpace == completelyFull {
 		return false, syscall.ENOSPC
@@ -65,7 +66,8 @@ func (d *disk) writeAtomically(do func() error) error {
 	return do()
 }
 
-// OpenFile implements store.FileSystem.
+// OpenFile opens a real file and treats its existing content as synced. Creating one counts as a write, so it fails on a full disk or
+// after a power cut.
 func (d *disk) OpenFile(name string, flag int, perm fs.FileMode) (store.File, error) {
 	if flag&os.O_CREATE != 0 {
 		if err := d.writeAtomically(func() error { return nil }); err != nil {
@@ -95,7 +97,7 @@ func (d *disk) Rename(from, to string) error {
 // SyncFolder implements store.FileSystem.
 func (d *disk) SyncFolder(string) error { return d.writeAtomically(func() error { return nil }) }
 
-// FreeBytes implements store.FileSystem.
+// FreeBytes returns the simulated free space, whatever the path.
 func (d *disk) FreeBytes(string) (uint64, error) {
 	if d.limitedSpace > 0 {
 		return d.limitedSpace, nil
@@ -110,7 +112,7 @@ type file struct {
 	disk *disk
 }
 
-// Read implements store.File.
+// Read reads from the file, or fails with EIO while the disk is unreadable.
 func (f *file) Read(p []byte) (int, error) {
 	if f.disk.unreadable {
 		return 0, syscall.EIO
@@ -139,7 +141,8 @@ func (f *file) Truncate(size int64) error {
 	return f.disk.writeAtomically(func() error { return f.File.Truncate(size) })
 }
 
-// Sync implements store.File.
+// Sync records the file's current size as surviving a power cut, without a real sync. It counts as a write, but also works on a full
+// disk.
 func (f *file) Sync() error {
 	if f.disk.limitedSpace == completelyFull {
 		return f.markSynced()
@@ -147,6 +150,7 @@ func (f *file) Sync() error {
 	return f.disk.writeAtomically(f.markSynced)
 }
 
+// markSynced records the file's current size as surviving a power cut.
 func (f *file) markSynced() error {
 	info, err := f.Stat()
 	if err == nil {

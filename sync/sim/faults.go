@@ -51,8 +51,8 @@ func (w faults) tryOpenUnreadable(d *device) error {
 	return nil
 }
 
-// crash kills a device or cuts its power. After a kill the disk holds all that was written; after a power cut unsynced writes may be
-// missing.
+// crash kills a random device or cuts its power, and reopens it. After a kill the disk holds all that was written; after a power cut
+// unsynced writes may be missing.
 func (w faults) crash() error {
 	d := pick(w.world, w.devices)
 	switch {
@@ -81,18 +81,18 @@ func (w faults) killAndReopen(d *device, folder string) error {
 // reopen stops a device abruptly and opens it on a copy of a folder, after change has modified the copy.
 func (w faults) reopen(d *device, folder string, change func(dir string) error) error {
 	d.reopenCount++
-	fresh := filepath.Join(w.dir, fmt.Sprintf("%s.%d", d.name, d.reopenCount))
-	if err := copyFolder(folder, fresh); err != nil {
+	newDir := filepath.Join(w.dir, fmt.Sprintf("%s.%d", d.name, d.reopenCount))
+	if err := copyFolder(folder, newDir); err != nil {
 		return err
 	}
-	if err := errors.Join(d.disk.truncateUnsynced(d.dir, fresh), change(fresh)); err != nil {
+	if err := errors.Join(d.disk.truncateUnsynced(d.dir, newDir), change(newDir)); err != nil {
 		return err
 	}
-	stopped := d.disk.hasLostPower()
-	if err := d.store.Close(); err != nil && !stopped {
+	lostPower := d.disk.hasLostPower()
+	if err := d.store.Close(); err != nil && !lostPower {
 		return err
 	}
-	d.dir, d.disk = fresh, newDisk(w.rand.Uint64())
+	d.dir, d.disk = newDir, newDisk(w.rand.Uint64())
 	return w.openUndamaged(d)
 }
 
@@ -121,7 +121,7 @@ func (w faults) cutPowerWhileSaving(d *device) error {
 	return nil
 }
 
-// toggleFullDisk fills a random device's disk, or frees it if it is full.
+// toggleFullDisk fills a random device's disk and sometimes restarts the device, or frees the disk if it is full.
 func (w faults) toggleFullDisk() error {
 	d := pick(w.world, w.devices)
 	if d.disk.limitedSpace > 0 {
@@ -145,7 +145,7 @@ func (w faults) freeDisk(d *device) error {
 	return nil
 }
 
-// isExpectedDiskFull reports whether a device's full disk explains an error.
+// isExpectedDiskFull reports whether a device's full disk explains an error, and if so traces and counts it.
 func (w *world) isExpectedDiskFull(d *device, err error) bool {
 	if d.disk.limitedSpace == 0 || !fault.Is(err, fault.DiskFull) {
 		return false
@@ -182,7 +182,8 @@ func (w faults) damageDatabase() error {
 	})
 }
 
-// backUp keeps a copy of a running or stopped device's folder.
+// backUp keeps a copy of a random device's folder for restoreBackup, taken while it runs or after a clean stop. Half of the time an
+// existing backup is kept instead.
 func (w faults) backUp() error {
 	d := pick(w.world, w.devices)
 	if w.backups[d] != "" && w.chance(50) {
@@ -207,7 +208,7 @@ func (w faults) backUp() error {
 	return w.openUndamaged(d)
 }
 
-// restoreBackup replaces a device's folder with its backup.
+// restoreBackup restarts a random device on its backup, if it has one and may lose data.
 func (w faults) restoreBackup() error {
 	d := pick(w.world, w.devices)
 	folder := w.backups[d]

@@ -10,7 +10,8 @@ import (
 // maxHealRounds limits the rounds of syncing until every edit is decided and known everywhere.
 const maxHealRounds = 200
 
-// heal repairs the network and the disks, and syncs all devices until nothing changes any more.
+// heal repairs the network and the disks, finishes the upgrades, and syncs all devices with the final leader until nothing changes any
+// more. It readmits the revoked device halfway, and fails if the devices have not converged after maxHealRounds.
 func (w *world) heal() error {
 	w.tracef("everything is mended")
 	clear(w.partitionSide)
@@ -47,15 +48,15 @@ func (w *world) heal() error {
 		if !w.hasConverged(leader) {
 			continue
 		}
-		kept, err := w.saveAllFormerNumbers()
+		savedNumbers, err := w.saveAllFormerNumbers()
 		if err != nil {
 			return err
 		}
 		proposed, err := w.proposeMoveFollowUps(leader)
-		if err != nil || !kept && !proposed && w.convergedOnce {
+		if err != nil || !savedNumbers && !proposed && w.convergedOnce {
 			return err
 		}
-		w.convergedOnce = w.convergedOnce || !kept && !proposed
+		w.convergedOnce = w.convergedOnce || !savedNumbers && !proposed
 	}
 	return w.convergenceError()
 }
@@ -86,13 +87,14 @@ func (w *world) syncRound(leader *device) error {
 	return nil
 }
 
-// hasConverged reports whether all replicas are at the leader's frontiers and have no pending edits.
+// hasConverged reports whether no frames are in flight, all live sessions are covered, and all replicas except an excluded one are at
+// the leader's frontiers without pending edits.
 func (w *world) hasConverged(leader *device) bool {
 	if len(w.network().endpointsWithFrames()) > 0 {
 		return false
 	}
 	for _, d := range w.devices {
-		if apart, err := w.isExcluded(d, leader); apart && err == nil {
+		if excluded, err := w.isExcluded(d, leader); excluded && err == nil {
 			continue
 		}
 		for _, space := range d.spaces {
@@ -130,8 +132,9 @@ func (w *world) convergenceError() error {
 	return errors.Join(all...)
 }
 
-// settleAndCheck lets a device finish its background work, then checks what must hold at every instant: commits only grow, and all
-// devices have the same ones.
+// settleAndCheck lets a device finish its background work, then checks what must hold at every instant: commits only grow unless a
+// recovery abandoned them, and all devices of a generation have the same ones. It also cuts the device's links that a revocation
+// forbids.
 func (w *world) settleAndCheck(d *device) error {
 	if err := d.store.Settle(w.ctx); err != nil {
 		return err
@@ -154,8 +157,8 @@ func (w *world) settleAndCheck(d *device) error {
 		if chain[f.Commit] != f.Chain {
 			return fmt.Errorf("%s has another history of %s at %d", d.name, space, f.Commit)
 		}
-		if was := d.lastFrontiers[space]; f.Commit < was.Commit && !w.recovery.lineage.IsAbandoned(was) {
-			return fmt.Errorf("%s went back in %s from %d to %d", d.name, space, was.Commit, f.Commit)
+		if previous := d.lastFrontiers[space]; f.Commit < previous.Commit && !w.recovery.lineage.IsAbandoned(previous) {
+			return fmt.Errorf("%s went back in %s from %d to %d", d.name, space, previous.Commit, f.Commit)
 		}
 		f.Space = space
 		d.lastFrontiers[space] = f

@@ -51,7 +51,8 @@ func (w checker) checkAll() error {
 	return errors.Join(all...)
 }
 
-// checkDevice verifies a device's store, and checks that nothing is quarantined and that every view equals the committed state.
+// checkDevice verifies a device's store and checks that nothing is quarantined, unless the run has a clone or rollback. Unless the
+// device is excluded, it also checks that every view equals the committed state.
 func (w checker) checkDevice(d *device) error {
 	findings, err := d.store.Verify(w.ctx)
 	if err != nil {
@@ -67,7 +68,7 @@ func (w checker) checkDevice(d *device) error {
 	if len(findings) > 0 || len(quarantined) > 0 && !w.cloned {
 		return fmt.Errorf("%s: findings %v, set aside %d", d.name, findings, len(quarantined))
 	}
-	if apart, err := w.isExcluded(d, w.finalLeader()); apart || err != nil {
+	if excluded, err := w.isExcluded(d, w.finalLeader()); excluded || err != nil {
 		return err
 	}
 	return d.store.EachView(w.ctx, func(view *record.State) error {
@@ -115,7 +116,8 @@ func addOutcome(commit *store.Commit, number uint64, outcomes map[record.EditID]
 	return nil
 }
 
-// checkSavedEdit checks that an acknowledged edit has an outcome and that everything the user typed can still be found.
+// checkSavedEdit checks that an acknowledged edit has the expected outcome and that everything the user typed can still be found. Edits
+// that never reached a leader are exempt, and those affected by the revocation are left to checkRevokedEdit.
 func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
 	if w.revocation.unsynced[e] {
 		return nil
@@ -154,8 +156,8 @@ func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Edi
 // isValueFindable reports whether the edit's value is in the record's history, or the edit is kept as a parked one.
 func (w checker) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
 	if o.Result == record.Parked {
-		kept, err := n.store.Edit(o.Edit)
-		return err == nil && kept != nil && len(kept.Mutations) > 0 && o.Reason != nil, err
+		stored, err := n.store.Edit(o.Edit)
+		return err == nil && stored != nil && len(stored.Mutations) > 0 && o.Reason != nil, err
 	}
 	rows, err := n.store.History(w.ctx, e.record)
 	return slices.ContainsFunc(rows, func(c record.Change) bool { return c.Edit == o.Edit && c.To.Equal(e.value) }), err

@@ -15,32 +15,32 @@ func (w *world) recoverOnIsolatedLeader() error {
 	if len(w.nodes()) == 0 {
 		return nil
 	}
-	f := pick(w, w.nodes())
-	if may, err := w.canRecoverOn(f); err != nil || !may {
+	founder := pick(w, w.nodes())
+	if allowed, err := w.canRecoverOn(founder); err != nil || !allowed {
 		return err
 	}
-	w.network().disconnect(f)
-	for _, space := range f.spaces {
-		if err := w.archiveCommits(f, space); err != nil {
+	w.network().disconnect(founder)
+	for _, space := range founder.spaces {
+		if err := w.archiveCommits(founder, space); err != nil {
 			return err
 		}
-		front := f.store.Frontier(space)
-		front.Space = space
-		w.recovery.beforeIsolation[space] = front
+		frontier := founder.store.Frontier(space)
+		frontier.Space = space
+		w.recovery.beforeIsolation[space] = frontier
 	}
-	together := f.activeIn
-	f.activeIn = &raftCluster{generation: together.generation, first: f.store.RaftPosition().Index}
-	if err := w.leadInIsolation(f); err != nil {
+	original := founder.activeIn
+	founder.activeIn = &raftCluster{generation: original.generation, first: founder.store.RaftPosition().Index}
+	if err := w.leadInIsolation(founder); err != nil {
 		return err
 	}
-	rest := slices.DeleteFunc(w.nodes(), func(n *device) bool { return n == f || n.activeIn != together || n.disk.limitedSpace > 0 })
-	if len(rest) > 0 {
-		if err := w.writeAndCommit(pick(w, rest)); err != nil {
+	others := slices.DeleteFunc(w.nodes(), func(n *device) bool { return n == founder || n.activeIn != original || n.disk.limitedSpace > 0 })
+	if len(others) > 0 {
+		if err := w.writeAndCommit(pick(w, others)); err != nil {
 			return err
 		}
 		w.tally["agreed otherwise"] += btoi(len(w.recovery.tail) > 0)
 	}
-	return w.recoverOn(f)
+	return w.recoverOn(founder)
 }
 
 // writeAndCommit makes random edits on a node, proposes them and applies the resulting entries.
@@ -61,34 +61,34 @@ func (w *world) writeAndCommit(n *device) error {
 
 // leadInIsolation lets a node decide its pending edits and some new ones, and apply those entries as Recover does with the log of a
 // lost Raft cluster.
-func (w *world) leadInIsolation(f *device) error {
+func (w *world) leadInIsolation(founder *device) error {
 	for range 1 + w.rand.IntN(isolatedEdits) {
-		if err := w.users().editOn(f); err != nil {
+		if err := w.users().editOn(founder); err != nil {
 			return err
 		}
 	}
-	if err := w.raft().proposeEntries(f); err != nil {
+	if err := w.raft().proposeEntries(founder); err != nil {
 		return err
 	}
-	for i := range f.activeIn.log {
-		entry := &f.activeIn.log[i]
+	for i := range founder.activeIn.log {
+		entry := &founder.activeIn.log[i]
 		chain := entry.Before
 		for _, outcome := range entry.Outcomes {
 			chain = record.ChainHash(chain, outcome)
 			w.recovery.tail[chain] = true
 		}
 	}
-	w.tracef("%s has %d entries that nobody else has", f.name, len(f.activeIn.log))
-	return w.raft().catchUp(f)
+	w.tracef("%s has %d entries that nobody else has", founder.name, len(founder.activeIn.log))
+	return w.raft().catchUp(founder)
 }
 
 // isolatedTail returns the chain hash at each commit of a space that only the founder has.
-func (w *world) isolatedTail(f *device, space record.Space) ([]record.Hash, error) {
+func (w *world) isolatedTail(founder *device, space record.Space) ([]record.Hash, error) {
 	at := w.recovery.beforeIsolation[space]
 	if at.Space == "" {
 		return nil, nil
 	}
-	commits, err := f.store.Commits(space, at.Commit+1, 1<<20)
+	commits, err := founder.store.Commits(space, at.Commit+1, 1<<20)
 	var tail []record.Hash
 	for i := range commits {
 		at.Chain = record.ChainHash(at.Chain, commits[i].Outcome)

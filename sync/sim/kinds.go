@@ -42,7 +42,7 @@ var transitions = map[string][]string{"": {"new"}, "new": {"working", "done"}, "
 // rules are the rules of a minimal service desk.
 type rules struct{}
 
-// Permit implements record.Rules.
+// Permit refuses the edits of a revoked device and those with the action "forbidden".
 func (rules) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	why, err := revocationReason(r, e.ID.Device)
 	if err != nil {
@@ -57,7 +57,7 @@ func (rules) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	return nil
 }
 
-// Transition implements record.Rules.
+// Transition refuses a change of status that transitions does not list.
 func (rules) Transition(_ record.Reader, s *record.State, _ *record.Edit, m *record.Mutation) *record.Reason {
 	for _, to := range transitions[s.Shown(m.Field).AsText()] {
 		if to == m.Value.AsText() {

@@ -12,11 +12,11 @@ import (
 // this device alone held are marked as possibly lost. Edits in the Raft log are decided, or held by the node that planned them. The
 // fault is skipped if it would orphan other edits, and it is an error if nobody held an undecided edit beforehand.
 func (w *world) withDataLoss(d *device, inject func() error) error {
-	only, err := w.heldOnlyBy(d)
+	exclusive, err := w.heldOnlyBy(d)
 	if err != nil {
 		return err
 	}
-	if w.wouldOrphanEdits(d, only) {
+	if w.wouldOrphanEdits(d, exclusive) {
 		w.tracef("%s keeps its disk: edits would be left of a record that only it can create", d.name)
 		return nil
 	}
@@ -25,7 +25,7 @@ func (w *world) withDataLoss(d *device, inject func() error) error {
 	if err := errors.Join(w.markNumbersLost(d), inject()); err != nil {
 		return err
 	}
-	for _, e := range only {
+	for _, e := range exclusive {
 		held, err := w.holdsEdit(d, e)
 		if err != nil {
 			return err
@@ -53,28 +53,29 @@ func (w *world) wouldOrphanEdits(d *device, lost []*savedEdit) bool {
 	})
 }
 
-// heldOnlyBy returns the edits that would be lost with a device.
+// heldOnlyBy returns the edits that would be lost with a device; a copy on the revoked device does not count. It fails if an edit that
+// must survive is held by nobody.
 func (w *world) heldOnlyBy(d *device) ([]*savedEdit, error) {
-	var only []*savedEdit
+	var exclusive []*savedEdit
 	for _, e := range w.ledger.edits {
-		here, elsewhere, outside := false, false, false
+		onDevice, elsewhere, onRevoked := false, false, false
 		for _, other := range w.devices {
 			held, err := w.holdsEdit(other, e)
 			if err != nil {
 				return nil, err
 			}
-			here, elsewhere = here || held && other == d, elsewhere || held && other != d && other != w.revocation.device
-			outside = outside || held && other == w.revocation.device
+			onDevice, elsewhere = onDevice || held && other == d, elsewhere || held && other != d && other != w.revocation.device
+			onRevoked = onRevoked || held && other == w.revocation.device
 		}
 		switch {
 		case elsewhere:
-		case here:
-			only = append(only, e)
-		case !e.possiblyLost && !outside:
+		case onDevice:
+			exclusive = append(exclusive, e)
+		case !e.possiblyLost && !onRevoked:
 			return nil, fmt.Errorf("nobody holds edit %s any more", shortID(e.id))
 		}
 	}
-	return only, nil
+	return exclusive, nil
 }
 
 // holdsEdit reports whether a device has an edit in any form: tentative, decided or quarantined.

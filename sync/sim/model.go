@@ -59,8 +59,8 @@ func (w checker) checkModel(n *device, space record.Space) error {
 	return m.compare(n)
 }
 
-// applyCommit applies a decided edit to the model, unless it is parked, poisoned or concerns a ticket.
-func (m *model) applyCommit(c *store.Commit, others ticketMover) error {
+// applyCommit checks a commit's effective time and applies its edit to the model, unless it is parked, poisoned or concerns a ticket.
+func (m *model) applyCommit(c *store.Commit, mover ticketMover) error {
 	o := &record.Outcome{}
 	if err := record.Decode(c.Outcome, o); err != nil {
 		return err
@@ -72,7 +72,7 @@ func (m *model) applyCommit(c *store.Commit, others ticketMover) error {
 	if latest := c.Time.Add(limit.ClockTolerance); o.Effective > e.Time || o.Effective > latest || o.Effective < min(e.Time, latest) {
 		return fmt.Errorf("an edit of %v, decided at %v, is effective at %v", e.Time, c.Time, o.Effective)
 	}
-	if o.Result == record.Parked || o.Result == record.Poison || others != nil && others.concerns(e) {
+	if o.Result == record.Parked || o.Result == record.Poison || mover != nil && mover.concerns(e) {
 		return nil
 	}
 	for i := range e.Mutations {
@@ -83,42 +83,45 @@ func (m *model) applyCommit(c *store.Commit, others ticketMover) error {
 	return nil
 }
 
-func (m *model) mutate(id record.EditID, u *record.Mutation) error {
-	at := fieldKey{u.Record, u.Field}
-	switch u.Op {
+// mutate applies one mutation to the model. It fails for a claim on a stale owner or a transition that the rules forbid, and ignores
+// counters, lists and other operations that are not modelled.
+func (m *model) mutate(id record.EditID, mutation *record.Mutation) error {
+	at := fieldKey{mutation.Record, mutation.Field}
+	switch mutation.Op {
 	case record.OpSet, record.OpText:
-		m.sets[at] = append(m.sets[at], assignment{id, u.Value.AsText(), u.Base.AsText(), u.Seen})
+		m.sets[at] = append(m.sets[at], assignment{id, mutation.Value.AsText(), mutation.Base.AsText(), mutation.Seen})
 	case record.OpAdd:
 		if m.adds[at] == nil {
 			m.adds[at] = map[string][]record.EditID{}
 		}
-		m.adds[at][u.Value.AsText()] = append(m.adds[at][u.Value.AsText()], id)
+		m.adds[at][mutation.Value.AsText()] = append(m.adds[at][mutation.Value.AsText()], id)
 	case record.OpRemove:
 		if m.removed[at] == nil {
 			m.removed[at] = map[setAddition]bool{}
 		}
-		for _, add := range u.Seen {
-			m.removed[at][setAddition{add, u.Value.AsText()}] = true
+		for _, add := range mutation.Seen {
+			m.removed[at][setAddition{add, mutation.Value.AsText()}] = true
 		}
 	case record.OpClaim:
-		if m.owner[u.Record] != u.Base.AsText() {
-			return fmt.Errorf("%s is claimed from %q while %q has it", u.Record, u.Base.AsText(), m.owner[u.Record])
+		if m.owner[mutation.Record] != mutation.Base.AsText() {
+			return fmt.Errorf("%s is claimed from %q while %q has it", mutation.Record, mutation.Base.AsText(), m.owner[mutation.Record])
 		}
-		m.owner[u.Record] = u.Value.AsText()
+		m.owner[mutation.Record] = mutation.Value.AsText()
 	case record.OpTransition:
-		if !slices.Contains(transitions[m.status[u.Record]], u.Value.AsText()) {
-			return fmt.Errorf("%s goes from %q to %q", u.Record, m.status[u.Record], u.Value.AsText())
+		if !slices.Contains(transitions[m.status[mutation.Record]], mutation.Value.AsText()) {
+			return fmt.Errorf("%s goes from %q to %q", mutation.Record, m.status[mutation.Record], mutation.Value.AsText())
 		}
-		m.status[u.Record] = u.Value.AsText()
-		for _, pair := range u.With {
-			at := fieldKey{u.Record, pair.Field}
-			m.sets[at] = append(m.sets[at], assignment{id, pair.Value.AsText(), "", u.Seen})
+		m.status[mutation.Record] = mutation.Value.AsText()
+		for _, pair := range mutation.With {
+			at := fieldKey{mutation.Record, pair.Field}
+			m.sets[at] = append(m.sets[at], assignment{id, pair.Value.AsText(), "", mutation.Seen})
 		}
 	}
 	return nil
 }
 
-// compare compares a node's committed records with the model.
+// compare checks a node's committed registers, texts, sets, owners and statuses against the model, and returns the first difference.
+// The urgent flag is exempt.
 func (m *model) compare(n *device) error {
 	for at, all := range m.sets {
 		s, err := n.store.Committed(at.record)

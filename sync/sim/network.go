@@ -39,6 +39,7 @@ type network struct{ *world }
 // network returns the world's simulated network.
 func (w *world) network() network { return network{w} }
 
+// connectRandomPair connects two random devices, unless they share an ID, are partitioned or are already linked.
 func (w network) connectRandomPair() error {
 	a, b := pick(w.world, w.devices), pick(w.world, w.devices)
 	if a.ID() == b.ID() || w.partitionSide[a] != w.partitionSide[b] || w.areLinked(a, b) {
@@ -53,7 +54,8 @@ func (w network) areLinked(a, b *device) bool {
 	})
 }
 
-// connect starts a session between two devices, unless one knows that the other is revoked.
+// connect starts a session between two devices and sends their Hellos. If one knows that the other is revoked, it starts none and
+// carries out a requested wipe instead.
 func (w network) connect(a, b *device) error {
 	if refused, err := w.isEitherRevoked(a, b); err != nil || refused {
 		w.tally["refused an outcast"] += btoi(refused)
@@ -69,10 +71,10 @@ func (w network) connect(a, b *device) error {
 			common = append(common, space)
 		}
 	}
-	var known [2]session.Generations
+	var generations [2]session.Generations
 	for i, d := range []*device{a, b} {
 		var err error
-		if known[i], err = w.sessionGenerations(d); err != nil {
+		if generations[i], err = w.sessionGenerations(d); err != nil {
 			return err
 		}
 	}
@@ -81,7 +83,7 @@ func (w network) connect(a, b *device) error {
 		l.ends[i] = &endpoint{device: d, link: l}
 		l.ends[i].session = session.New(session.Config{
 			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil,
-			Generation: d.raftGeneration(), Generations: known[i], Devices: d.roster, Snapshots: session.SnapshotsOf(d.store),
+			Generation: d.raftGeneration(), Generations: generations[i], Devices: d.roster, Snapshots: session.SnapshotsOf(d.store),
 			SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
 		}, d.store)
@@ -93,6 +95,7 @@ func (w network) connect(a, b *device) error {
 	return nil
 }
 
+// send encodes messages and puts them in flight to the other end of the link.
 func (w network) send(from *endpoint, messages []session.Message) {
 	to := from.peer()
 	for _, m := range messages {
@@ -104,6 +107,7 @@ func (w network) send(from *endpoint, messages []session.Message) {
 	}
 }
 
+// cut ends both sessions of a link and removes it, losing the frames in flight.
 func (w network) cut(l *link) {
 	for _, e := range l.ends {
 		e.session.End()
@@ -120,6 +124,7 @@ func (w network) disconnect(d *device) {
 	}
 }
 
+// cutRandomLink cuts one link, if there is any.
 func (w network) cutRandomLink() error {
 	if len(w.links) > 0 {
 		l := pick(w.world, w.links)
@@ -204,7 +209,8 @@ func (w network) deliverSome() error {
 	return nil
 }
 
-// deliver hands the next frame to an endpoint's session and sends the replies.
+// deliver hands the next frame to an endpoint's session, sends the replies, cuts the link if the session ended, and settles and checks
+// the device. It fails if no injected fault explains a session's error.
 func (w network) deliver(e *endpoint) error {
 	frame := e.inbox[0]
 	e.inbox = e.inbox[1:]
@@ -217,12 +223,12 @@ func (w network) deliver(e *endpoint) error {
 		return err
 	}
 	replaced := w.detectReplacement(e.device, m)
-	answers, err := e.session.Step(w.ctx, m)
+	replies, err := e.session.Step(w.ctx, m)
 	if replaced() {
 		w.tally["replaced"]++
 	}
 	w.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
-	w.send(e, answers)
+	w.send(e, replies)
 	if err != nil {
 		w.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
 		if !w.isExpectedError(e, err) {
@@ -250,7 +256,7 @@ func (w network) isExpectedError(e *endpoint, err error) bool {
 
 func (w network) pollRandomDevice() error { return w.poll(pick(w.world, w.devices)) }
 
-// poll tells a device's sessions that its replica may have changed.
+// poll tells a device's sessions that its replica may have changed, sends what they return, and cuts the links whose session ended.
 func (w network) poll(d *device) error {
 	for _, l := range slices.Clone(w.links) {
 		for _, e := range l.ends {

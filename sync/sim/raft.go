@@ -18,7 +18,7 @@ type plannedState struct {
 	sequences map[record.Incarnation]uint64
 }
 
-// Committed implements record.Reader.
+// Committed returns a record's state after the proposed entries.
 func (a *plannedState) Committed(id record.ID) (*record.State, error) {
 	if s, touched := a.states[id]; touched {
 		return s, nil
@@ -26,11 +26,12 @@ func (a *plannedState) Committed(id record.ID) (*record.State, error) {
 	return a.store.Committed(id)
 }
 
-func (a *plannedState) sequence(of record.Incarnation) uint64 {
-	if last, known := a.sequences[of]; known {
+// sequence returns an incarnation's committed sequence after the proposed entries.
+func (a *plannedState) sequence(incarnation record.Incarnation) uint64 {
+	if last, known := a.sequences[incarnation]; known {
 		return last
 	}
-	return a.store.CommittedSequence(a.space, of)
+	return a.store.CommittedSequence(a.space, incarnation)
 }
 
 // raft models Raft as one shared log. Any node may act as leader, even with stale state; every node then rejects its entries alike.
@@ -53,6 +54,7 @@ func (w raft) leadOnRandomNode() error {
 	return w.proposeEntries(n)
 }
 
+// newPlannedState returns a node's committed state of a space, with no proposed entries yet.
 func newPlannedState(n *device, space record.Space) *plannedState {
 	a := &plannedState{
 		store:     n.store,

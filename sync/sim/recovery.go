@@ -23,7 +23,7 @@ type raftCluster struct {
 	log        []record.Entry
 }
 
-// entryAfter returns the entry after a position, if there is one.
+// entryAfter returns the entry after a position, if there is one. It fails for a position before the log begins.
 func (g *raftCluster) entryAfter(after uint64) (entry record.Entry, found bool, err error) {
 	if after < g.first {
 		return entry, false, fmt.Errorf("a member stands at %d, before its group's log begins at %d", after, g.first)
@@ -78,25 +78,25 @@ func (w *world) finalHistory(space record.Space) []store.Commit {
 
 // recoverOnRandomDevice recovers the Raft cluster on a random device, if that device qualifies.
 func (w *world) recoverOnRandomDevice() error {
-	f := pick(w, w.devices)
-	if may, err := w.canRecoverOn(f); err != nil || !may {
+	founder := pick(w, w.devices)
+	if allowed, err := w.canRecoverOn(founder); err != nil || !allowed {
 		return err
 	}
-	return w.recoverOn(f)
+	return w.recoverOn(founder)
 }
 
 // recoverOn permanently loses some nodes and makes f the founder, the first node of a new generation. Another node may join later.
-func (w *world) recoverOn(f *device) error {
-	w.network().disconnect(f)
-	if f.activeIn != nil { // It may apply more of its log first.
-		for range w.rand.IntN(len(f.activeIn.log) + 1) {
-			if _, err := w.raft().applyNext(f); err != nil {
+func (w *world) recoverOn(founder *device) error {
+	w.network().disconnect(founder)
+	if founder.activeIn != nil { // It may apply more of its log first.
+		for range w.rand.IntN(len(founder.activeIn.log) + 1) {
+			if _, err := w.raft().applyNext(founder); err != nil {
 				return err
 			}
 		}
 	}
 	for _, n := range w.nodes() {
-		if n != f && w.chance(50) {
+		if n != founder && w.chance(50) {
 			if err := w.loseNode(n); err != nil {
 				return err
 			}
@@ -106,42 +106,43 @@ func (w *world) recoverOn(f *device) error {
 		w.introduceAllDevices(d) // Device records are committed long before a recovery.
 	}
 	w.tally["re-formed"]++
-	statement, err := w.buildStatement(f)
+	statement, err := w.buildStatement(founder)
 	if err != nil {
 		return err
 	}
-	w.tracef("%s re-forms the group as generation %s", f.name, generation.Name(statement.Generation))
+	w.tracef("%s re-forms the group as generation %s", founder.name, generation.Name(statement.Generation))
 	raw, err := statement.Sign(func(message []byte) []byte { return ed25519.Sign(w.recovery.authority, message) })
 	if err != nil {
 		return err
 	}
 	w.recovery.signed = append(w.recovery.signed, raw)
 	w.recovery.lineage, _ = w.recovery.lineage.With(&statement)
-	if err := w.foundCluster(f, &statement); err != nil {
+	if err := w.foundCluster(founder, &statement); err != nil {
 		return err
 	}
-	if err := f.store.Close(); err != nil {
+	if err := founder.store.Close(); err != nil {
 		return err
 	}
-	if err := w.openUndamaged(f); err != nil {
+	if err := w.openUndamaged(founder); err != nil {
 		return err
 	}
 	if w.chance(40) {
-		w.scheduleAfter(5+w.rand.IntN(40), rareEvent{"join", 0, func(w *world) error { return w.joinNewNode(f) }})
+		w.scheduleAfter(5+w.rand.IntN(40), rareEvent{"join", 0, func(w *world) error { return w.joinNewNode(founder) }})
 	}
 	return nil
 }
 
-// canRecoverOn reports whether a device may found a new generation. It may not if another device has trimmed commits that the founder
-// lacks, because these could not be resubmitted.
-func (w *world) canRecoverOn(f *device) (bool, error) {
-	if f.disk.limitedSpace > 0 || !w.mayLoseData(f) || f == w.revocation.device || w.recovery.hasHappened() {
+// canRecoverOn reports whether a device may found a new generation. It may not if its disk is full, it is revoked or may not lose data,
+// or a recovery has already happened. Nor may it if another device has trimmed commits that the founder lacks, because these could not
+// be resubmitted.
+func (w *world) canRecoverOn(founder *device) (bool, error) {
+	if founder.disk.limitedSpace > 0 || !w.mayLoseData(founder) || founder == w.revocation.device || w.recovery.hasHappened() {
 		return false, nil
 	}
 	for _, d := range w.devices {
 		for _, space := range d.spaces {
 			start, err := d.store.LogStart(space)
-			if err != nil || start > f.store.Frontier(space).Commit+1 {
+			if err != nil || start > founder.store.Frontier(space).Commit+1 {
 				return false, err
 			}
 		}
@@ -151,13 +152,13 @@ func (w *world) canRecoverOn(f *device) (bool, error) {
 
 // loseNode removes a node permanently, unless other edits would wait for those that only it holds.
 func (w *world) loseNode(n *device) error {
-	only, err := w.heldOnlyBy(n)
-	if err != nil || w.wouldOrphanEdits(n, only) {
+	exclusive, err := w.heldOnlyBy(n)
+	if err != nil || w.wouldOrphanEdits(n, exclusive) {
 		return err
 	}
 	w.tracef("%s is lost for good", n.name)
 	w.tally["lost for good"]++
-	for _, e := range only {
+	for _, e := range exclusive {
 		e.possiblyLost = true
 	}
 	w.network().disconnect(n)
@@ -167,21 +168,21 @@ func (w *world) loseNode(n *device) error {
 }
 
 // buildStatement returns the recovery statement, which says where the new generation starts in each space.
-func (w *world) buildStatement(f *device) (generation.Statement, error) {
-	s := generation.Statement{Cluster: clusterName, Founder: f.ID(), Begun: w.now.Unix()}
+func (w *world) buildStatement(founder *device) (generation.Statement, error) {
+	s := generation.Statement{Cluster: clusterName, Founder: founder.ID(), Begun: w.now.Unix()}
 	newest := uint64(1)
-	for _, front := range f.store.Frontiers() {
-		newest = max(newest, front.Generation)
-		tail, err := w.isolatedTail(f, front.Space)
+	for _, frontier := range founder.store.Frontiers() {
+		newest = max(newest, frontier.Generation)
+		tail, err := w.isolatedTail(founder, frontier.Space)
 		if err != nil {
 			return s, err
 		}
 		s.Bases = append(s.Bases, generation.Base{
-			Space: front.Space, Generation: front.Generation, Commit: front.Commit, Chain: front.Chain, Tail: tail,
+			Space: frontier.Space, Generation: frontier.Generation, Commit: frontier.Commit, Chain: frontier.Chain, Tail: tail,
 		})
 	}
 	for _, n := range w.nodes() {
-		if n != f {
+		if n != founder {
 			s.Former = append(s.Former, n.ID())
 		}
 	}
@@ -190,42 +191,42 @@ func (w *world) buildStatement(f *device) (generation.Statement, error) {
 }
 
 // foundCluster makes the device the only member of the new Raft cluster. The log continues from its store's Raft position.
-func (w *world) foundCluster(f *device, s *generation.Statement) error {
-	if err := f.store.AbandonImports(w.ctx); err != nil {
+func (w *world) foundCluster(founder *device, s *generation.Statement) error {
+	if err := founder.store.AbandonImports(w.ctx); err != nil {
 		return err
 	}
 	g := &raftCluster{generation: s.Generation}
-	at := f.store.RaftPosition()
+	at := founder.store.RaftPosition()
 	if at.Index == 0 && len(s.Bases) > 0 {
 		at = store.RaftPosition{Index: 1, Term: 1}
-		if err := f.store.NotePosition(w.ctx, at); err != nil {
+		if err := founder.store.NotePosition(w.ctx, at); err != nil {
 			return err
 		}
 	}
 	g.first = at.Index
 	for _, b := range s.Bases {
-		if err := w.archiveBase(f, &b, s.Generation); err != nil {
+		if err := w.archiveBase(founder, &b, s.Generation); err != nil {
 			return err
 		}
 	}
 	w.raftClusters = append(w.raftClusters, g)
-	f.node, f.memberOf, f.spaces = true, g, w.allSpaces()
+	founder.node, founder.memberOf, founder.spaces = true, g, w.allSpaces()
 	return nil
 }
 
 // archiveBase records the history from which the new generation starts in a space.
-func (w *world) archiveBase(f *device, b *generation.Base, number uint64) error {
-	agreed := b.Commit - uint64(len(b.Tail))
+func (w *world) archiveBase(founder *device, b *generation.Base, number uint64) error {
+	lastUndisputed := b.Commit - uint64(len(b.Tail))
 	if len(b.Tail) == 0 {
-		if err := w.archiveCommits(f, b.Space); err != nil {
+		if err := w.archiveCommits(founder, b.Space); err != nil {
 			return err
 		}
 	}
-	commits, err := f.store.Commits(b.Space, agreed+1, 1<<20)
+	commits, err := founder.store.Commits(b.Space, lastUndisputed+1, 1<<20)
 	for i := range commits {
 		w.decided[commits[i].Sealed.Hash()] = true
 	}
-	w.archived[branch{b.Space, number}] = slices.Concat(w.archived[branch{b.Space, b.Generation}][:agreed], commits)
+	w.archived[branch{b.Space, number}] = slices.Concat(w.archived[branch{b.Space, b.Generation}][:lastUndisputed], commits)
 	return err
 }
 
@@ -247,22 +248,22 @@ func (w *world) joinNewNode(from *device) (err error) {
 	if err := restoreFrom(w, n, snapshot); err != nil {
 		return err
 	}
-	n.memberOf, n.book = from.memberOf, nil
+	n.memberOf, n.recoveries = from.memberOf, nil
 	return errors.Join(w.followRecovery(n), w.settleAndCheck(n))
 }
 
-// generationBook returns what a device knows of recoveries. The founder and later members learned of theirs on becoming nodes, and keep
-// that outside the store.
-func (w *world) generationBook(d *device) (*generation.History, error) {
-	if d.book != nil {
-		return d.book, nil
+// knownRecoveries returns what a device knows of recoveries, loading it from the store once. The founder and later members are also
+// taught the current cluster's statements, which they learned on becoming nodes and keep outside the store.
+func (w *world) knownRecoveries(d *device) (*generation.History, error) {
+	if d.recoveries != nil {
+		return d.recoveries, nil
 	}
-	book, err := generation.OpenHistory(d.store, clusterName, w.recovery.verify, nil)
+	history, err := generation.OpenHistory(d.store, clusterName, w.recovery.verify, nil)
 	if err == nil && d.memberOf != nil && d.memberOf == w.currentCluster() {
-		err = book.Learn(w.ctx, w.recovery.signed)
+		err = history.Learn(w.ctx, w.recovery.signed)
 	}
-	d.book = book
-	return book, err
+	d.recoveries = history
+	return history, err
 }
 
 // sessionGenerations returns the device's knowledge of recoveries for a session, or nil before any recovery.
@@ -270,7 +271,7 @@ func (w *world) sessionGenerations(d *device) (session.Generations, error) {
 	if !w.recovery.hasHappened() {
 		return nil, nil
 	}
-	return w.generationBook(d)
+	return w.knownRecoveries(d)
 }
 
 // followRecovery lets a device act on a recovery that it has learned of: a node of the earlier Raft cluster steps down, and all
@@ -280,18 +281,18 @@ func (w *world) followRecovery(d *device) error {
 	if !w.recovery.hasHappened() {
 		return nil
 	}
-	book, err := w.generationBook(d)
+	history, err := w.knownRecoveries(d)
 	if err != nil {
 		return err
 	}
-	knows := book.Generation()
-	if d.activeIn != nil && knows > d.activeIn.generation {
+	newest := history.Generation()
+	if d.activeIn != nil && newest > d.activeIn.generation {
 		d.activeIn = nil
 	}
-	if knows == d.knownGeneration {
+	if newest == d.knownGeneration {
 		return nil
 	}
-	d.knownGeneration = knows
+	d.knownGeneration = newest
 	if d.memberOf != nil && d.activeIn == nil {
 		w.tracef("%s stands down", d.name)
 		w.tally["fenced"]++
@@ -314,12 +315,12 @@ func (w *world) collectAbandonedNumbers(d *device, into map[record.ID]map[string
 		return nil
 	}
 	for _, space := range d.spaces {
-		front := d.store.Frontier(space)
-		front.Space = space
-		if !w.recovery.lineage.IsAbandoned(front) {
+		frontier := d.store.Frontier(space)
+		frontier.Space = space
+		if !w.recovery.lineage.IsAbandoned(frontier) {
 			continue
 		}
-		commits, err := d.store.Commits(space, w.recovery.lineage.LastCommonCommit(front)+1, 1<<20)
+		commits, err := d.store.Commits(space, w.recovery.lineage.LastCommonCommit(frontier)+1, 1<<20)
 		if err != nil {
 			return err
 		}
@@ -334,11 +335,11 @@ func (w *world) collectAbandonedNumbers(d *device, into map[record.ID]map[string
 	return nil
 }
 
-func addNumber(numbers map[record.ID]map[string]bool, of record.ID, number string) {
-	if numbers[of] == nil {
-		numbers[of] = map[string]bool{}
+func addNumber(numbers map[record.ID]map[string]bool, id record.ID, number string) {
+	if numbers[id] == nil {
+		numbers[id] = map[string]bool{}
 	}
-	numbers[of][number] = true
+	numbers[id][number] = true
 }
 
 // markNumbersLost notes the former numbers that are lost with a device's data: those of commits that it has withdrawn, or was about to,
@@ -348,12 +349,13 @@ func (w *world) markNumbersLost(d *device) error {
 		return nil
 	}
 	numbers, err := d.store.WithdrawnNumbers()
-	for _, was := range numbers {
-		addNumber(w.recovery.lostNumbers, was.Record, was.Number)
+	for _, withdrawn := range numbers {
+		addNumber(w.recovery.lostNumbers, withdrawn.Record, withdrawn.Number)
 	}
 	return errors.Join(err, w.collectAbandonedNumbers(d, w.recovery.lostNumbers))
 }
 
+// addAssignedNumbers adds the record numbers that an outcome assigns to into.
 func addAssignedNumbers(o *record.Outcome, into map[record.ID]map[string]bool) {
 	for i := range o.Writes {
 		write := &o.Writes[i]
@@ -364,7 +366,8 @@ func addAssignedNumbers(o *record.Outcome, into map[record.ID]map[string]bool) {
 	}
 }
 
-// saveFormerNumbers lets a device save the numbers that records had before their commits were withdrawn, once they have a number again.
+// saveFormerNumbers saves on a device, for each record that got a different number after its commits were withdrawn, an edit that adds
+// the former number. It then forgets the withdrawn number. Records without a new number are left for later.
 func (w *world) saveFormerNumbers(d *device) error {
 	if !w.recovery.hasHappened() {
 		return nil
@@ -373,22 +376,22 @@ func (w *world) saveFormerNumbers(d *device) error {
 	if err != nil {
 		return err
 	}
-	for _, was := range numbers {
-		s, err := d.store.Committed(was.Record)
+	for _, withdrawn := range numbers {
+		s, err := d.store.Committed(withdrawn.Record)
 		if err != nil {
 			return err
 		}
 		if s == nil || len(s.Shown(record.FieldNumber)) == 0 {
 			continue
 		}
-		if s.Shown(record.FieldNumber).AsText() != was.Number {
-			entry := &savedEdit{record: was.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: was.Number}
+		if s.Shown(record.FieldNumber).AsText() != withdrawn.Number {
+			entry := &savedEdit{record: withdrawn.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: withdrawn.Number}
 			err = w.users().save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
-				{Op: record.OpAdd, Record: was.Record, Field: record.FieldFormerNumbers, Value: record.Text(was.Number)},
+				{Op: record.OpAdd, Record: withdrawn.Record, Field: record.FieldFormerNumbers, Value: record.Text(withdrawn.Number)},
 			}})
 			w.tally["former number"]++
 		}
-		if err = errors.Join(err, d.store.ForgetWithdrawn(w.ctx, was)); err != nil {
+		if err = errors.Join(err, d.store.ForgetWithdrawn(w.ctx, withdrawn)); err != nil {
 			return err
 		}
 	}
@@ -406,7 +409,8 @@ func (w *world) saveAllFormerNumbers() (bool, error) {
 	return w.tally["former number"] > before, nil
 }
 
-// checkFormerNumbers checks that each record can be found by every number that a user saw.
+// checkFormerNumbers checks that each record of a space still has, as its number or a former one, every number that it had on an
+// abandoned branch. Numbers that may have been lost with a device's data are exempt.
 func (w checker) checkFormerNumbers(n *device, space record.Space) error {
 	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
@@ -417,8 +421,9 @@ func (w checker) checkFormerNumbers(n *device, space record.Space) error {
 			if w.recovery.lostNumbers[id][number] {
 				continue
 			}
-			is := func(e record.Element) bool { return e.Value.AsText() == number }
-			if s.Shown(record.FieldNumber).AsText() != number && !slices.ContainsFunc(s.Fields[record.FieldFormerNumbers].Elements, is) {
+			isNumber := func(e record.Element) bool { return e.Value.AsText() == number }
+			if s.Shown(record.FieldNumber).AsText() != number &&
+				!slices.ContainsFunc(s.Fields[record.FieldFormerNumbers].Elements, isNumber) {
 				return fmt.Errorf(
 					"record %s was %s, is %s, and is not found by the number that it had", id, number, s.Shown(record.FieldNumber).AsText(),
 				)

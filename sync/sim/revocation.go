@@ -49,7 +49,7 @@ func (w *world) revokeDesktop() error {
 	if w.revocation.device != nil || d.ID() == by.ID() || !w.mayLoseData(d) {
 		return nil
 	}
-	if lone, err := w.heldOnlyBy(d); err != nil || w.wouldOrphanEdits(d, lone) {
+	if exclusive, err := w.heldOnlyBy(d); err != nil || w.wouldOrphanEdits(d, exclusive) {
 		return err // Other edits would wait for those that only it holds.
 	}
 	done, err := w.saveRevocation(by, d, pick(w, []string{reasonLeft, reasonCompromised}))
@@ -88,9 +88,9 @@ func (w *world) readmitToUnblock(leader *device) error {
 	return err
 }
 
-// saveRevocation saves an edit on by that revokes about, or readmits it if the reason is "". It returns false if nothing was saved.
-func (w *world) saveRevocation(by, about *device, reason string) (bool, error) {
-	id := record.ID(about.ID())
+// saveRevocation saves an edit on by that revokes target, or readmits it if the reason is "". It returns false if nothing was saved.
+func (w *world) saveRevocation(by, target *device, reason string) (bool, error) {
+	id := record.ID(target.ID())
 	view, err := by.store.View(id)
 	if err != nil {
 		return false, err
@@ -273,7 +273,8 @@ func (w checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocatio
 	return nil
 }
 
-// checkRevokedEdit checks an edit that the revocation may affect. done is true if no other check applies to it.
+// checkRevokedEdit checks that an edit is parked exactly as the revocation demands, and that such an edit is listed for review and left
+// no comment. An edit of a record that was never created must be parked too. done is true if no other check applies to it.
 func (w checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
 	if w.revocation.device == nil || o == nil {
 		return false, nil

@@ -75,14 +75,14 @@ func (w checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outco
 	if w.rolledBack == nil {
 		return nil
 	}
-	kept := map[record.Hash]bool{}
+	quarantinedByPeer := map[record.Hash]bool{}
 	for _, d := range w.devices {
 		quarantined, err := d.store.Quarantine(w.ctx)
 		if err != nil {
 			return err
 		}
 		for i := range quarantined {
-			kept[quarantined[i].Sealed.Hash()] = kept[quarantined[i].Sealed.Hash()] || d.ID() != w.rolledBack.ID()
+			quarantinedByPeer[quarantined[i].Sealed.Hash()] = quarantinedByPeer[quarantined[i].Sealed.Hash()] || d.ID() != w.rolledBack.ID()
 		}
 	}
 	own, err := w.rolledBack.store.Quarantine(w.ctx)
@@ -91,7 +91,7 @@ func (w checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outco
 	}
 	for _, e := range w.ledger.edits {
 		mine := slices.ContainsFunc(own, func(q store.Quarantined) bool { return q.Sealed.Hash() == e.hash })
-		if o := outcomes[e.id]; e.by == w.rolledBack && !mine && kept[e.hash] && (o == nil || o.Hash != e.hash) {
+		if o := outcomes[e.id]; e.by == w.rolledBack && !mine && quarantinedByPeer[e.hash] && (o == nil || o.Hash != e.hash) {
 			w.tally["kept aside by others"]++
 			w.revocation.unsynced[e] = true
 		}
@@ -101,8 +101,8 @@ func (w checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outco
 
 // replaceContent replaces the contents of a stopped store's folder with a copy, and makes the copy's clean marker match that folder.
 func replaceContent(dir, folder string) error {
-	var here, copied cleanMarker
-	if err := errors.Join(readMarker(dir, &here), readMarker(folder, &copied)); err != nil {
+	var current, copied cleanMarker
+	if err := errors.Join(readMarker(dir, &current), readMarker(folder, &copied)); err != nil {
 		return err
 	}
 	entries, err := os.ReadDir(dir)
@@ -117,7 +117,7 @@ func replaceContent(dir, folder string) error {
 	if err := os.CopyFS(dir, os.DirFS(folder)); err != nil {
 		return fmt.Errorf("putting %s back: %w", dir, err)
 	}
-	copied.FolderDevice, copied.FolderNumber = here.FolderDevice, here.FolderNumber
+	copied.FolderDevice, copied.FolderNumber = current.FolderDevice, current.FolderNumber
 	raw, err := record.Encode(copied)
 	if err != nil {
 		return err

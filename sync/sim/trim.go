@@ -32,12 +32,12 @@ func (w *world) trimLog() error {
 
 // archiveCommits adds a device's commits of a space to those that the checks will read.
 func (w *world) archiveCommits(d *device, space record.Space) error {
-	of := branch{space, d.store.Frontier(space).Generation}
+	key := branch{space, d.store.Frontier(space).Generation}
 	if w.recovery.tail[d.store.Frontier(space).Chain] {
-		of.generation = w.currentCluster().generation
+		key.generation = w.currentCluster().generation
 	}
 	for {
-		next := uint64(len(w.archived[of])) + 1
+		next := uint64(len(w.archived[key])) + 1
 		commits, err := d.store.Commits(space, next, 1<<20)
 		if fault.Is(err, store.Trimmed) {
 			return nil // They were archived before they were trimmed.
@@ -48,15 +48,15 @@ func (w *world) archiveCommits(d *device, space record.Space) error {
 		for i := range commits {
 			w.decided[commits[i].Sealed.Hash()] = true
 		}
-		w.archived[of] = append(w.archived[of], commits...)
+		w.archived[key] = append(w.archived[key], commits...)
 	}
 }
 
 // detectReplacement returns a function to call after the message is handled. It reports whether a snapshot replaced commits that the
 // device had.
 func (w *world) detectReplacement(d *device, m session.Message) func() bool {
-	snapshot, is := m.(*session.Snapshot)
-	if !is || !snapshot.Chunk.Done {
+	snapshot, isSnapshot := m.(*session.Snapshot)
+	if !isSnapshot || !snapshot.Chunk.Done {
 		return func() bool { return false }
 	}
 	before := d.store.Frontier(snapshot.Space).Commit

@@ -80,7 +80,8 @@ func (w users) editOn(d *device) error {
 	return w.save(d, entry, draft)
 }
 
-// save saves a draft on a device and, if that is acknowledged, adds it to the ledger.
+// save saves a draft on a device and, if that is acknowledged, adds it to the ledger and checks the device. A refusal by a full disk is
+// ignored, and a save cut off by a power failure is remembered as unacknowledged.
 func (w users) save(d *device, entry *savedEdit, draft record.Draft) error {
 	entry.space, entry.by = draft.Space, d
 	ids, err := d.store.Append(w.ctx, draft)
@@ -105,7 +106,8 @@ func (w users) save(d *device, entry *savedEdit, draft record.Draft) error {
 	return w.settleAndCheck(d)
 }
 
-// addToLedger records an acknowledged edit.
+// addToLedger records an acknowledged edit, and the record if the edit creates one. It notifies the ticket mover of an edit of a
+// ticket.
 func (w users) addToLedger(entry *savedEdit, saved *record.Edit) {
 	entry.id, entry.hash = saved.ID, saved.Sealed.Hash()
 	w.ledger.edits = append(w.ledger.edits, entry)
@@ -129,11 +131,11 @@ func (l *ledger) has(saved *record.Edit) bool {
 // adoptUnacknowledged adds to the ledger the saves that survived a power cut without being acknowledged. From now on they must not be
 // lost.
 func (w users) adoptUnacknowledged(d *device) {
-	for _, try := range w.ledger.unacknowledged {
-		for _, held := range d.store.Pending(try.draft.Space) {
-			if !w.ledger.has(held) && try.matches(held) {
+	for _, attempt := range w.ledger.unacknowledged {
+		for _, held := range d.store.Pending(attempt.draft.Space) {
+			if !w.ledger.has(held) && attempt.matches(held) {
 				w.tally["unanswered and there"]++
-				w.addToLedger(try.entry, held)
+				w.addToLedger(attempt.entry, held)
 			}
 		}
 	}
@@ -168,6 +170,7 @@ func (w users) pickRecord(d *device, space record.Space) (*record.State, error) 
 	return nil, nil
 }
 
+// newID returns a seeded random record ID in the form of a version 7 UUID.
 func (w users) newID() record.ID {
 	var id record.ID
 	for i := range id {
@@ -182,6 +185,8 @@ func (w users) uniqueValue() record.Value {
 	return record.Text(fmt.Sprintf("value %d", w.ledger.valueCount))
 }
 
+// draftCreation drafts a new record with a unique title, and returns its ledger entry too. The record is a part in the organisation's
+// space and a case elsewhere.
 func (w users) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
 	kind := "case"
 	if space == record.Organisation {
@@ -205,7 +210,8 @@ var initialText = func() string {
 	return strings.Join(lines, "\n")
 }()
 
-// draftUpdate drafts a random mutation of a record as the device sees it, sometimes with a comment.
+// draftUpdate drafts a random mutation of a record as the device sees it, sometimes with a comment or as a forbidden action, and
+// returns its ledger entry too.
 func (w users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft) {
 	e := &savedEdit{record: v.ID}
 	from := ordinaryMutations

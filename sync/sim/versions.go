@@ -51,7 +51,7 @@ type decider struct {
 
 var _ node.VersionChecker = decider{}
 
-// Decide implements node.Decider.
+// Decide evaluates an edit of a ticket with the ticket mover, and any other with the simulation's rules as this release interprets it.
 func (d decider) Decide(
 	ctx context.Context,
 	committed record.Reader,
@@ -67,7 +67,7 @@ func (d decider) Decide(
 // MayGiveUp implements node.Decider.
 func (decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
-// Ready implements node.ReadinessChecker.
+// Ready reports whether the records that an edit needs are committed. The ticket mover answers for edits of tickets.
 func (d decider) Ready(committed record.Reader, edit *record.Edit) bool {
 	if d.mover != nil && d.mover.concerns(edit) {
 		return d.mover.ready(d.store, committed, edit)
@@ -105,6 +105,7 @@ func (w *world) upgradeNext() error {
 	return w.upgradeDevice(pick(w, old))
 }
 
+// upgradeDevice disconnects a device and restarts it on the newer release.
 func (w *world) upgradeDevice(d *device) error {
 	w.tracef("%s is upgraded", d.name)
 	w.network().disconnect(d)

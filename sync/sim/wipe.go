@@ -30,8 +30,8 @@ func (w *world) wipeIfRequested(a, b *device) error {
 	if err != nil || why == "" {
 		return err
 	}
-	only, err := w.heldOnlyBy(d)
-	if err != nil || w.wouldOrphanEdits(d, only) {
+	exclusive, err := w.heldOnlyBy(d)
+	if err != nil || w.wouldOrphanEdits(d, exclusive) {
 		return err
 	}
 	if err := w.markNumbersLost(d); err != nil {
@@ -39,7 +39,7 @@ func (w *world) wipeIfRequested(a, b *device) error {
 	}
 	w.tracef("%s removes its data", d.name)
 	w.tally["wiped"]++
-	for _, e := range only {
+	for _, e := range exclusive {
 		w.tracef("%s was on %s only and is lost", shortID(e.id), d.name)
 		w.tally["wiped with its device"]++
 		e.possiblyLost = true
@@ -53,8 +53,8 @@ func (w *world) wipeIfRequested(a, b *device) error {
 	if err := w.addDevice(fmt.Sprint("D", len(w.devices)+1, "+"), false, d.spaces); err != nil {
 		return err
 	}
-	if fresh := w.devices[len(w.devices)-1]; d.upgraded {
-		return w.upgradeDevice(fresh)
+	if replacement := w.devices[len(w.devices)-1]; d.upgraded {
+		return w.upgradeDevice(replacement)
 	}
 	return nil
 }

@@ -119,6 +119,8 @@ func newWorld(ctx context.Context, cfg Config) *world {
 	}
 }
 
+// addInitialDevices starts the configured desktops and nodes, by default three and two. The third desktop reads only the organisation's
+// space.
 func (w *world) addInitialDevices(cfg Config) error {
 	for i := range max(cfg.Desktops, 0) + 3*btoi(cfg.Desktops == 0) {
 		spaces := []record.Space{record.Organisation, site}
@@ -144,7 +146,7 @@ func btoi(b bool) int {
 	return 0
 }
 
-// step advances the clock and runs one random event.
+// step advances the clock, may edit a ticket if ticket moves are on, and runs one random event.
 func (w *world) step() error {
 	w.now = w.now.Add(time.Duration(w.rand.IntN(20_000)) * time.Millisecond)
 	if w.moving {
@@ -210,11 +212,13 @@ func (w *world) tracef(format string, args ...any) {
 // traceLines is how many lines of the trace a failure shows.
 const traceLines = 150
 
+// withTrace adds the seed and the last lines of the trace to an error.
 func (w *world) withTrace(err error) error {
 	lines := w.trace[max(0, len(w.trace)-traceLines):]
 	return fmt.Errorf("seed %d: %w\nwhat happened last:\n%s", w.seed, err, strings.Join(lines, "\n"))
 }
 
+// close cuts all links and closes every device's store.
 func (w *world) close() error {
 	for len(w.links) > 0 {
 		w.network().cut(w.links[0])

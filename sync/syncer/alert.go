@@ -20,21 +20,21 @@ type nodeAlert struct {
 
 // alertView is what the alert of a device depends on.
 type alertView struct {
-	own    session.Alert
-	member bool // of the Raft cluster
-	leads  bool
-	leader record.DeviceID
-	live   map[record.DeviceID]session.Alert // of the nodes with a live session
-	recent map[record.DeviceID]session.Alert // of the other nodes, within alertMemory
+	own      session.Alert
+	isMember bool // of the Raft cluster
+	isLeader bool
+	leader   record.DeviceID
+	live     map[record.DeviceID]session.Alert // of the nodes with a live session
+	recent   map[record.DeviceID]session.Alert // of the other nodes, within alertMemory
 }
 
 // displayed returns the alert that users see. Followers repeat the leader's, and desktops that of their nodes.
 func (v *alertView) displayed() session.Alert {
 	switch {
-	case v.leads && v.own == session.AlertNone:
+	case v.isLeader && v.own == session.AlertNone:
 		// A former leader holds the evidence, which does not stop this one.
 		return min(highestAlert(v.live), session.AlertUnresolved)
-	case v.member:
+	case v.isMember:
 		if alert := max(v.live[v.leader], v.recent[v.leader]); alert != session.AlertNone {
 			return alert
 		}
@@ -48,7 +48,7 @@ func (v *alertView) displayed() session.Alert {
 // sentTo returns the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has
 // ended.
 func (v *alertView) sentTo(role enrol.Role) session.Alert {
-	if v.leads || v.member && role != enrol.Node {
+	if v.isLeader || v.isMember && role != enrol.Node {
 		return v.displayed()
 	}
 	return v.own
@@ -77,6 +77,7 @@ type alertTracker struct{ *Syncer }
 // alertTracker returns the syncer's tracking of alerts.
 func (s *Syncer) alertTracker() alertTracker { return alertTracker{s} }
 
+// recordAlert remembers the alert that a node reported, with the time, and wakes the supervisor.
 func (s alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -84,7 +85,8 @@ func (s alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
 	s.wakeSupervisor()
 }
 
-// updateAlerts updates the alert that each session reports, and returns the one that users see. The caller holds mu.
+// updateAlerts chooses the alerts for nodes and desktops, makes the sessions send them if they changed, and returns the one that users
+// see. The caller holds mu.
 func (s alertTracker) updateAlerts() session.Alert {
 	v := s.alertView()
 	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
@@ -108,13 +110,13 @@ func (s alertTracker) alertView() alertView {
 	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
 	if s.cfg.Raft != nil {
 		leader := s.cfg.Raft.Leader()
-		v.member, v.leads, v.leader = true, leader.Self, leader.Leader
+		v.isMember, v.isLeader, v.leader = true, leader.Self, leader.Leader
 	}
-	for node, heard := range s.alerts {
+	for node, reported := range s.alerts {
 		if t := s.sessions[node]; t != nil && t.session.Status().Live {
-			v.live[node] = heard.alert
-		} else if s.cfg.Wall().Sub(heard.at).Abs() < alertMemory {
-			v.recent[node] = heard.alert
+			v.live[node] = reported.alert
+		} else if s.cfg.Wall().Sub(reported.at).Abs() < alertMemory {
+			v.recent[node] = reported.alert
 		}
 	}
 	return v

@@ -17,13 +17,13 @@ func TestAlertsReachEveryDeviceAndDoNotCircle(t *testing.T) {
 		view                       alertView
 		shown, toNodes, toDesktops session.Alert
 	}{
-		"leader":     {alertView{member: true, leads: true, own: stopped}, stopped, stopped, stopped},
-		"new leader": {alertView{member: true, leads: true, live: alerts{b: stopped}}, unresolved, unresolved, unresolved},
-		"follower":   {alertView{member: true, leader: a, live: alerts{a: stopped}}, stopped, none, stopped},
+		"leader":     {alertView{isMember: true, isLeader: true, own: stopped}, stopped, stopped, stopped},
+		"new leader": {alertView{isMember: true, isLeader: true, live: alerts{b: stopped}}, unresolved, unresolved, unresolved},
+		"follower":   {alertView{isMember: true, leader: a, live: alerts{a: stopped}}, stopped, none, stopped},
 		"former leader": {
-			alertView{member: true, leader: a, own: stopped, live: alerts{a: unresolved}}, unresolved, stopped, unresolved,
+			alertView{isMember: true, leader: a, own: stopped, live: alerts{a: unresolved}}, unresolved, stopped, unresolved,
 		},
-		"follower, all clear": {alertView{member: true, leader: a, live: alerts{a: none}, recent: alerts{b: stopped}}, none, none, none},
+		"follower, all clear": {alertView{isMember: true, leader: a, live: alerts{a: none}, recent: alerts{b: stopped}}, none, none, none},
 		"desktop":             {alertView{live: alerts{a: none, b: stopped}}, stopped, none, none},
 		"diverged desktop":    {alertView{recent: alerts{a: stopped}}, stopped, none, none},
 		"desktop, all clear":  {alertView{live: alerts{a: none}, recent: alerts{b: stopped}}, none, none, none},

@@ -42,6 +42,7 @@ type prober struct{ *Syncer }
 // prober returns the syncer's probing of discovered addresses.
 func (s *Syncer) prober() prober { return prober{s} }
 
+// needsDiscoveryLocked reports whether this is a running, unpaused desktop without a live session to a node. The caller holds mu.
 func (s prober) needsDiscoveryLocked() bool {
 	if s.paused || s.cfg.Raft != nil || s.lifetime.Err() != nil {
 		return false
@@ -145,7 +146,8 @@ func (s prober) probe(address string, c *candidate) {
 	}
 }
 
-// recordProbe records a probe's result, and reports whether the connection was kept for a link.
+// recordProbe records a probe's result: a failure backs the candidate off, and a success registers the device as a peer. If a session
+// is still needed, it starts a link on the connection and returns true; otherwise the caller closes the connection.
 func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -161,26 +163,26 @@ func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, 
 		s.cfg.Log.Debug("Nobody of the site answered at an address that was announced nearby.", "address", address, "error", err)
 		return false
 	}
-	who := conn.Peer()
-	c.device, c.failed, c.next = who.Device, 0, s.cfg.Wall().Add(probeBackoffMin)
-	s.addPeerAddresses(who.Device, who.Role)
-	p := s.peers[who.Device]
-	if p == nil || s.sessions[who.Device] != nil || !s.needsDiscoveryLocked() {
+	remote := conn.Peer()
+	c.device, c.failed, c.next = remote.Device, 0, s.cfg.Wall().Add(probeBackoffMin)
+	s.addPeerAddresses(remote.Device, remote.Role)
+	p := s.peers[remote.Device]
+	if p == nil || s.sessions[remote.Device] != nil || !s.needsDiscoveryLocked() {
 		return false
 	}
 	p.Addresses = append([]string{address}, slices.DeleteFunc(slices.Clone(p.Addresses), func(a string) bool { return a == address })...)
 	p.Addresses = p.Addresses[:min(len(p.Addresses), limit.AddressesMax)]
-	p.Role, p.Name, p.Site, p.failedTurns, p.Reached = who.Role, who.Name, who.Site(), 0, s.cfg.Wall().UTC()
-	if l := s.links[who.Device]; l != nil {
+	p.Role, p.Name, p.Site, p.failedTurns, p.Reached = remote.Role, remote.Name, remote.Site(), 0, s.cfg.Wall().UTC()
+	if l := s.links[remote.Device]; l != nil {
 		l.cancel()
 	}
-	s.startLink(who.Device, conn)
+	s.startLink(remote.Device, conn)
 	return true
 }
 
 // sharesSite reports whether a device is one to sync with: a node, or a device that reads one of this device's sites.
-func (s prober) sharesSite(who enrol.Identity) bool {
-	return who.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool {
-		return slices.Contains(who.Sites, site)
+func (s prober) sharesSite(remote enrol.Identity) bool {
+	return remote.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool {
+		return slices.Contains(remote.Sites, site)
 	})
 }

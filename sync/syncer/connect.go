@@ -24,6 +24,8 @@ func (s *Syncer) Connect(ctx context.Context, addresses ...string) error {
 	return failed
 }
 
+// connectTo dials one address, records the device that answers as a peer and starts a session with it in the background. It fails if
+// that device is of another site or sync is paused.
 func (s *Syncer) connectTo(ctx context.Context, address string) error {
 	const op = "syncer.Call"
 	conn, err := s.cfg.Dialer.Dial(ctx, address, transport.Session, record.DeviceID{})

@@ -23,7 +23,7 @@ type mailbox struct {
 	waiting   []*session.Ephemeral
 }
 
-// Drain implements session.EphemeralQueue.
+// Drain removes and returns the messages waiting for the peer.
 func (m *mailbox) Drain() []*session.Ephemeral {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -32,9 +32,10 @@ func (m *mailbox) Drain() []*session.Ephemeral {
 	return waiting
 }
 
-// Deliver implements session.EphemeralQueue.
+// Deliver passes a message from the peer to onMessage.
 func (m *mailbox) Deliver(w *session.Ephemeral) { m.onMessage(w) }
 
+// put queues a message for the peer, dropping the oldest beyond mailboxMax.
 func (m *mailbox) put(w *session.Ephemeral) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -37,7 +37,7 @@ func restrictToReceiving(c *session.Config) {
 // withheldBlobs accepts attachments and serves none.
 type withheldBlobs struct{ session.Blobs }
 
-// Has implements session.Blobs.
+// Has always returns false, so that the session serves no attachment.
 func (withheldBlobs) Has(record.Hash) bool { return false }
 
 // recordInactive remembers across restarts what a node said about this device's person. A desktop's word does not count, because it may
@@ -56,6 +56,7 @@ func (s *Syncer) recordInactive(ctx context.Context, peer enrol.Identity, inacti
 	s.wakeSupervisor()
 }
 
+// loadInactive restores the flag that recordInactive stored. A read error is logged and counts as active.
 func (s *Syncer) loadInactive() {
 	value, err := s.cfg.Store.Meta(inactiveName)
 	if err != nil {

@@ -34,13 +34,13 @@ const (
 func (s *Syncer) runLink(ctx context.Context, l *link) {
 	wait := s.initialBackoff(l.device)
 	for misses := 0; l.first != nil || ctx.Err() == nil; {
-		begun := time.Now()
+		started := time.Now()
 		connected, err := s.dialAndSync(ctx, l)
 		if ctx.Err() != nil {
 			return
 		}
 		s.recordFailure(l.device, err)
-		if time.Since(begun) > longSession || s.wasSessionProductive(l.device) {
+		if time.Since(started) > longSession || s.wasSessionProductive(l.device) {
 			wait = backoffMin
 		}
 		if misses++; connected {
@@ -91,12 +91,13 @@ func (s *Syncer) wasSessionProductive(device record.DeviceID) bool {
 	if p == nil {
 		return false
 	}
-	moved := p.transferred
+	transferred := p.transferred
 	p.transferred = 0
-	return moved >= productiveMessages
+	return transferred >= productiveMessages
 }
 
-// dialAndSync tries each of a peer's addresses and runs a session at the first that answers. connected reports whether one did.
+// dialAndSync runs a session with a peer until it ends, on the link's existing connection or at the first of the peer's addresses that
+// answers. A node that has replaced the peer there is accepted too. connected reports whether a connection was made.
 func (s *Syncer) dialAndSync(ctx context.Context, l *link) (connected bool, err error) {
 	device := l.device
 	s.mu.Lock()
@@ -143,7 +144,8 @@ func (s *Syncer) dialReplacement(ctx context.Context, address string, firstErr e
 	return conn, nil
 }
 
-// recordFailure remembers, for the status display, why a session with a peer failed.
+// recordFailure marks a peer as tried and remembers err for the status display. It ignores nil, a cancellation, a duplicate session,
+// and any failure while another session with the peer runs.
 func (s *Syncer) recordFailure(device record.DeviceID, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -167,8 +169,8 @@ func (s *Syncer) acceptLoop() {
 		if err != nil {
 			return // closed, by the syncer or with the port
 		}
-		conn, ours := raw.(*transport.Conn)
-		if !ours || s.shouldReject(conn) {
+		conn, isPeerConn := raw.(*transport.Conn)
+		if !isPeerConn || s.shouldReject(conn) {
 			_ = raw.Close() // a peer that is turned away tries again by itself
 			continue
 		}

@@ -63,7 +63,8 @@ type cardExchange struct{ *Syncer }
 // cardExchange returns the syncer's exchange of peer cards.
 func (s *Syncer) cardExchange() cardExchange { return cardExchange{s} }
 
-// buildCard builds the complete card for a peer.
+// buildCard builds the complete card for a peer, halving the list of other devices until it fits. Only between two nodes does it list
+// spaces.
 func (s cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 	c := peerCard{Addresses: s.cfg.Addresses(), Complete: true, Version: s.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
@@ -142,6 +143,7 @@ func (c *peerCard) needsSecondCard(knownDigest []byte) bool {
 	return len(c.Digest) > 0 && !c.Complete && !bytes.Equal(c.Digest, knownDigest)
 }
 
+// decodeCard decodes a peer's card. One larger than cardBytesMax is fault.Invalid.
 func decodeCard(raw []byte) (peerCard, error) {
 	var c peerCard
 	if len(raw) > cardBytesMax {

@@ -49,7 +49,8 @@ const (
 	savedMax = 60 << 10
 )
 
-// loadPeers loads the peers of earlier runs and those listed in the invite.
+// loadPeers loads the peers of earlier runs and those listed in the membership, then checks whether this device's addresses have
+// changed. A read error is only logged.
 func (s *Syncer) loadPeers() {
 	raw, err := s.cfg.Store.Meta(peersName)
 	var stored []*peer
@@ -75,8 +76,8 @@ func (s *Syncer) loadPeers() {
 	s.detectAddressChange()
 }
 
-// detectAddressChange compares this device's addresses with those of its last run. If they differ, it marks all peers as knowing only
-// the old ones.
+// detectAddressChange compares this device's addresses with those of its last run. If they differ, it stores the new ones and, unless
+// this is the first run, marks all peers as knowing only the old ones.
 func (s *Syncer) detectAddressChange() {
 	now := s.cfg.Addresses()
 	raw, err := s.cfg.Store.Meta(addressesName)
@@ -150,7 +151,8 @@ func (p *peer) displayAddress() string {
 	return p.Addresses[max(index, 0)]
 }
 
-// addPeerAddresses records a device and its reported addresses. The caller holds mu or has exclusive access.
+// addPeerAddresses adds a device to the peers, unless it is this one or the list is full, and appends its new, well-formed addresses. A
+// new address resets the peer's failed turns. The caller holds mu or has exclusive access.
 func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addresses ...string) {
 	if device == s.cfg.Credentials.Identity().Device || device.IsZero() {
 		return
@@ -179,14 +181,14 @@ func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addre
 
 // recordVerifiedPeer records a peer's details from its certificate, and the address at which it was reached ("" for an incoming
 // connection).
-func (s *Syncer) recordVerifiedPeer(who transport.Peer, address string) *peer {
-	s.evictUnverifiedPeer(who.Device)
-	s.addPeerAddresses(who.Device, who.Role)
-	p := s.peers[who.Device]
+func (s *Syncer) recordVerifiedPeer(remote transport.Peer, address string) *peer {
+	s.evictUnverifiedPeer(remote.Device)
+	s.addPeerAddresses(remote.Device, remote.Role)
+	p := s.peers[remote.Device]
 	if p == nil {
-		return &peer{Device: who.Device}
+		return &peer{Device: remote.Device}
 	}
-	p.Role, p.Name, p.Site, p.Person = who.Role, who.Name, who.Site(), who.Person
+	p.Role, p.Name, p.Site, p.Person = remote.Role, remote.Name, remote.Site(), remote.Person
 	p.lastError, p.HasOldAddress, p.failedTurns = nil, false, 0
 	s.unsaved = true
 	if address != "" {
@@ -198,8 +200,8 @@ func (s *Syncer) recordVerifiedPeer(who transport.Peer, address string) *peer {
 
 // evictUnverifiedPeer makes room in a full list for a device that presented its certificate, by dropping one known only by hearsay,
 // which anybody can invent.
-func (s *Syncer) evictUnverifiedPeer(who record.DeviceID) {
-	if len(s.peers) < peersMax || s.peers[who] != nil {
+func (s *Syncer) evictUnverifiedPeer(newcomer record.DeviceID) {
+	if len(s.peers) < peersMax || s.peers[newcomer] != nil {
 		return
 	}
 	for device, p := range s.peers {

@@ -49,9 +49,9 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 		return errors.Join(wrapConnectionError(err), conn.Close())
 	}
 	s.recordInactive(ctx, conn.Peer().Identity, theirs.Inactive)
-	var carrier drive.FrameConn = framed
+	var sessionConn drive.FrameConn = framed
 	if uploadsOnly {
-		if carrier, err = newUploadOnlyConn(framed); err != nil {
+		if sessionConn, err = newUploadOnlyConn(framed); err != nil {
 			return errors.Join(wrapConnectionError(err), conn.Close())
 		}
 	}
@@ -83,7 +83,7 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 	if s.cfg.OnSessionStart != nil {
 		s.cfg.OnSessionStart(conn.Peer())
 	}
-	err = drive.Run(ctx, carrier, t.session, t.changes)
+	err = drive.Run(ctx, sessionConn, t.session, t.changes)
 	s.savePeerProgress(t)
 	if errors.Is(err, context.Canceled) {
 		return nil
@@ -91,6 +91,8 @@ func (s *Syncer) runSession(ctx context.Context, conn *transport.Conn, address s
 	return err
 }
 
+// sessionConfig returns the session's configuration for a peer. Only a node is trusted, only a desktop can be a witness of lost
+// commits, and a peer that may only upload is sent nothing.
 func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 	self := s.cfg.Credentials.Identity()
 	c := session.Config{
@@ -142,7 +144,7 @@ func (s *Syncer) lacksNewSpaces(t *peerSession) bool {
 // registerSession makes t the session with its peer. It returns false if another session is kept, sync is paused, or the peer is not
 // allowed. If both devices dialled at once, both keep the session dialled by the lower device ID. If one device dialled twice, the
 // newer session wins, since that device has given up the other.
-func (s *Syncer) registerSession(t *peerSession, who transport.Peer) bool {
+func (s *Syncer) registerSession(t *peerSession, remote transport.Peer) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.paused || !s.isSessionAllowed(t) { // notifySessions ends only registered sessions
@@ -157,12 +159,14 @@ func (s *Syncer) registerSession(t *peerSession, who transport.Peer) bool {
 		other.cancel()
 	}
 	s.sessions[t.peer.Device] = t
-	p := s.recordVerifiedPeer(who, t.address)
+	p := s.recordVerifiedPeer(remote, t.address)
 	p.received, p.covered = 0, false
 	s.wakeSupervisor()
 	return true
 }
 
+// unregisterSession records an ended session's last status and removes it, unless a newer session has replaced it, and wakes the
+// supervisor.
 func (s *Syncer) unregisterSession(t *peerSession) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -202,9 +206,9 @@ func (s *Syncer) savePeerProgress(t *peerSession) {
 // SaveAllPeerProgress stores the current frontiers of the peers of all sessions.
 func (s *Syncer) SaveAllPeerProgress(context.Context) {
 	s.mu.Lock()
-	talks := slices.Collect(maps.Values(s.sessions))
+	sessions := slices.Collect(maps.Values(s.sessions))
 	s.mu.Unlock()
-	for _, t := range talks {
+	for _, t := range sessions {
 		s.savePeerProgress(t)
 	}
 }
@@ -222,7 +226,8 @@ func wrapConnectionError(err error) error {
 	)
 }
 
-// exchangeCards exchanges cards with a peer and returns the peer's. inactive tells the peer that its user is inactive.
+// exchangeCards exchanges cards with a peer, records the addresses and devices that the peer's card lists, and returns that card.
+// inactive tells the peer that its user is inactive. It must finish within cardTimeout.
 func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.Identity, inactive bool) (peerCard, error) {
 	stop := context.AfterFunc(ctx, func() { _ = framed.Close() })
 	defer stop()
@@ -267,7 +272,7 @@ type frameConn struct {
 	onRead func() // called after each read
 }
 
-// ReadFrame implements drive.FrameConn.
+// ReadFrame reads the next frame and then calls onRead, even after an error.
 func (f *frameConn) ReadFrame() ([]byte, error) {
 	frame, err := f.reader.ReadFrame()
 	f.onRead()

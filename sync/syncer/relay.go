@@ -41,15 +41,15 @@ func (r *relay) update(hasLeader bool, tails map[record.Space][]store.Tail, now 
 	waiting := map[writer]writerProgress{}
 	for space := range tails {
 		for _, tail := range tails[space] {
-			who := writer{space, tail.Incarnation}
-			progress, known := r.waiting[who]
+			key := writer{space, tail.Incarnation}
+			progress, known := r.waiting[key]
 			if !known || progress.committed != tail.Committed {
 				progress = writerProgress{committed: tail.Committed, since: now}
 			}
 			if !progress.overdue && now.Sub(progress.since) >= relayAfter {
 				progress.overdue, more = true, true
 			}
-			waiting[who] = progress
+			waiting[key] = progress
 		}
 	}
 	r.hasLeader, r.waiting = hasLeader, waiting
@@ -57,10 +57,10 @@ func (r *relay) update(hasLeader bool, tails map[record.Space][]store.Tail, now 
 }
 
 // shouldRelay reports whether a writer's tentative edits go to desktops: there is no leader, or they are overdue.
-func (r *relay) shouldRelay(who writer) bool {
+func (r *relay) shouldRelay(key writer) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return !r.hasLeader || r.waiting[who].overdue
+	return !r.hasLeader || r.waiting[key].overdue
 }
 
 // relayReplica is the store as a node presents it to a desktop, holding back the tentative edits that are not to be relayed yet.
@@ -70,7 +70,7 @@ type relayReplica struct {
 	tails *tailCache
 }
 
-// Tails implements session.Replica.
+// Tails returns a space's tails from the shared cache. The caller must not modify them.
 func (r relayReplica) Tails(space record.Space) []store.Tail { return r.tails.get(r.Store, space) }
 
 // tailCache reads a store's tails once per revision. Every session needs them at every step, and both sessions and tails grow with the
@@ -96,12 +96,12 @@ func (t *tailCache) get(from *store.Store, space record.Space) []store.Tail {
 	return tails
 }
 
-// EditsFrom implements session.Replica.
-func (r relayReplica) EditsFrom(space record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
-	if !r.relay.shouldRelay(writer{space, of}) {
+// EditsFrom returns an incarnation's tentative edits from the store, or none while they are not to be relayed yet.
+func (r relayReplica) EditsFrom(space record.Space, incarnation record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
+	if !r.relay.shouldRelay(writer{space, incarnation}) {
 		return nil, nil
 	}
-	return r.Store.EditsFrom(space, of, from, bytesMax)
+	return r.Store.EditsFrom(space, incarnation, from, bytesMax)
 }
 
 // relayOverdue makes a node's sessions relay the edits that the Raft cluster has not decided in time. The caller holds mu.

@@ -17,11 +17,11 @@ const (
 
 // topology is the input for choosing the peers to dial.
 type topology struct {
-	self   enrol.Identity
-	member bool            // of the Raft cluster
-	leader record.DeviceID // zero: none is known
-	peers  []*peer
-	live   map[record.DeviceID]bool // sessions that are up, whoever dialled
+	self     enrol.Identity
+	isMember bool            // of the Raft cluster
+	leader   record.DeviceID // zero: none is known
+	peers    []*peer
+	live     map[record.DeviceID]bool // sessions that are up, whoever dialled
 	// dialled are those of the sessions that this device dialled.
 	dialled map[record.DeviceID]bool
 	// abandoned holds the nodes that a recovery left behind, and stalled those through which edits were not decided.
@@ -38,11 +38,11 @@ type topology struct {
 func choosePeers(v topology) []record.DeviceID {
 	nodes, desktops := v.sortedPeers(enrol.Node), v.sortedPeers(enrol.Desktop)
 	switch {
-	case v.member && v.leader == v.self.Device:
+	case v.isMember && v.leader == v.self.Device:
 		return append(v.desktopsToNotifyOfMove(desktops), v.abandonedNodes(nodes)...)
-	case v.member && !v.leader.IsZero():
+	case v.isMember && !v.leader.IsZero():
 		return append([]record.DeviceID{v.leader}, v.desktopsToNotifyOfMove(desktops)...)
-	case v.member:
+	case v.isMember:
 		return append(deviceIDs(nodes, nodesMax), v.desktopsToNotifyOfMove(desktops)...)
 	}
 	for at, p := range nodes {
@@ -93,9 +93,9 @@ func (v *topology) sortedPeers(role enrol.Role) []*peer {
 // desktopsToNotifyOfMove returns the desktops that do not know this device's new address. One that is being dialled stays in the list
 // until its session ends.
 func (v *topology) desktopsToNotifyOfMove(desktops []*peer) []record.DeviceID {
-	lost := slices.DeleteFunc(slices.Clone(desktops), func(p *peer) bool { return !p.HasOldAddress && !v.dialled[p.Device] })
-	slices.SortStableFunc(lost, func(a, b *peer) int { return b.Exchanged.Compare(a.Exchanged) })
-	return deviceIDs(lost, movedNoticesMax)
+	uninformed := slices.DeleteFunc(slices.Clone(desktops), func(p *peer) bool { return !p.HasOldAddress && !v.dialled[p.Device] })
+	slices.SortStableFunc(uninformed, func(a, b *peer) int { return b.Exchanged.Compare(a.Exchanged) })
+	return deviceIDs(uninformed, movedNoticesMax)
 }
 
 // abandonedNodes returns the nodes that have not learned of the cluster's recovery yet, or are handing over their edits. They dial
@@ -107,16 +107,17 @@ func (v *topology) abandonedNodes(nodes []*peer) []record.DeviceID {
 // isSameSite reports whether a peer is at this device's site.
 func (v *topology) isSameSite(p *peer) bool { return p.Site != "" && p.Site == v.self.Site() }
 
-// deviceIDs returns the IDs of the first peers, at most most of them.
-func deviceIDs(peers []*peer, most int) []record.DeviceID {
+// deviceIDs returns the IDs of the first peers, at most count of them.
+func deviceIDs(peers []*peer, count int) []record.DeviceID {
 	var all []record.DeviceID
-	for _, p := range peers[:min(len(peers), most)] {
+	for _, p := range peers[:min(len(peers), count)] {
 		all = append(all, p.Device)
 	}
 	return all
 }
 
-// dialTargets applies choosePeers to the current state, omitting peers that have dialled this device themselves.
+// dialTargets applies choosePeers to the current state, omitting revoked peers and those that have dialled this device themselves. It
+// also records the Raft leader's address. The caller holds mu.
 func (s *Syncer) dialTargets() []record.DeviceID {
 	v := topology{
 		self: s.cfg.Credentials.Identity(), live: map[record.DeviceID]bool{}, dialled: map[record.DeviceID]bool{},
@@ -124,7 +125,7 @@ func (s *Syncer) dialTargets() []record.DeviceID {
 	}
 	if s.cfg.Raft != nil {
 		leader := s.cfg.Raft.Leader()
-		v.member, v.leader = true, leader.Leader
+		v.isMember, v.leader = true, leader.Leader
 		if leader.Address != "" && !leader.Self {
 			s.addPeerAddresses(leader.Leader, enrol.Node, leader.Address)
 		}

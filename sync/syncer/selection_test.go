@@ -46,7 +46,7 @@ func TestChoosePeers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := topology{
 				self:      self,
-				member:    c.member,
+				isMember:  c.member,
 				peers:     slices.Clone(all),
 				live:      map[record.DeviceID]bool{},
 				abandoned: map[record.DeviceID]bool{},

@@ -17,7 +17,8 @@ const (
 	stalledFor = 10 * time.Minute
 )
 
-// detectStall marks the connected nodes as stalled if no edit has been decided for stalledAfter. The caller holds mu.
+// detectStall marks a desktop's connected nodes as stalled if edits are waiting and none has been decided for stalledAfter. It does
+// nothing on a Raft member. The caller holds mu.
 func (s *Syncer) detectStall(waiting int, now time.Time) {
 	switch {
 	case s.cfg.Raft != nil:

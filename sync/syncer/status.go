@@ -55,7 +55,7 @@ type PeerError struct {
 	Sentence string
 }
 
-// Status returns the current sync status.
+// Status recomputes and returns the sync status, and notifies the listeners if it has changed.
 func (s *Syncer) Status() Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -112,7 +112,8 @@ func (s *Syncer) Spaces(device record.DeviceID) []session.SpaceStatus {
 	return nil
 }
 
-// currentStatus recomputes the status. The caller holds mu.
+// currentStatus recomputes the status. On the way it updates the peers' progress, the alerts, the stall detection and the time since
+// when the device is offline. The caller holds mu.
 func (s *Syncer) currentStatus() Status {
 	for _, t := range s.sessions {
 		s.recordSessionStatus(t)
@@ -121,9 +122,9 @@ func (s *Syncer) currentStatus() Status {
 	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Import: s.importProgress(now), Inactive: s.Inactive()}
 	status.Alert = s.alertTracker().updateAlerts()
 	s.detectStall(status.Waiting, now)
-	reached := s.isConnected()
+	connected := s.isConnected()
 	switch {
-	case reached:
+	case connected:
 		s.offlineSince = time.Time{}
 	case s.offlineSince.IsZero():
 		s.offlineSince = now
@@ -131,9 +132,9 @@ func (s *Syncer) currentStatus() Status {
 	switch {
 	case s.paused:
 		status.State, status.Since = Paused, s.pausedAt
-	case !reached && now.Sub(s.offlineSince) >= offlineGrace:
+	case !connected && now.Sub(s.offlineSince) >= offlineGrace:
 		status.State, status.Since = Offline, s.offlineSince
-	case !reached, !s.isInSync():
+	case !connected, !s.isInSync():
 		status.State = Syncing
 	case status.Waiting > 0 && s.cfg.Raft != nil:
 		status.State = Syncing
@@ -145,7 +146,8 @@ func (s *Syncer) currentStatus() Status {
 	return status
 }
 
-// importProgress sums the snapshot imports of all sessions. It returns nil if there is none.
+// importProgress sums the snapshot imports of all sessions, adds that as a sample to the meter and returns the meter's progress.
+// Without an import it resets the meter and returns nil.
 func (s *Syncer) importProgress(now time.Time) *ImportProgress {
 	var records, total uint64
 	for _, t := range s.sessions {
@@ -158,8 +160,8 @@ func (s *Syncer) importProgress(now time.Time) *ImportProgress {
 		return nil
 	}
 	s.imports.update(now, records, total)
-	arriving := s.imports.current
-	return &arriving
+	progress := s.imports.current
+	return &progress
 }
 
 // isConnected reports whether there is a live session or, on a Raft member, whether there is a leader.
@@ -193,6 +195,8 @@ func (s *Syncer) isInSync() bool {
 	return false
 }
 
+// peerStatuses returns the status of every known peer, sorted by device ID. A session that carries data in only one direction because a
+// user is inactive does not count as connected. The caller holds mu.
 func (s *Syncer) peerStatuses() []PeerStatus {
 	all := make([]PeerStatus, 0, len(s.peers))
 	for device, p := range s.peers {

@@ -159,7 +159,8 @@ func New(ctx context.Context, cfg Config) (*Syncer, error) {
 	return s, nil
 }
 
-// Close ends all sessions normally and waits for the syncer's goroutines. The store stays open.
+// Close ends all sessions normally, closes the listener, waits for the syncer's goroutines and saves the known peers. The store stays
+// open.
 func (s *Syncer) Close() error {
 	s.cancel()
 	var err error
@@ -180,9 +181,9 @@ const pauseTimeout = 2 * time.Second
 // a session hangs for longer than pauseTimeout. The pause does not survive a restart.
 func (s *Syncer) Pause() {
 	timeout := time.After(pauseTimeout)
-	for _, over := range s.pauseSessions() {
+	for _, ended := range s.pauseSessions() {
 		select {
-		case <-over:
+		case <-ended:
 		case <-timeout:
 			return
 		}
@@ -258,6 +259,7 @@ func (s *Syncer) pollSessions() {
 // IsFetching reports whether a file is being downloaded from a peer.
 func (s *Syncer) IsFetching(hash record.Hash) bool { return s.claims.IsFetching(hash) }
 
+// retryLocked resets the back-off of all probes and links and wakes the supervisor at once. The caller holds mu.
 func (s *Syncer) retryLocked() {
 	s.prober().resetProbeBackoff()
 	for _, p := range s.peers {
@@ -315,19 +317,20 @@ func (s *Syncer) debounceDelay() time.Duration {
 	return min(debounceBase+time.Duration(len(s.peers))*debouncePerPeer, statusInterval)
 }
 
-// supervise is the one goroutine that decides whom to dial.
+// supervise calls refresh whenever it is woken, the Raft leader changes or a refresh is due, until the syncer closes. It is the one
+// goroutine that decides whom to dial.
 func (s *Syncer) supervise() {
 	var leadership <-chan struct{}
 	if s.cfg.Raft != nil {
-		changed, done := s.cfg.Raft.LeadershipChanges()
-		defer done()
+		changed, unsubscribe := s.cfg.Raft.LeadershipChanges()
+		defer unsubscribe()
 		leadership = changed
 	}
 	for {
-		again := s.refresh()
+		delay := s.refresh()
 		var timer <-chan time.Time
-		if again > 0 {
-			timer = time.After(again)
+		if delay > 0 {
+			timer = time.After(delay)
 		}
 		select {
 		case <-s.lifetime.Done():
@@ -345,7 +348,8 @@ func (s *Syncer) supervise() {
 	}
 }
 
-// notifySessions tells every session that the replica has changed, and ends those that lack a new space or are no longer allowed.
+// notifySessions tells every session that the replica has changed, and ends those that lack a new space. If commits arrived, it also
+// resets the stall timer and ends the sessions that are no longer allowed.
 func (s *Syncer) notifySessions(set store.ChangeSet) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -366,7 +370,8 @@ func (s *Syncer) notifySessions(set store.ChangeSet) {
 	}
 }
 
-// refresh updates the links and the status. It returns the time until the next refresh, or zero to wait for an event.
+// refresh updates the links, relays overdue edits, publishes the status, saves changed peers and probes due candidates. It returns the
+// time until the next refresh, or zero to wait for an event.
 func (s *Syncer) refresh() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -32,7 +32,7 @@ func newUploadOnlyConn(framed *frameConn) (*uploadOnlyConn, error) {
 		return nil, err
 	}
 	u := &uploadOnlyConn{frameConn: framed, peerHello: frame, peerFrontiers: map[record.Space]record.Frontier{}}
-	if hello, is := message.(*session.Hello); is {
+	if hello, isHello := message.(*session.Hello); isHello {
 		for _, position := range hello.Positions {
 			u.peerFrontiers[position.Frontier.Space] = position.Frontier
 		}
@@ -40,7 +40,7 @@ func newUploadOnlyConn(framed *frameConn) (*uploadOnlyConn, error) {
 	return u, nil
 }
 
-// ReadFrame implements drive.FrameConn.
+// ReadFrame first returns the Hello that was read in advance, and then the frames of the connection.
 func (u *uploadOnlyConn) ReadFrame() ([]byte, error) {
 	if frame := u.peerHello; frame != nil {
 		u.peerHello = nil
@@ -49,7 +49,8 @@ func (u *uploadOnlyConn) ReadFrame() ([]byte, error) {
 	return u.frameConn.ReadFrame()
 }
 
-// WriteFrame implements drive.FrameConn.
+// WriteFrame writes a frame. In the first one, the Hello, it lowers each frontier to the peer's if that is behind in the same
+// generation or empty.
 func (u *uploadOnlyConn) WriteFrame(frame []byte) error {
 	if u.helloSent {
 		return u.frameConn.WriteFrame(frame)
@@ -59,7 +60,7 @@ func (u *uploadOnlyConn) WriteFrame(frame []byte) error {
 	if err != nil {
 		return err
 	}
-	if hello, is := message.(*session.Hello); is {
+	if hello, isHello := message.(*session.Hello); isHello {
 		for i := range hello.Positions {
 			mine := &hello.Positions[i].Frontier
 			theirs, shared := u.peerFrontiers[mine.Space]

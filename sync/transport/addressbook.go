@@ -54,8 +54,8 @@ func (b *AddressBook) Encode() ([]byte, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	entries := make([]bookEntry, 0, len(b.known))
-	for device, sightings := range b.known {
-		entries = append(entries, bookEntry{device, sightings})
+	for device, addresses := range b.known {
+		entries = append(entries, bookEntry{device, addresses})
 	}
 	slices.SortFunc(entries, func(x, y bookEntry) int { return slices.Compare(x.Device[:], y.Device[:]) })
 	return record.Encode(entries)
@@ -102,7 +102,8 @@ func (b *AddressBook) Devices() []record.DeviceID {
 	return devices
 }
 
-// add merges an address into a device's list and keeps the best limit.AddressesMax.
+// add merges an address into a device's list and keeps the limit.AddressesMax that were most recently reached, then reported. It
+// ignores a malformed address, and a new device if the book is full.
 func (b *AddressBook) add(device record.DeviceID, s KnownAddress) {
 	if _, _, err := net.SplitHostPort(s.Address); err != nil || len(s.Address) > limit.AddressBytesMax {
 		return

@@ -55,6 +55,7 @@ func (d *Dialer) Dial(ctx context.Context, address, protocol string, expect reco
 	return conn, nil
 }
 
+// connect opens the connection below TLS, with Connect if it is set and otherwise over TCP.
 func (d *Dialer) connect(ctx context.Context, address string) (net.Conn, error) {
 	if d.Connect != nil {
 		return d.Connect(ctx, address)
@@ -76,7 +77,8 @@ func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, e
 	return &Conn{Conn: secured, peer: peer, protocol: protocol}, nil
 }
 
-// greetPeer exchanges greetings with a peer whose certificate the TLS handshake has verified.
+// greetPeer exchanges greetings with a peer whose certificate the TLS handshake has verified, and returns the peer. It fails if the
+// clocks differ too much or either side rejects the other, as when it is revoked or expired.
 func greetPeer(secured *tls.Conn, credentials *enrol.Credentials, now time.Time, entryFormat uint64) (Peer, error) {
 	identity, err := verifyPeer(credentials, secured.ConnectionState().PeerCertificates)
 	if err != nil {

@@ -76,7 +76,7 @@ func (g *trackedConn) identify(device record.DeviceID) error {
 	c := g.limiter
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if _, here := c.conns[g]; !here {
+	if _, tracked := c.conns[g]; !tracked {
 		return net.ErrClosed
 	}
 	if device.IsZero() && c.anonymous >= max(1, c.connectionsMax/2) {
@@ -101,12 +101,13 @@ func (c *connLimiter) endHandshake(g *trackedConn) {
 	}
 }
 
-// Close ends the connection.
+// Close closes the connection and releases its place in the limiter.
 func (g *trackedConn) Close() error {
 	g.limiter.release(g)
 	return g.Conn.Close()
 }
 
+// release removes a connection from all counts. It may be called more than once.
 func (c *connLimiter) release(g *trackedConn) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -118,6 +119,7 @@ func (c *connLimiter) release(g *trackedConn) {
 	delete(c.conns, g)
 }
 
+// devices returns the distinct devices that have an authenticated connection, in no particular order.
 func (c *connLimiter) devices() []record.DeviceID {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -130,6 +132,7 @@ func (c *connLimiter) devices() []record.DeviceID {
 	return slices.Collect(maps.Keys(found))
 }
 
+// closeDevice closes all connections of a device. A zero ID closes none.
 func (c *connLimiter) closeDevice(device record.DeviceID) {
 	for _, g := range c.filter(func(g *trackedConn) bool { return g.device == device && !device.IsZero() }) {
 		g.Close()
@@ -146,6 +149,7 @@ func (c *connLimiter) closeAll() {
 	}
 }
 
+// filter returns the connections that match. It calls matches with mu held.
 func (c *connLimiter) filter(matches func(*trackedConn) bool) (found []*trackedConn) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -190,6 +194,7 @@ func (d *protocolListener) isOpen() bool {
 	}
 }
 
+// Accept waits for the next connection of the protocol, or returns net.ErrClosed once the listener is closed.
 func (d *protocolListener) Accept() (net.Conn, error) {
 	select {
 	case conn := <-d.conns:

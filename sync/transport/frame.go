@@ -119,6 +119,7 @@ func (r *FrameReader) readPayload(n int) ([]byte, error) {
 	return out, nil
 }
 
+// readPiece fills piece, within limit.StallTime on a connection. An end of input is io.ErrUnexpectedEOF.
 func (r *FrameReader) readPiece(piece []byte) error {
 	if r.deadlines != nil {
 		if err := r.deadlines.SetReadDeadline(time.Now().Add(limit.StallTime)); err != nil {

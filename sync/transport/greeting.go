@@ -59,7 +59,8 @@ func firstError(first, second error) error {
 	return second
 }
 
-// checkPeerAllowed returns the reason to reject a peer whose certificate is genuine, or nil.
+// checkPeerAllowed returns the reason to reject a peer whose certificate is genuine, or nil: it is revoked or to be wiped, its
+// certificate has expired, or its person is inactive. A node admits an inactive person's device.
 func checkPeerAllowed(credentials *enrol.Credentials, peer enrol.Identity, now time.Time) error {
 	switch credentials.StatusOf(peer.Device) {
 	case enrol.Revoked:
@@ -102,6 +103,7 @@ func checkExpiry(peer enrol.Identity, now time.Time) error {
 	)
 }
 
+// sendGreeting writes a greeting as a 2-byte length and CBOR. It refuses one larger than greetingBytesMax.
 func sendGreeting(w io.Writer, g greeting) error {
 	raw, err := record.Encode(g)
 	if err != nil {
@@ -114,6 +116,7 @@ func sendGreeting(w io.Writer, g greeting) error {
 	return err
 }
 
+// receiveGreeting reads and decodes a greeting. One larger than greetingBytesMax is fault.Invalid.
 func receiveGreeting(r io.Reader, into *greeting) error {
 	var length [2]byte
 	if _, err := io.ReadFull(r, length[:]); err != nil {

@@ -135,6 +135,7 @@ func (l *Listener) Close() error {
 	return nil
 }
 
+// shutDown closes the sockets, the protocols' listeners and all incoming connections.
 func (l *Listener) shutDown() {
 	l.closeSockets()
 	for _, d := range l.protocols {
@@ -151,6 +152,8 @@ func (l *Listener) closeSockets() {
 
 const acceptPause = 100 * time.Millisecond // after a failure such as too many open files
 
+// acceptLoop accepts a socket's connections and handles each in its own goroutine, until the socket is closed or ctx ends. It closes
+// connections beyond the limits, and pauses after a failed accept.
 func (l *Listener) acceptLoop(ctx context.Context, socket net.Listener) {
 	for {
 		raw, err := socket.Accept()
@@ -192,6 +195,8 @@ func (l *Listener) handleConn(ctx context.Context, tracked *trackedConn) {
 	}
 }
 
+// handshake performs the server's TLS handshake and returns the connection with its protocol. For a peer protocol it also exchanges
+// greetings and returns a *Conn. It tells the limiter which device, if any, has connected.
 func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Conn, string, error) {
 	defer interruptOnCancel(ctx, tracked)()
 	secured := tls.Server(tracked, &tls.Config{MinVersion: tls.VersionTLS13, GetConfigForClient: l.configFor})
@@ -227,6 +232,8 @@ func (l *Listener) configFor(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 	return l.serverConfig(Session, []string{"none of those"}), nil
 }
 
+// serverConfig returns the TLS configuration for a protocol, offering the ALPN names. Peer protocols require a certificate of the
+// cluster, HTTP only requests one, and enrolment needs none. An HTTP client that does not support Ed25519 gets the console certificate.
 func (l *Listener) serverConfig(protocol string, names []string) *tls.Config {
 	credentials := l.config.Credentials
 	config := &tls.Config{
@@ -258,6 +265,8 @@ func (l *Listener) serverConfig(protocol string, names []string) *tls.Config {
 	return config
 }
 
+// wrapListenError gives a failure to listen a user-facing message and the code fault.PortInUse, fault.Forbidden or, for any other
+// cause, fault.Invalid.
 func wrapListenError(err error, address string) error {
 	const op = "transport.Listen"
 	const windowsInUse, windowsForbidden = syscall.Errno(10048), syscall.Errno(10013)

@@ -54,7 +54,7 @@ type raftConn struct {
 	layer *RaftLayer
 }
 
-// Close implements net.Conn.
+// Close closes the connection and removes it from the layer's open ones.
 func (c *raftConn) Close() error {
 	c.layer.mu.Lock()
 	delete(c.layer.dialed, c)
@@ -83,7 +83,8 @@ func NewRaftLayer(listener net.Listener, dialer *Dialer, protocol, advertised st
 	}
 }
 
-// Dial implements raft.StreamLayer.
+// Dial connects to the member that a Raft address names, at the address from lookup if there is one. It records the member's entry
+// format and tracks the connection so that Close can close it.
 func (l *RaftLayer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	device, address, err := ParseRaftAddress(to)
 	if err != nil {
@@ -104,9 +105,9 @@ func (l *RaftLayer) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn
 		return nil, errors.Join(net.ErrClosed, conn.Close())
 	}
 	l.formats[device] = conn.Peer().EntryFormat
-	kept := &raftConn{conn, l}
-	l.dialed[kept] = struct{}{}
-	return kept, nil
+	tracked := &raftConn{conn, l}
+	l.dialed[tracked] = struct{}{}
+	return tracked, nil
 }
 
 // Close implements net.Listener. It also closes the dialled connections: the library pools them and does not close them at shutdown, so

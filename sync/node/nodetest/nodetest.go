@@ -101,7 +101,8 @@ func NewID() record.ID { return uuid.Must(uuid.NewV7()) }
 // Decider decides by the tests' catalogue; everybody may do everything. Its zero value is ready for use.
 type Decider struct{}
 
-// Decide implements node.Decider.
+// Decide evaluates an edit with rules that permit everything. It panics for ActionPanic and fails with fault.Unavailable for
+// ActionFail.
 func (Decider) Decide(
 	_ context.Context, committed record.Reader, e *record.Edit, received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {

@@ -25,6 +25,7 @@ func keyOf(index uint64) []byte {
 	return binary.BigEndian.AppendUint64(make([]byte, 0, keyBytes), index)
 }
 
+// encodeEntry returns the stored form of an entry, with a checksum that also covers its key.
 func encodeEntry(key []byte, l *raft.Log) []byte {
 	out := make([]byte, 0, overheadBytes+len(l.Extensions)+len(l.Data))
 	out = append(out, byte(l.Type))
@@ -41,6 +42,7 @@ func appendChecksum(key, body []byte) []byte {
 	return binary.BigEndian.AppendUint32(body, checksum(key, body))
 }
 
+// stripChecksum verifies a stored value's checksum and returns the value without it, or errDamaged.
 func stripChecksum(key, raw []byte) ([]byte, error) {
 	if len(raw) < checksumBytes {
 		return nil, errDamaged
@@ -52,7 +54,8 @@ func stripChecksum(key, raw []byte) ([]byte, error) {
 	return body, nil
 }
 
-// decodeEntry fills l with copies: raw belongs to a transaction.
+// decodeEntry verifies a stored entry and decodes it into l, or returns errDamaged. It copies the bytes, because raw belongs to a
+// transaction.
 func decodeEntry(key, raw []byte, l *raft.Log) error {
 	if len(key) != keyBytes || len(raw) < entryBytesMin {
 		return errDamaged
@@ -93,6 +96,7 @@ func checksum(key, body []byte) uint32 {
 	return crc32.Update(crc32.Checksum(key, table), table, body)
 }
 
+// nanoseconds returns t in Unix nanoseconds, or 0 for the zero time.
 func nanoseconds(t time.Time) int64 {
 	if t.IsZero() {
 		return 0
@@ -100,6 +104,7 @@ func nanoseconds(t time.Time) int64 {
 	return t.UnixNano()
 }
 
+// timeOf is the inverse of nanoseconds.
 func timeOf(nanoseconds int64) time.Time {
 	if nanoseconds == 0 {
 		return time.Time{}

@@ -15,6 +15,7 @@ func (s *Store) FirstIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cu
 // LastIndex returns the highest stored index, or 0 for an empty log.
 func (s *Store) LastIndex() (uint64, error) { return s.boundaryIndex((*bbolt.Cursor).Last) }
 
+// boundaryIndex returns the index of the entry that move puts the cursor on, the first or the last, or 0 for an empty log.
 func (s *Store) boundaryIndex(move func(*bbolt.Cursor) (key, value []byte)) (index uint64, err error) {
 	err = s.view(func(tx *bbolt.Tx) error {
 		key, _ := move(tx.Bucket(logBucket).Cursor())

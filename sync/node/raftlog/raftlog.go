@@ -59,6 +59,8 @@ func Open(path string) (*Store, error) {
 	return &Store{path: path, db: db}, nil
 }
 
+// openChecked opens the log for writing after verifying its B+tree, or creating it if it is missing, and compacting it if it is
+// wasteful. It fails if the file's format is damaged or newer.
 func openChecked(path string) (*bbolt.DB, error) {
 	switch err := verify(path); {
 	case errors.Is(err, fs.ErrNotExist):
@@ -97,9 +99,9 @@ func (s *Store) Rewrite() error {
 		// The source is closed before it is replaced, because Windows cannot replace an open file.
 		return errors.Join(bbolt.Compact(target, s.db, compactTransactionBytes), s.db.Close())
 	})
-	again, openErr := openFile(s.path)
+	reopened, openErr := openFile(s.path)
 	if openErr == nil {
-		s.db = again
+		s.db = reopened
 	}
 	return wrapError(errors.Join(err, openErr), "raftlog.Rewrite", s.path)
 }
@@ -110,6 +112,7 @@ func (s *Store) SizeBytes() (size int64, err error) {
 	return size, err
 }
 
+// openFile opens or creates a bbolt file for writing, without verifying it. A panic in bbolt becomes errDamaged.
 func openFile(path string) (db *bbolt.DB, err error) {
 	err = catchPanics(func() error {
 		db, err = bbolt.Open(path, 0o600, &bbolt.Options{
@@ -141,23 +144,25 @@ func create(path string) error {
 
 // buildAtomically fills a temporary file and, once it is durable, renames it to path.
 func buildAtomically(path string, fill func(*bbolt.DB) error) error {
-	fresh := path + tempSuffix
-	if err := os.RemoveAll(fresh); err != nil { // what an interrupted build left
+	tempPath := path + tempSuffix
+	if err := os.RemoveAll(tempPath); err != nil { // what an interrupted build left
 		return err
 	}
-	db, err := openFile(fresh)
+	db, err := openFile(tempPath)
 	if err != nil {
 		return err
 	}
 	if err := errors.Join(fill(db), db.Close()); err != nil {
-		return errors.Join(err, os.RemoveAll(fresh))
+		return errors.Join(err, os.RemoveAll(tempPath))
 	}
-	if err := diskfile.Rename(fresh, path); err != nil {
+	if err := diskfile.Rename(tempPath, path); err != nil {
 		return err
 	}
 	return diskfile.SyncFolder(filepath.Dir(path))
 }
 
+// checkFormat returns errDamaged if a bucket or the format number is missing or damaged, and fault.NewerFormat if a newer release wrote
+// the file.
 func checkFormat(db *bbolt.DB) error {
 	return db.View(func(tx *bbolt.Tx) error {
 		meta := tx.Bucket(metaBucket)
@@ -181,12 +186,14 @@ func checkFormat(db *bbolt.DB) error {
 	})
 }
 
+// view runs a read-only transaction and gives its error a code.
 func (s *Store) view(read func(*bbolt.Tx) error) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.run(s.db.View, read)
 }
 
+// update runs a durable write transaction and gives its error a code.
 func (s *Store) update(write func(*bbolt.Tx) error) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -237,6 +244,7 @@ func wrapError(err error, op, path string) error {
 	return fault.Wrap(err, code, op, "This node's log "+path+" could not be used. Check the disk.")
 }
 
+// compactIfWasteful compacts the file if it has at least compactAboveBytes and more than half of it is unused.
 func compactIfWasteful(path string) error {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) || (err == nil && info.Size() < compactAboveBytes) {

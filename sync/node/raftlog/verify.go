@@ -67,6 +67,7 @@ func (s *Store) Verify() error {
 	})
 }
 
+// walkFile checks every page of a bbolt file that is reachable from its newest meta page, and returns errDamaged for any inconsistency.
 func walkFile(file io.ReaderAt, size int64) error {
 	root, pages, err := newestMeta(file)
 	if err != nil {
@@ -126,7 +127,8 @@ func (w *walker) checkPage(id uint64, low, high []byte, depth int) error {
 	return errDamaged
 }
 
-// read returns a page with its overflow and marks both as referenced.
+// read returns a page with its overflow and marks both as referenced. It returns errDamaged if the page is out of range, carries
+// another ID or was referenced before.
 func (w *walker) read(id uint64) (*pageView, error) {
 	if id < firstDataPage || id >= w.pages {
 		return nil, errDamaged
@@ -156,6 +158,7 @@ func (w *walker) read(id uint64) (*pageView, error) {
 	return v, v.load(wanted)
 }
 
+// checkBranch checks that a branch page's keys ascend within low and high, and then checks each child page.
 func (w *walker) checkBranch(v *pageView, low, high []byte, depth int) error {
 	keys := make([][]byte, v.count())
 	if len(keys) == 0 || !v.elementsFit() {
@@ -184,6 +187,7 @@ func (w *walker) checkBranch(v *pageView, low, high []byte, depth int) error {
 	return nil
 }
 
+// checkLeaf checks each element of a leaf page, including nested buckets, and that the keys ascend within low and high.
 func (w *walker) checkLeaf(v *pageView, low, high []byte, depth int) error {
 	keys := make([][]byte, v.count())
 	if !v.elementsFit() {
@@ -202,6 +206,8 @@ func (w *walker) checkLeaf(v *pageView, low, high []byte, depth int) error {
 	return nil
 }
 
+// checkLeafElement checks that the leaf element at offset at lies within its page, checks the bucket if it holds one, and returns its
+// key.
 func (w *walker) checkLeafElement(v *pageView, at, depth int) (key []byte, err error) {
 	flags, distance, keyLength, valueLength := u32(v.head, at), u32(v.head, at+4), u32(v.head, at+8), u32(v.head, at+12)
 	if flags&^bucketFlag != 0 || distance > 1<<31 || keyLength > 1<<15 {
@@ -242,6 +248,7 @@ type pageView struct {
 	file   io.ReaderAt // nil when the head is all
 }
 
+// load reads the first wanted bytes of the page into head, unless head already has that length.
 func (v *pageView) load(wanted uint64) error {
 	if wanted == uint64(len(v.head)) {
 		return nil

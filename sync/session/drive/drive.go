@@ -69,6 +69,7 @@ type loop struct {
 	backlogBytes int
 }
 
+// start starts the reading and the writing goroutine.
 func (l *loop) start() {
 	l.ended = [2]chan struct{}{make(chan struct{}), make(chan struct{})}
 	go l.read()
@@ -83,6 +84,7 @@ func (l *loop) stop() {
 	<-l.ended[1]
 }
 
+// read passes frames from the connection to l.in until a read fails, whose error it passes too, or the loop stops.
 func (l *loop) read() {
 	defer close(l.ended[0])
 	for {
@@ -98,6 +100,7 @@ func (l *loop) read() {
 	}
 }
 
+// write sends the frames from l.out until that is closed or a write fails, which it reports on l.broken.
 func (l *loop) write() {
 	defer close(l.ended[1])
 	for frame := range l.out {
@@ -108,10 +111,11 @@ func (l *loop) write() {
 	}
 }
 
-// run steps the session until it is over or the connection breaks.
+// run feeds received frames and local changes to the session, hands its replies to the writer and sends heartbeats. It returns when the
+// session is over, ctx ends, the connection breaks, or the peer is silent or stalled for too long.
 func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
-	beat := time.NewTicker(heartbeatInterval)
-	defer beat.Stop()
+	heartbeat := time.NewTicker(heartbeatInterval)
+	defer heartbeat.Stop()
 	lastReceived := time.Now()
 	stall := stallTimer{since: lastReceived}
 	for !l.session.IsOver() {
@@ -129,14 +133,14 @@ func (l *loop) run(ctx context.Context, changes <-chan struct{}) error {
 			return ctx.Err()
 		case err = <-l.broken:
 			return connectionLostError(err)
-		case got := <-in:
+		case read := <-in:
 			lastReceived = time.Now()
-			err = l.handleFrame(ctx, got)
+			err = l.handleFrame(ctx, read)
 		case out <- next:
 			l.popBacklog()
 		case <-changes:
 			err = l.sendResult(l.session.Poll(ctx))
-		case <-beat.C:
+		case <-heartbeat.C:
 			if time.Since(lastReceived) > silenceMax || stall.stalledFor(l.session.AwaitingPeer()) > stallMax {
 				return connectionLostError(context.DeadlineExceeded)
 			}
@@ -156,18 +160,20 @@ type stallTimer struct {
 }
 
 // stalledFor takes the results of Session.AwaitingPeer and returns how long this side has waited without progress.
-func (d *stallTimer) stalledFor(waiting bool, moved uint64) time.Duration {
-	if !waiting || moved != d.progress {
-		d.progress, d.since = moved, time.Now()
+func (d *stallTimer) stalledFor(waiting bool, progress uint64) time.Duration {
+	if !waiting || progress != d.progress {
+		d.progress, d.since = progress, time.Now()
 	}
 	return time.Since(d.since)
 }
 
-func (l *loop) handleFrame(ctx context.Context, got readResult) error {
-	if got.err != nil {
-		return connectionLostError(got.err)
+// handleFrame decodes a frame, steps the session with it and queues the replies. An undecodable frame aborts the session, and a read
+// error is returned as a lost connection.
+func (l *loop) handleFrame(ctx context.Context, read readResult) error {
+	if read.err != nil {
+		return connectionLostError(read.err)
 	}
-	m, err := session.Decode(got.frame)
+	m, err := session.Decode(read.frame)
 	if err != nil {
 		return l.sendResult(l.session.Abort(err))
 	}
@@ -182,6 +188,7 @@ func (l *loop) sendResult(messages []session.Message, failure error) error {
 	return failure
 }
 
+// send encodes messages and appends them to the backlog, without waiting for them to be written.
 func (l *loop) send(messages []session.Message) error {
 	for _, m := range messages {
 		frame, err := session.Encode(m)
@@ -200,10 +207,10 @@ func (l *loop) popBacklog() {
 	l.backlog = l.backlog[1:]
 }
 
-// flush writes the backlog, above all the Goodbye, for at most flushTimeout.
+// flush writes the backlog, above all the Goodbye, for at most flushTimeout, and closes the writer's queue.
 func (l *loop) flush() {
-	deadline, end := context.WithTimeout(context.Background(), flushTimeout)
-	defer end()
+	deadline, cancel := context.WithTimeout(context.Background(), flushTimeout)
+	defer cancel()
 	for len(l.backlog) > 0 {
 		select {
 		case l.out <- l.backlog[0]:

@@ -59,6 +59,7 @@ func (r *Replica) Reincarnate(first uint64) {
 	clear(r.own)
 }
 
+// incarnation returns this device's current incarnation in a space, beginning one if needed. The caller holds mu.
 func (r *Replica) incarnation(name record.Space) record.Incarnation {
 	if r.own[name] == 0 {
 		r.own[name] = r.number
@@ -71,13 +72,13 @@ func (r *Replica) incarnation(name record.Space) record.Incarnation {
 func (r *Replica) Append(name record.Space, notes ...string) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s, of := r.space(name), r.incarnation(name)
+	s, incarnation := r.space(name), r.incarnation(name)
 	for i, note := range notes {
 		r.clock++
 		h := record.Header{Format: record.FormatVersion, Time: r.clock, Space: name, Action: "note"}
-		h.ID = record.EditID{Incarnation: of, Sequence: uint64(len(s.edits[of])) + 1}
+		h.ID = record.EditID{Incarnation: incarnation, Sequence: uint64(len(s.edits[incarnation])) + 1}
 		if h.ID.Sequence > 1 {
-			h.Previous = s.edits[of][h.ID.Sequence-2].Hash()
+			h.Previous = s.edits[incarnation][h.ID.Sequence-2].Hash()
 		}
 		p := record.Payload{Mutations: []record.Mutation{{Op: record.OpSet, Field: "note", Value: record.Text(note)}}}
 		sealed, err := record.Seal(h, p)
@@ -88,7 +89,7 @@ func (r *Replica) Append(name record.Space, notes ...string) error {
 			hash := sealed.Hash()
 			sealed.Signature = ed25519.Sign(r.key, hash[:])
 		}
-		s.edits[of] = append(s.edits[of], sealed)
+		s.edits[incarnation] = append(s.edits[incarnation], sealed)
 	}
 	return nil
 }
@@ -103,6 +104,8 @@ func (r *Replica) Decide(name record.Space, n int) (int, error) {
 	return len(entry.Edits), err
 }
 
+// buildEntry returns an entry that commits at most n tentative edits of a space as applied, incarnation by incarnation. It advances the
+// clock but does not apply the entry.
 func (r *Replica) buildEntry(name record.Space, n int) record.Entry {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -128,6 +131,7 @@ func (r *Replica) buildEntry(name record.Space, n int) record.Entry {
 	return entry
 }
 
+// space returns a space's state, creating it if needed. The caller holds mu.
 func (r *Replica) space(name record.Space) *space {
 	s := r.spaces[name]
 	if s == nil {
@@ -140,18 +144,20 @@ func (r *Replica) space(name record.Space) *space {
 	return s
 }
 
+// tails returns the incarnations with uncommitted edits, sorted.
 func (s *space) tails() []store.Tail {
 	var tails []store.Tail
-	for of, edits := range s.edits {
-		if held := uint64(len(edits)); held > s.committed[of] {
-			tails = append(tails, store.Tail{Incarnation: of, Committed: s.committed[of], Held: held})
+	for incarnation, edits := range s.edits {
+		if held := uint64(len(edits)); held > s.committed[incarnation] {
+			tails = append(tails, store.Tail{Incarnation: incarnation, Committed: s.committed[incarnation], Held: held})
 		}
 	}
 	slices.SortFunc(tails, func(a, b store.Tail) int { return a.Incarnation.Compare(b.Incarnation) })
 	return tails
 }
 
-// ApplyRun implements session.Replica. Unlike *store.Store, it keeps the entries that precede one that does not apply.
+// ApplyRun applies entries in order and reports whether all of them applied. Unlike *store.Store, it keeps the entries that precede one
+// that does not apply.
 func (r *Replica) ApplyRun(_ context.Context, entries []record.Entry, _ store.RaftPosition) (bool, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -163,6 +169,8 @@ func (r *Replica) ApplyRun(_ context.Context, entries []record.Entry, _ store.Ra
 	return true, nil
 }
 
+// applyOne commits an entry's outcomes, or advances the generation for an entry without edits. It returns false if the entry does not
+// follow the space's frontier.
 func (r *Replica) applyOne(entry record.Entry) (bool, error) {
 	s := r.space(entry.Space)
 	if entry.EvaluatedAt == s.frontier.Commit && len(entry.Edits) == 0 && entry.Generation > s.frontier.Generation {
@@ -181,31 +189,33 @@ func (r *Replica) applyOne(entry record.Entry) (bool, error) {
 	return true, nil
 }
 
+// apply commits one encoded outcome and advances the frontier. An empty sealed edit means the stored one; a different one replaces the
+// stored edit and drops its successors. It fails if the outcome is out of order or does not match the edit.
 func (s *space) apply(entry record.Entry, sealed record.Sealed, encoded []byte) error {
 	const op = "memory.Apply"
 	var outcome record.Outcome
 	if err := record.Decode(encoded, &outcome); err != nil {
 		return err
 	}
-	of, at := outcome.Edit.Incarnation, outcome.Edit.Sequence
-	if at != s.committed[of]+1 {
+	incarnation, at := outcome.Edit.Incarnation, outcome.Edit.Sequence
+	if at != s.committed[incarnation]+1 {
 		return fault.New(fault.Invalid, op, "An outcome came out of its incarnation's order.")
 	}
 	if len(sealed.Header) == 0 {
-		if at > uint64(len(s.edits[of])) {
+		if at > uint64(len(s.edits[incarnation])) {
 			return fault.New(fault.Invalid, op, "An outcome came without its edit.")
 		}
-		sealed = s.edits[of][at-1]
+		sealed = s.edits[incarnation][at-1]
 	}
 	if sealed.Hash() != outcome.Hash {
 		return fault.New(fault.Invalid, op, "An outcome came with another edit.")
 	}
-	if at > uint64(len(s.edits[of])) {
-		s.edits[of] = append(s.edits[of], sealed)
-	} else if s.edits[of][at-1].Hash() != outcome.Hash {
-		s.edits[of] = append(s.edits[of][:at-1:at-1], sealed) // the edits that followed the replaced one are dropped too
+	if at > uint64(len(s.edits[incarnation])) {
+		s.edits[incarnation] = append(s.edits[incarnation], sealed)
+	} else if s.edits[incarnation][at-1].Hash() != outcome.Hash {
+		s.edits[incarnation] = append(s.edits[incarnation][:at-1:at-1], sealed) // the edits that followed the replaced one are dropped too
 	}
-	s.committed[of] = at
+	s.committed[incarnation] = at
 	s.frontier.Commit++
 	s.frontier.Chain = record.ChainHash(s.frontier.Chain, encoded)
 	s.frontier.Digest = s.frontier.Digest.Plus(record.DigestOf(encoded))

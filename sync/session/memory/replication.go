@@ -9,28 +9,28 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Frontier implements session.Replica.
+// Frontier returns how far a space is committed.
 func (r *Replica) Frontier(name record.Space) record.Frontier {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.space(name).frontier
 }
 
-// Tails implements session.Replica.
+// Tails returns a space's incarnations with uncommitted edits, sorted.
 func (r *Replica) Tails(name record.Space) []store.Tail {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.space(name).tails()
 }
 
-// HeldSequence implements session.Replica.
-func (r *Replica) HeldSequence(name record.Space, of record.Incarnation) uint64 {
+// HeldSequence returns the highest stored sequence of an incarnation, committed or not.
+func (r *Replica) HeldSequence(name record.Space, incarnation record.Incarnation) uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return uint64(len(r.space(name).edits[of]))
+	return uint64(len(r.space(name).edits[incarnation]))
 }
 
-// PendingEdit implements session.Replica.
+// PendingEdit returns an edit if it is stored and not yet committed.
 func (r *Replica) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -43,16 +43,17 @@ func (r *Replica) PendingEdit(id record.EditID) (*record.Edit, bool) {
 	return nil, false
 }
 
-// EditsFrom implements session.Replica.
-func (r *Replica) EditsFrom(name record.Space, of record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
+// EditsFrom returns an incarnation's uncommitted edits from sequence from on, ending on a signed one. It stays within bytesMax unless
+// the first signed batch is larger.
+func (r *Replica) EditsFrom(name record.Space, incarnation record.Incarnation, from uint64, bytesMax int) ([]record.Sealed, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.space(name)
-	from = max(from, s.committed[of]+1)
-	if from > uint64(len(s.edits[of])) {
+	from = max(from, s.committed[incarnation]+1)
+	if from > uint64(len(s.edits[incarnation])) {
 		return nil, nil
 	}
-	rest, end, size := s.edits[of][from-1:], 0, 0
+	rest, end, size := s.edits[incarnation][from-1:], 0, 0
 	for i := range rest {
 		size += len(rest[i].Header) + len(rest[i].Payload)
 		if size > bytesMax && end > 0 {
@@ -65,7 +66,7 @@ func (r *Replica) EditsFrom(name record.Space, of record.Incarnation, from uint6
 	return rest[:end:end], nil
 }
 
-// Commits implements session.Replica.
+// Commits returns a space's commits from number from on, as many as fit into bytesMax but at least one if there is any.
 func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store.Commit, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -83,7 +84,8 @@ func (r *Replica) Commits(name record.Space, from uint64, bytesMax int) ([]store
 	return rest, nil
 }
 
-// Receive implements session.Replica.
+// Receive verifies a run's signature and stores its new edits, quarantining those that conflict with stored ones. Errors:
+// fault.Forbidden (unknown device), store.Gap.
 func (r *Replica) Receive(
 	_ context.Context, keys func(record.DeviceID) ed25519.PublicKey, name record.Space, run []record.Sealed,
 ) (store.Received, error) {
@@ -102,36 +104,36 @@ func (r *Replica) Receive(
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s, of := r.space(name), first.ID.Incarnation
-	received.Held = uint64(len(s.edits[of]))
+	s, incarnation := r.space(name), first.ID.Incarnation
+	received.Held = uint64(len(s.edits[incarnation]))
 	if first.Space != name || first.ID.Sequence > received.Held+1 {
 		return received, fault.New(store.Gap, op, "Edits are missing before these.")
 	}
 	for i := range run {
-		r.receiveEdit(s, record.EditID{Incarnation: of, Sequence: first.ID.Sequence + uint64(i)}, run[i], &received)
+		r.receiveEdit(s, record.EditID{Incarnation: incarnation, Sequence: first.ID.Sequence + uint64(i)}, run[i], &received)
 	}
-	received.Held = uint64(len(s.edits[of]))
+	received.Held = uint64(len(s.edits[incarnation]))
 	return received, nil
 }
 
 // receiveEdit stores one edit, counts it as known, or quarantines it if it conflicts with the stored chain.
 func (r *Replica) receiveEdit(s *space, id record.EditID, sealed record.Sealed, received *store.Received) {
-	held := s.edits[id.Incarnation]
+	stored := s.edits[id.Incarnation]
 	var header record.Header
 	previous := record.Hash{}
 	switch {
 	case len(received.Quarantined) > 0:
-	case id.Sequence <= uint64(len(held)):
-		if held[id.Sequence-1].Hash() == sealed.Hash() {
+	case id.Sequence <= uint64(len(stored)):
+		if stored[id.Sequence-1].Hash() == sealed.Hash() {
 			received.Known++
 			return
 		}
 	default:
 		if id.Sequence > 1 {
-			previous = held[id.Sequence-2].Hash()
+			previous = stored[id.Sequence-2].Hash()
 		}
 		if record.Decode(sealed.Header, &header) == nil && header.Previous == previous {
-			s.edits[id.Incarnation] = append(held, sealed)
+			s.edits[id.Incarnation] = append(stored, sealed)
 			r.clock = max(r.clock, header.Time)
 			received.Accepted++
 			return

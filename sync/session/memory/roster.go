@@ -25,20 +25,20 @@ func NewRoster(keys ...ed25519.PublicKey) *Roster {
 	return r
 }
 
-// KeyOf implements session.Devices.
+// KeyOf returns a device's public key, or nil if it is unknown.
 func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.keys[device]
 }
 
-// Introduce implements session.Devices.
+// Introduce returns a device's key with the certificate "member", and whether the device is known.
 func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 	key := r.KeyOf(device)
 	return session.Device{Key: key, Certificate: []byte(member)}, key != nil
 }
 
-// Admit implements session.Devices.
+// Admit remembers a device whose certificate is "member", and refuses any other with fault.Forbidden.
 func (r *Roster) Admit(_ context.Context, device session.Device) error {
 	if string(device.Certificate) != member {
 		return fault.New(fault.Forbidden, "memory.Admit", "The device is not one of this cluster.")
