@@ -47,24 +47,25 @@ type BlobOpener interface {
 
 // WriteFiles appends the attachments of all records to an export that Write produced. Each file is written once.
 func WriteFiles(ctx context.Context, from Walker, files BlobOpener, to io.Writer) error {
-	var named []attachment.File
+	var attachments []attachment.File
 	known := map[record.Hash]bool{}
 	err := from.EachView(ctx, func(state *record.State) error {
 		for _, file := range attachment.Of(state) {
 			if !known[file.Blob] {
 				known[file.Blob] = true
-				named = append(named, file)
+				attachments = append(attachments, file)
 			}
 		}
 		return nil
 	})
 	out := json.NewEncoder(to)
-	for i := 0; i < len(named) && err == nil; i++ {
-		err = writeFile(ctx, &named[i], files, out)
+	for i := 0; i < len(attachments) && err == nil; i++ {
+		err = writeFile(ctx, &attachments[i], files, out)
 	}
 	return err
 }
 
+// writeFile exports one attachment as a line for each chunk, or as a single line marked absent if this device does not have it.
 func writeFile(ctx context.Context, file *attachment.File, files BlobOpener, out *json.Encoder) (err error) {
 	line := fileLine{
 		Format: lineFormat,
@@ -82,13 +83,13 @@ func writeFile(ctx context.Context, file *attachment.File, files BlobOpener, out
 		return err
 	}
 	defer func() { err = errors.Join(err, content.Close()) }()
-	piece := make([]byte, limit.BlobChunkBytes)
+	chunk := make([]byte, limit.BlobChunkBytes)
 	for {
-		n, err := io.ReadFull(content, piece)
+		n, err := io.ReadFull(content, chunk)
 		if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
 			return err
 		}
-		line.Data = piece[:n]
+		line.Data = chunk[:n]
 		if n > 0 || line.At == 0 {
 			if err := errors.Join(ctx.Err(), out.Encode(line)); err != nil {
 				return err
@@ -100,7 +101,7 @@ func writeFile(ctx context.Context, file *attachment.File, files BlobOpener, out
 	}
 }
 
-// parseFileLine turns an attachment line into an item.
+// parseFileLine turns an attachment line into an item with a chunk. A malformed line becomes a Problem, and an absent file is skipped.
 func parseFileLine(number int, raw []byte) Item {
 	item := Item{Line: number, Kind: kindFile}
 	var read fileLine
@@ -134,40 +135,41 @@ type BlobWriter interface {
 // attachmentSource stores the attachments of a source as they are read.
 type attachmentSource struct {
 	Source
-	ctx  context.Context
-	into BlobWriter
-	plan bool
+	ctx    context.Context
+	into   BlobWriter
+	dryRun bool
 }
 
-// WithAttachments wraps a source so that its attachments are stored as they are read. If plan is true, nothing is stored and files that
-// already exist are only reported.
-func WithAttachments(ctx context.Context, source Source, into BlobWriter, plan bool) Source {
-	return &attachmentSource{source, ctx, into, plan}
+// WithAttachments wraps a source so that its attachments are stored as they are read. If dryRun is true, nothing is stored and files
+// that already exist are only reported.
+func WithAttachments(ctx context.Context, source Source, into BlobWriter, dryRun bool) Source {
+	return &attachmentSource{source, ctx, into, dryRun}
 }
 
-// Next implements Source.
+// Next returns the next item and, unless this is a dry run, stores its attachment chunk. A file that exists already is skipped; a
+// missing chunk or a wrong checksum becomes a Problem.
 func (k *attachmentSource) Next() (Item, error) {
 	item, err := k.Source.Next()
-	piece := item.Chunk
-	if err != nil || piece == nil {
+	chunk := item.Chunk
+	if err != nil || chunk == nil {
 		return item, err
 	}
-	if k.into.Has(piece.Blob) && piece.IsLast() {
+	if k.into.Has(chunk.Blob) && chunk.IsLast() {
 		item.Skip, item.Chunk = "The attached file is here already.", nil
 	}
-	if k.plan || item.Skip != "" || k.into.Has(piece.Blob) {
+	if k.dryRun || item.Skip != "" || k.into.Has(chunk.Blob) {
 		return item, nil
 	}
-	if begun := k.into.UploadedBytes(item.Record); piece.At == 0 && begun > 0 { // left over from an interrupted import
+	if uploaded := k.into.UploadedBytes(item.Record); chunk.At == 0 && uploaded > 0 { // left over from an interrupted import
 		if err := k.into.AbandonUpload(item.Record); err != nil {
 			return item, err
 		}
 	}
-	if _, err = k.into.AppendUpload(k.ctx, item.Record, piece.At, piece.Data); fault.Is(err, fault.Conflict) {
+	if _, err = k.into.AppendUpload(k.ctx, item.Record, chunk.At, chunk.Data); fault.Is(err, fault.Conflict) {
 		return Item{Line: item.Line, Problem: "A part of the attached file is missing before this one."}, nil
 	}
-	if err == nil && piece.IsLast() {
-		if _, err = k.into.FinishUpload(k.ctx, item.Record, piece.Size, piece.Blob); fault.Is(err, fault.Corrupt) {
+	if err == nil && chunk.IsLast() {
+		if _, err = k.into.FinishUpload(k.ctx, item.Record, chunk.Size, chunk.Blob); fault.Is(err, fault.Corrupt) {
 			return Item{Line: item.Line, Problem: "The attached file is damaged in the export."}, nil
 		}
 	}

@@ -67,18 +67,18 @@ func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 		if state.Archived {
 			into = d.archived
 		}
-		known := DirectoryEntry{ID: state.ID, Title: state.Shown(identity.FieldTitle).AsText()}
+		entry := DirectoryEntry{ID: state.ID, Title: state.Shown(identity.FieldTitle).AsText()}
 		if state.Kind == identity.Site {
-			known.Code = state.Shown(identity.FieldCode).AsText()
+			entry.Code = state.Shown(identity.FieldCode).AsText()
 		}
 		if state.Kind == identity.Person {
-			known.Address, known.Login = state.Shown(identity.FieldEmail).AsText(), state.Shown(identity.FieldLogin).AsText()
-			if name := normaliseName(stripAccents(known.Title)); name != "" {
-				into.byUnaccentedName[name] = append(into.byUnaccentedName[name], known)
+			entry.Address, entry.Login = state.Shown(identity.FieldEmail).AsText(), state.Shown(identity.FieldLogin).AsText()
+			if name := normaliseName(stripAccents(entry.Title)); name != "" {
+				into.byUnaccentedName[name] = append(into.byUnaccentedName[name], entry)
 			}
 		}
 		for _, field := range fields {
-			into.add(nameKey{state.Kind, normaliseName(state.Shown(field).AsText())}, known)
+			into.add(nameKey{state.Kind, normaliseName(state.Shown(field).AsText())}, entry)
 		}
 		return nil
 	})
@@ -101,15 +101,15 @@ func (d *Directory) IndexKind(kind *record.Kind) error {
 		if state.Kind != kind.Name {
 			return nil
 		}
-		known := DirectoryEntry{ID: state.ID, Title: state.Shown(kind.Title).AsText()}
+		entry := DirectoryEntry{ID: state.ID, Title: state.Shown(kind.Title).AsText()}
 		for _, field := range kind.Fields {
 			if field.Rule == record.RuleUnique || field.Rule == record.RuleNumber {
-				d.add(uniqueKey(kind.Name, field.Name, valueText(state.Shown(field.Name))), known)
+				d.add(uniqueKey(kind.Name, field.Name, valueText(state.Shown(field.Name))), entry)
 			}
 		}
 		if nameFields[kind.Name] == nil && !state.Archived {
 			for _, name := range titleAndNumbers(state, kind.Title) {
-				d.add(nameKey{kind.Name, normaliseName(name)}, known)
+				d.add(nameKey{kind.Name, normaliseName(name)}, entry)
 			}
 		}
 		return nil
@@ -148,20 +148,20 @@ func valueText(value record.Value) string {
 	return strconv.FormatInt(value.AsInteger(), 10)
 }
 
-func (d *Directory) add(a nameKey, known DirectoryEntry) {
-	if a.name != "" && !slices.Contains(d.byName[a], known) {
-		d.byName[a] = append(d.byName[a], known)
+func (d *Directory) add(key nameKey, entry DirectoryEntry) {
+	if key.name != "" && !slices.Contains(d.byName[key], entry) {
+		d.byName[key] = append(d.byName[key], entry)
 	}
 }
 
-// Match returns every record of the kind that has the name, ignoring differences in spelling. If exactly one has the identical title,
-// it returns only that one.
+// Match returns every record of the kind that has the name, ignoring letter case and spacing (see normaliseName). If exactly one has
+// the identical title, it returns only that one.
 func (d *Directory) Match(kind, name string) []DirectoryEntry {
 	found := d.byName[nameKey{kind, normaliseName(name)}]
 	var same []DirectoryEntry
-	for _, known := range found {
-		if known.Title == name {
-			same = append(same, known)
+	for _, entry := range found {
+		if entry.Title == name {
+			same = append(same, entry)
 		}
 	}
 	if len(same) == 1 {
@@ -179,28 +179,28 @@ func (d *Directory) Person(name, address, login string) []DirectoryEntry {
 			return found
 		}
 	}
-	called := d.Match(identity.Person, name)
-	if len(called) == 0 {
-		called = d.byUnaccentedName[normaliseName(stripAccents(name))]
+	matches := d.Match(identity.Person, name)
+	if len(matches) == 0 {
+		matches = d.byUnaccentedName[normaliseName(stripAccents(name))]
 	}
-	if len(called) == 0 && strings.ContainsAny(name, "?\uFFFD") {
-		called = d.matchGarbledName(name)
+	if len(matches) == 0 && strings.ContainsAny(name, "?\uFFFD") {
+		matches = d.matchGarbledName(name)
 	}
 	isOther := func(k DirectoryEntry) bool { return address != "" && k.Address != "" || login != "" && k.Login != "" }
-	return slices.DeleteFunc(slices.Clone(called), isOther)
+	return slices.DeleteFunc(slices.Clone(matches), isOther)
 }
 
 // matchGarbledName returns the people whose name matches one that lost characters in a code page conversion.
 func (d *Directory) matchGarbledName(name string) []DirectoryEntry {
-	var called []DirectoryEntry
+	var matches []DirectoryEntry
 	for _, alike := range d.byUnaccentedName {
-		for _, known := range alike {
-			if isLossyCopy(name, known.Title) {
-				called = append(called, known)
+		for _, entry := range alike {
+			if isLossyCopy(name, entry.Title) {
+				matches = append(matches, entry)
 			}
 		}
 	}
-	return called
+	return matches
 }
 
 // IsSameName reports whether two names are equal after normalisation.

@@ -77,8 +77,8 @@ var clusterKinds = []string{
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
 }
 
-// Write exports every record as a line of JSON. People and services come first, so that a record precedes those that refer to it, and
-// numbered records are sorted by number.
+// Write exports every record as a line of JSON, except those of clusterKinds. People and services come first, so that a record precedes
+// those that refer to it, and numbered records are sorted by number.
 func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Writer) error {
 	var states []*record.State
 	err := from.EachView(ctx, func(state *record.State) error {
@@ -113,6 +113,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 	return nil
 }
 
+// originOf converts an origin to its export form. A backdated value is exported with the backdated time, not that of its edit.
 func originOf(o record.Origin) origin {
 	at := o.At
 	if o.On != 0 {
@@ -124,6 +125,7 @@ func originOf(o record.Origin) origin {
 // timeLayout keeps the milliseconds that stamps have.
 const timeLayout = "2006-01-02T15:04:05.000Z07:00"
 
+// newExportLine converts a record and all its fields, sorted by name, to an export line.
 func newExportLine(state *record.State) exportLine {
 	l := exportLine{
 		Format: lineFormat, Kind: state.Kind, ID: state.ID, Space: state.Space, Archived: state.Archived, Created: originOf(state.Created),
@@ -144,14 +146,14 @@ func newExportLine(state *record.State) exportLine {
 	return l
 }
 
-// addField adds a field's values, set members, list items and counter to the line.
+// addField adds a field's current value, conflicting values, set members, list items and counter to the line.
 func (l *exportLine) addField(name string, field *record.Field) {
-	for i, held := range field.Values {
+	for i, version := range field.Values {
 		if i == 0 {
-			l.Values = append(l.Values, valueLine{name, valueToJSON(held.Value), string(field.Rule), originOf(held.Origin)})
+			l.Values = append(l.Values, valueLine{name, valueToJSON(version.Value), string(field.Rule), originOf(version.Origin)})
 			continue
 		}
-		l.Others[name] = append(l.Others[name], conflictLine{valueToJSON(held.Value), originOf(held.Origin)})
+		l.Others[name] = append(l.Others[name], conflictLine{valueToJSON(version.Value), originOf(version.Origin)})
 	}
 	for _, element := range field.Elements {
 		l.Members[name] = append(l.Members[name], valueToJSON(element.Value))
@@ -174,13 +176,14 @@ func valueToJSON(value record.Value) any {
 		if readable == nil {
 			continue
 		}
-		if back, err := valueFromJSON(readable); err == nil && back.Equal(value) {
+		if decoded, err := valueFromJSON(readable); err == nil && decoded.Equal(value) {
 			return readable
 		}
 	}
 	return map[string]any{"cbor": base64.StdEncoding.EncodeToString(value)}
 }
 
+// refToJSON returns {"ref": id} for a reference, and nil for any other value.
 func refToJSON(value record.Value) any {
 	if id := value.AsRef(); id != (record.ID{}) {
 		return map[string]any{"ref": id.String()}
@@ -188,6 +191,7 @@ func refToJSON(value record.Value) any {
 	return nil
 }
 
+// namedToJSON returns {"named": parts} for a value with named parts, and nil for any other value.
 func namedToJSON(value record.Value) any {
 	named := value.AsNamed()
 	if len(named) == 0 {
@@ -200,6 +204,7 @@ func namedToJSON(value record.Value) any {
 	return map[string]any{"named": parts}
 }
 
+// valueFromJSON reverses valueToJSON. It returns an error for JSON that valueToJSON never writes, such as an array or a fraction.
 func valueFromJSON(given any) (record.Value, error) {
 	switch given := given.(type) {
 	case nil:
@@ -220,16 +225,16 @@ func valueFromJSON(given any) (record.Value, error) {
 }
 
 // objectFromJSON decodes the object forms that valueToJSON writes: a reference, raw CBOR or named parts.
-func objectFromJSON(group map[string]any) (record.Value, error) {
-	if text, ok := group["ref"].(string); ok {
+func objectFromJSON(object map[string]any) (record.Value, error) {
+	if text, ok := object["ref"].(string); ok {
 		id, err := uuid.Parse(text)
 		return record.Ref(id), err
 	}
-	if text, ok := group["cbor"].(string); ok {
+	if text, ok := object["cbor"].(string); ok {
 		raw, err := base64.StdEncoding.DecodeString(text)
 		return raw, err
 	}
-	parts, ok := group["named"].(map[string]any)
+	parts, ok := object["named"].(map[string]any)
 	if !ok {
 		return nil, errors.New("a value has no known form")
 	}

@@ -21,55 +21,55 @@ func mayBeMapped(raw []byte) bool {
 	return slices.ContainsFunc(mappedKinds, func(kind string) bool { return bytes.Contains(raw, []byte(`"kind":"`+kind+`"`)) })
 }
 
-// findEquivalent returns the one existing record that a line also describes. People are distinguished by login and address where both
-// sides have one. An ambiguous name matches nothing.
-func findEquivalent(here *Directory, read *exportLine) (DirectoryEntry, bool) {
+// findEquivalent returns the one existing record that a line also describes: a site by its code, a person by address, login or name,
+// and any other record by its title. An ambiguous name matches nothing.
+func findEquivalent(directory *Directory, read *exportLine) (DirectoryEntry, bool) {
 	text := func(field string) string {
 		for _, value := range read.Values {
-			if given, ok := value.Value.(string); ok && value.Field == field {
-				return given
+			if stored, ok := value.Value.(string); ok && value.Field == field {
+				return stored
 			}
 		}
 		return ""
 	}
 	switch read.Kind {
 	case identity.Site:
-		return onlyMatch(here.Match(read.Kind, text(identity.FieldCode)))
+		return onlyMatch(directory.Match(read.Kind, text(identity.FieldCode)))
 	case identity.Person:
-		return onlyMatch(here.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin)))
+		return onlyMatch(directory.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin)))
 	}
-	return onlyMatch(here.Match(read.Kind, text(identity.FieldTitle)))
+	return onlyMatch(directory.Match(read.Kind, text(identity.FieldTitle)))
 }
 
 // fillMissingFields turns the item into an update that gives the equivalent existing record the values it lacks, such as an address, a
 // login or a telephone number.
-func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, read *exportLine, equivalent DirectoryEntry) error {
-	here, err := l.views.View(equivalent.ID)
-	if err != nil || here == nil {
+func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *exportLine, equivalent DirectoryEntry) error {
+	existing, err := l.views.View(equivalent.ID)
+	if err != nil || existing == nil {
 		return err
 	}
-	mutations, err := read.mutations(kind)
+	mutations, err := line.mutations(kind)
 	if err != nil {
 		return nil // an unreadable line adds nothing
 	}
-	item.Record, item.Space, item.Title, item.IsNew = equivalent.ID, here.Space, equivalent.Title, false
+	item.Record, item.Space, item.Title, item.IsNew = equivalent.ID, existing.Space, equivalent.Title, false
 	for _, m := range mutations {
-		if fillsUnsetField(here, &m) {
+		if fillsUnsetField(existing, &m) {
 			item.Mutations = append(item.Mutations, record.Mutation{
 				Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: l.idMap.translateValue(m.Value),
 			})
 		}
 	}
 	if len(item.Mutations) == 0 {
-		item.Skip = "The " + read.Kind + " is here already."
+		item.Skip = "The " + line.Kind + " is here already."
 	}
 	return nil
 }
 
 // fillsUnsetField reports whether a mutation sets a field that the record never had. The active flag is excluded, because a person
 // without it counts as active.
-func fillsUnsetField(here *record.State, m *record.Mutation) bool {
-	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 &&
+func fillsUnsetField(existing *record.State, m *record.Mutation) bool {
+	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(existing.Fields[m.Field].Values) == 0 &&
 		m.Field != identity.FieldActive
 }
 
@@ -81,8 +81,8 @@ func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {
 }
 
 // add maps the line's id to its equivalent existing record, if any. If two lines match the same record, the first wins.
-func (t idMap) add(here *Directory, read *exportLine) {
-	known, found := findEquivalent(here, read)
+func (t idMap) add(directory *Directory, read *exportLine) {
+	known, found := findEquivalent(directory, read)
 	if !found || known.ID == read.ID {
 		return
 	}
@@ -108,6 +108,7 @@ func (t idMap) translate(mutations []record.Mutation) {
 	}
 }
 
+// translateValue replaces a mapped id in a reference, or in the named parts of a value, with that of the existing record.
 func (t idMap) translateValue(value record.Value) record.Value {
 	if known, is := t[value.AsRef()]; is {
 		return record.Ref(known.ID)

@@ -24,8 +24,8 @@ type ExportReader struct {
 	seen    map[record.ID]bool // new records earlier in the file
 	idMap   idMap
 	ahead   []bufferedLine
-	ended   error // io.EOF, or the error that follows the buffered lines
-	readers []*fastParser
+	endErr  error // io.EOF, or the error that follows the buffered lines
+	parsers []*fastParser
 }
 
 // bufferedLine is a line that was read ahead, with its parsed item.
@@ -51,7 +51,7 @@ func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReade
 
 // MapExistingRecords finds the records of the file that already exist under other ids, so that they are merged instead of duplicated.
 // The file must be at its start, and is rewound afterwards.
-func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, here *Directory) error {
+func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directory) error {
 	l.idMap = idMap{}
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
@@ -68,21 +68,22 @@ func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, here *Directory) e
 		if existing, err := l.views.View(read.ID); err != nil {
 			return err
 		} else if existing == nil {
-			l.idMap.add(here, &read)
+			l.idMap.add(directory, &read)
 		}
 	}
 	_, err := from.Seek(0, io.SeekStart)
 	return err // Next reports an overlong line later
 }
 
-// Next implements Source.
+// Next returns the item for the next line, or io.EOF. It reads and parses a batch of lines when its buffer is empty, and skips a record
+// that appeared earlier in the file.
 func (l *ExportReader) Next() (Item, error) {
-	if len(l.ahead) == 0 && l.ended == nil {
+	if len(l.ahead) == 0 && l.endErr == nil {
 		l.fillBuffer()
 		l.parseBuffer()
 	}
 	if len(l.ahead) == 0 {
-		return Item{}, l.ended
+		return Item{}, l.endErr
 	}
 	next := l.ahead[0]
 	l.ahead = l.ahead[1:]
@@ -107,8 +108,8 @@ func (l *ExportReader) fillBuffer() {
 	l.ahead = make([]bufferedLine, 0, aheadLines)
 	for size := 0; len(l.ahead) < aheadLines && size < aheadBytes; {
 		if !l.scanner.Scan() {
-			if l.ended = io.EOF; l.scanner.Err() != nil {
-				l.ended = invalidFileError("The file has a line that is too long to be a record of an export.", l.scanner.Err())
+			if l.endErr = io.EOF; l.scanner.Err() != nil {
+				l.endErr = invalidFileError("The file has a line that is too long to be a record of an export.", l.scanner.Err())
 			}
 			return
 		}
@@ -131,13 +132,13 @@ func (l *ExportReader) parseBuffer() {
 		}
 	}
 	var others sync.WaitGroup
-	for len(l.readers) < runtime.GOMAXPROCS(0) {
-		l.readers = append(l.readers, newFastParser())
+	for len(l.parsers) < runtime.GOMAXPROCS(0) {
+		l.parsers = append(l.parsers, newFastParser())
 	}
-	for _, reader := range l.readers[1:] {
+	for _, reader := range l.parsers[1:] {
 		others.Go(func() { work(reader) })
 	}
-	work(l.readers[0])
+	work(l.parsers[0])
 	others.Wait()
 }
 
@@ -153,7 +154,8 @@ func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
 	return read, err
 }
 
-// lineToItem turns one line into an item. A bad line becomes an item with a Problem; errors come from the store.
+// lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk.
+// Existing records and clusterKinds are skipped. A bad line becomes an item with a Problem; errors come from the store.
 func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
 	read, err := parseLine(parser, raw)

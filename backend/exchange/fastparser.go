@@ -75,6 +75,7 @@ func (p *fastParser) parseOrigin() (o origin) {
 	return o
 }
 
+// parseValueLine parses one element of a line's "values": a field, its value, its merge rule and its origin.
 func (p *fastParser) parseValueLine() (v valueLine) {
 	p.parseStruct(func(name string) uint {
 		switch name {
@@ -93,6 +94,7 @@ func (p *fastParser) parseValueLine() (v valueLine) {
 	return v
 }
 
+// parseItemLine parses one list item: its id, its value and its origin.
 func (p *fastParser) parseItemLine() (e itemLine) {
 	p.parseStruct(func(name string) uint {
 		switch name {
@@ -236,6 +238,7 @@ func (p *fastParser) parseAny(depth int) any {
 	return nil
 }
 
+// acceptLiteral consumes word if the input continues with it, and reports whether it did.
 func (p *fastParser) acceptLiteral(word string) bool {
 	if !bytes.HasPrefix(p.rest, []byte(word)) {
 		return false
@@ -244,6 +247,7 @@ func (p *fastParser) acceptLiteral(word string) bool {
 	return true
 }
 
+// parseBool consumes true or false. Anything else fails the parse.
 func (p *fastParser) parseBool() bool {
 	p.skipSpace()
 	if p.acceptLiteral("true") {
@@ -272,6 +276,7 @@ func (p *fastParser) parseDigits() string {
 	return digits
 }
 
+// parseInt consumes an integer. Any other input fails the parse.
 func (p *fastParser) parseInt() int64 {
 	number, err := strconv.ParseInt(p.parseDigits(), 10, 64)
 	if err != nil {
@@ -359,6 +364,7 @@ const idBytes = 36
 
 func (p *fastParser) parseID() record.ID { return p.decodeID(p.parseUnescaped()) }
 
+// decodeID parses a UUID in its 36-character form. Any other form fails the parse.
 func (p *fastParser) decodeID(raw []byte) record.ID {
 	id, err := uuid.ParseBytes(raw)
 	if err != nil || len(raw) != idBytes {

@@ -17,8 +17,8 @@ type numberSeries struct {
 // noteNumber raises the highest known number of the record's series.
 func (d *Directory) noteNumber(state *record.State) {
 	if number := state.Shown(record.FieldNumber).AsText(); number != "" {
-		of := numberSeries{state.Space, state.Kind}
-		d.lastNumbers[of] = max(d.lastNumbers[of], sequenceNumber(number))
+		series := numberSeries{state.Space, state.Kind}
+		d.lastNumbers[series] = max(d.lastNumbers[series], sequenceNumber(number))
 	}
 }
 
@@ -38,42 +38,43 @@ type formerNumberSource struct {
 
 // WithFormerNumbers wraps a source so that a record keeps its exported number as a former number, unless it will get the same number
 // again. It must wrap every source that rejects items, because rejected items get no number.
-func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space, here *Directory) Source {
-	return &formerNumberSource{source, kinds, space, here.lastNumbers}
+func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space, directory *Directory) Source {
+	return &formerNumberSource{source, kinds, space, directory.lastNumbers}
 }
 
-// Next implements Source.
+// Next returns the next item. For a new numbered record it advances the predicted number of its series, and adds the exported number to
+// the record's former numbers if the two differ.
 func (r *formerNumberSource) Next() (Item, error) {
 	item, err := r.Source.Next()
 	kind, known := r.kinds.Kind(item.Kind)
 	if err != nil || !known || kind.Prefix == "" || !item.IsNew || item.Skip != "" || item.Problem != "" {
 		return item, err
 	}
-	of := numberSeries{r.space, item.Kind}
+	series := numberSeries{r.space, item.Kind}
 	if item.Space != "" {
-		of.space = item.Space
+		series.space = item.Space
 	}
-	r.last[of]++
-	if item.Number == "" || len(item.Mutations) == 0 || r.keepsNumber(item.Number, kind.Prefix, of) {
+	r.last[series]++
+	if item.Number == "" || len(item.Mutations) == 0 || r.keepsNumber(item.Number, kind.Prefix, series) {
 		return item, nil
 	}
-	made := item.Mutations[0]
+	creation := item.Mutations[0]
 	former := record.Mutation{
 		Op:     record.OpAdd,
 		Record: item.Record,
 		Field:  record.FieldFormerNumbers,
 		Value:  record.Text(item.Number),
-		By:     made.By,
-		On:     made.On,
+		By:     creation.By,
+		On:     creation.On,
 	}
 	item.Mutations = slices.Insert(item.Mutations, 1, former)
 	return item, nil
 }
 
 // keepsNumber reports whether the current record will get the number that it had in the export.
-func (r *formerNumberSource) keepsNumber(number, prefix string, of numberSeries) bool {
-	if site := of.space.Site(); site != "" {
+func (r *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
+	if site := series.space.Site(); site != "" {
 		prefix += "-" + site
 	}
-	return strings.HasPrefix(number, prefix+"-") && sequenceNumber(number) == r.last[of]
+	return strings.HasPrefix(number, prefix+"-") && sequenceNumber(number) == r.last[series]
 }

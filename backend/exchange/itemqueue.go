@@ -29,14 +29,15 @@ func (n *itemQueue) deriveID(kind, name string) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(n.space)+":"+kind+":"+name))
 }
 
-// ensureRecord queues the record for a name unless it was queued before, and returns its id.
+// ensureRecord queues the creation of a record with the name as its title, unless it was queued before, and returns its id. If an
+// earlier import created the record, the item is marked as skipped.
 func (n *itemQueue) ensureRecord(kind, name string, line int) (record.ID, error) {
 	return n.ensureRecordWithKey(kind, name, name, "", line)
 }
 
 // ensureRecordWithKey is ensureRecord for a record that is identified by more than its name, such as a person with an e-mail address.
-func (n *itemQueue) ensureRecordWithKey(kind, personKey, name, address string, line int) (record.ID, error) {
-	id := n.deriveID(kind, personKey)
+func (n *itemQueue) ensureRecordWithKey(kind, key, name, address string, line int) (record.ID, error) {
+	id := n.deriveID(kind, key)
 	if n.queued[id] {
 		return id, nil
 	}

@@ -20,6 +20,7 @@ type incidentBuilder struct {
 	steps    map[int]int       // modification count -> number of rows with it; some sources repeat a count
 }
 
+// setPrevious remembers the row's cells, so that the next row adds mutations only for what differs.
 func (b *incidentBuilder) setPrevious(row *logRow) {
 	for column, cell := range row.cells {
 		b.previous[column] = cell
@@ -70,6 +71,7 @@ func (b *incidentBuilder) personID(name string, line int) (record.ID, error) {
 	return b.log.ensureRecord(identity.Person, name, line)
 }
 
+// add appends a mutation of the incident. When it sets a field of an existing incident, it supersedes the field's current values.
 func (b *incidentBuilder) add(m record.Mutation) {
 	m.Record = b.item.Record
 	if b.existing != nil && m.Op == record.OpSet {
@@ -140,6 +142,8 @@ func mapValue(field *config.MappedField, cell string) string {
 	return cell
 }
 
+// fieldValue converts a cell to the field's value, queueing the record that it names if the field refers to one. Categories and
+// locations are stored as text, and other records as references.
 func (b *incidentBuilder) fieldValue(field config.MappedField, cell string, line int) (record.Value, error) {
 	cell = mapValue(&field, cell)
 	if field.Kind == "" || cell == "" {

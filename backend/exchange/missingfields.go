@@ -16,11 +16,11 @@ type missingFieldSource struct {
 
 // WithMissingFields wraps a source so that each new record lists the required fields that it lacks. Such records are still imported,
 // because a file can only hold what its source system knew.
-func WithMissingFields(source Source, kinds record.Catalogue, asked func(kind string) []string) Source {
-	return &missingFieldSource{Source: source, kinds: kinds, requiredFields: asked}
+func WithMissingFields(source Source, kinds record.Catalogue, requiredFields func(kind string) []string) Source {
+	return &missingFieldSource{Source: source, kinds: kinds, requiredFields: requiredFields}
 }
 
-// Next implements Source.
+// Next returns the next item and, for a new record, lists the labels of the required fields without a value in MissingFields.
 func (l *missingFieldSource) Next() (Item, error) {
 	item, err := l.Source.Next()
 	kind, known := l.kinds.Kind(item.Kind)
@@ -28,8 +28,8 @@ func (l *missingFieldSource) Next() (Item, error) {
 		return item, err
 	}
 	for _, name := range l.requiredFields(item.Kind) {
-		given := slices.ContainsFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == name && len(m.Value) > 0 })
-		if field, ok := kind.Field(name); ok && !given {
+		hasValue := slices.ContainsFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == name && len(m.Value) > 0 })
+		if field, ok := kind.Field(name); ok && !hasValue {
 			item.MissingFields = append(item.MissingFields, strings.ToLower(field.Label))
 		}
 	}

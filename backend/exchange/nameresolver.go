@@ -18,6 +18,7 @@ type nameResolver struct{ *Table }
 
 func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
 
+// ambiguityMessage returns the error text for a cell that matches several records.
 func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 	return fmt.Sprintf(
 		"The column %s says %q, which %d records of kind %s are called. Write a login, an e-mail address or a code that only one has.",
@@ -28,7 +29,9 @@ func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 	)
 }
 
-// resolve returns the id of the record that a cell names, queueing a new record if none exists. The zero id means nobody.
+// resolve returns the id of the record that a cell names, or the zero id for a cell that means nobody. It queues a new record if none
+// exists, and an update if the table adds details to an existing person. problem is set if the name is ambiguous, or if it is unknown
+// and its kind is not created from a name alone.
 func (t nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {
@@ -48,9 +51,9 @@ func (t nameResolver) resolve(item *Item, field record.Definition, cell string) 
 		found = t.options.Directory.Person(ref.name, ref.address, t.people.logins[ref])
 	}
 	if len(found) == 0 && field.Target == identity.Person && t.rowIDs[normaliseName(cell)] == (record.ID{}) {
-		if left := t.options.Directory.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(left) == 1 {
-			t.reportMatch(item, field.Target, cell, left[0])
-			return left[0].ID, "", nil // lists still name people who have left
+		if archived := t.options.Directory.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(archived) == 1 {
+			t.reportMatch(item, field.Target, cell, archived[0])
+			return archived[0].ID, "", nil // lists still name people who have left
 		}
 	}
 	switch len(found) {
@@ -128,19 +131,19 @@ func (t nameResolver) reportMatch(item *Item, kind, cell string, known Directory
 }
 
 // queueNewRecord queues a record for a name that does not exist yet, and returns its id.
-func (t nameResolver) queueNewRecord(item *Item, kind string, who personRef, cell string) (record.ID, error) {
+func (t nameResolver) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
 	if kind != identity.Person {
-		return t.ensureRecord(kind, t.firstSpelling(kind, who.name), item.Line)
+		return t.ensureRecord(kind, t.firstSpelling(kind, person.name), item.Line)
 	}
-	login := t.people.logins[who]
-	who = t.people.complete(who)
-	identity := who.name
-	if len(t.people.addresses[normaliseName(who.name)]) > 1 && who.address != "" {
-		identity += " <" + who.address + ">"
+	login := t.people.logins[person]
+	person = t.people.complete(person)
+	identity := person.name
+	if len(t.people.addresses[normaliseName(person.name)]) > 1 && person.address != "" {
+		identity += " <" + person.address + ">"
 	}
-	id, err := t.ensureRecordWithKey(kind, identity, who.name, who.address, item.Line)
-	if written := parsePerson(cell).name; written != "" && normaliseName(written) != normaliseName(who.name) {
-		t.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: who.name})
+	id, err := t.ensureRecordWithKey(kind, identity, person.name, person.address, item.Line)
+	if written := parsePerson(cell).name; written != "" && normaliseName(written) != normaliseName(person.name) {
+		t.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: person.name})
 	}
 	t.setLogin(id, login)
 	return id, err
@@ -162,16 +165,17 @@ func newPeopleIndex() peopleIndex {
 		logins:   map[personRef]string{}}
 }
 
-func (a *peopleIndex) add(who personRef) {
-	if who.name == "" || who.address == "" {
+// add records that a name and an address belong together. It does nothing if either is missing.
+func (a *peopleIndex) add(person personRef) {
+	if person.name == "" || person.address == "" {
 		return
 	}
-	name := normaliseName(who.name)
-	if !slices.Contains(a.addresses[name], who.address) {
-		a.addresses[name] = append(a.addresses[name], who.address)
+	name := normaliseName(person.name)
+	if !slices.Contains(a.addresses[name], person.address) {
+		a.addresses[name] = append(a.addresses[name], person.address)
 	}
-	if a.names[who.address] == "" {
-		a.names[who.address] = who.name
+	if a.names[person.address] == "" {
+		a.names[person.address] = person.name
 	}
 }
 
@@ -183,6 +187,7 @@ func (a *peopleIndex) addSpelling(name string) {
 	}
 }
 
+// countAccents counts the valid non-ASCII characters of a name.
 func countAccents(name string) (count int) {
 	for _, r := range name {
 		if r >= utf8.RuneSelf && r != utf8.RuneError {
@@ -194,31 +199,31 @@ func countAccents(name string) (count int) {
 
 // bestSpelling returns the name with the accents that it has elsewhere in the table, unless that spelling belongs to someone with
 // another address.
-func (a *peopleIndex) bestSpelling(who personRef) string {
-	known := a.spellings[normaliseName(stripAccents(who.name))]
-	own, theirs := a.addresses[normaliseName(who.name)], a.addresses[normaliseName(known)]
+func (a *peopleIndex) bestSpelling(person personRef) string {
+	known := a.spellings[normaliseName(stripAccents(person.name))]
+	own, theirs := a.addresses[normaliseName(person.name)], a.addresses[normaliseName(known)]
 	if known == "" || len(own) > 0 && len(theirs) > 0 && !slices.Equal(own, theirs) {
-		return who.name
+		return person.name
 	}
 	return known
 }
 
 // complete fills in a person's name, accents and address from the rest of the table.
-func (a *peopleIndex) complete(who personRef) personRef {
-	if who.name == "" {
-		who.name = a.names[who.address]
+func (a *peopleIndex) complete(person personRef) personRef {
+	if person.name == "" {
+		person.name = a.names[person.address]
 	}
-	if who.name == "" {
-		who.name = who.address
+	if person.name == "" {
+		person.name = person.address
 	}
-	own := a.addresses[normaliseName(who.name)]
-	if who.name = a.bestSpelling(who); who.address == "" && len(own) == 1 {
-		who.address = own[0]
+	own := a.addresses[normaliseName(person.name)]
+	if person.name = a.bestSpelling(person); person.address == "" && len(own) == 1 {
+		person.address = own[0]
 	}
-	if addresses := a.addresses[normaliseName(who.name)]; who.address == "" && len(addresses) == 1 {
-		who.address = addresses[0]
+	if addresses := a.addresses[normaliseName(person.name)]; person.address == "" && len(addresses) == 1 {
+		person.address = addresses[0]
 	}
-	return who
+	return person
 }
 
 // accountsIn returns a row's names by account. "Reporter Id" pairs with "Reporter", and the second "Watchers Id" with the second
@@ -253,6 +258,7 @@ func (t nameResolver) reportMissingName(id record.ID, name string) {
 	}
 }
 
+// countHeadings returns how many headings equal wanted after normalisation.
 func countHeadings(headings []string, wanted string) int {
 	n := 0
 	for _, heading := range headings {

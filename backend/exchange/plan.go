@@ -43,9 +43,9 @@ type Item struct {
 	FactsOnly   bool // the item counts as skipped, and its mutations only store the source's facts
 }
 
-func (i *Item) addLeftOut(what string) {
-	if !slices.Contains(i.LeftOut, what) {
-		i.LeftOut = append(i.LeftOut, what)
+func (i *Item) addLeftOut(label string) {
+	if !slices.Contains(i.LeftOut, label) {
+		i.LeftOut = append(i.LeftOut, label)
 	}
 }
 
@@ -125,6 +125,8 @@ func NewSummary() Summary {
 	}
 }
 
+// count adds an item to the summary as rejected, skipped, created or updated, with its warnings, differences and matches. An attachment
+// counts once, at its last chunk, and a valid continuation item does not count.
 func (s *Summary) count(item *Item) {
 	if item.Chunk != nil && !item.Chunk.IsLast() || item.Continuation && item.Problem == "" {
 		return
@@ -152,14 +154,14 @@ func (s *Summary) count(item *Item) {
 	default:
 		s.Change++
 	}
-	for _, lacking := range item.MissingFields {
-		s.MissingFields[lacking]++
+	for _, label := range item.MissingFields {
+		s.MissingFields[label]++
 	}
-	for _, what := range item.LeftOut {
+	for _, label := range item.LeftOut {
 		if s.LeftOut[item.Kind] == nil {
 			s.LeftOut[item.Kind] = map[string]int{}
 		}
-		s.LeftOut[item.Kind][what]++
+		s.LeftOut[item.Kind][label]++
 	}
 	s.Matches = append(s.Matches, item.Matches[:min(len(item.Matches), matchesMax-len(s.Matches))]...)
 	s.Steps += item.Steps
@@ -202,8 +204,8 @@ type Appender interface {
 func Run(ctx context.Context, source Source, to Appender, space record.Space, author record.ID, progress func(done int)) (Summary, error) {
 	r := runner{to: to, space: space, author: author, summary: NewSummary(), progress: progress}
 	err := r.run(ctx, source)
-	if late := r.awaitBatch(); err == nil {
-		err = late
+	if storeErr := r.awaitBatch(); err == nil {
+		err = storeErr
 	}
 	return r.summary, err
 }
@@ -232,6 +234,7 @@ type runner struct {
 	inFlight []Item
 }
 
+// run adds every item of the source to a batch and starts storing the last batch. The caller must then call awaitBatch.
 func (r *runner) run(ctx context.Context, source Source) error {
 	for {
 		item, err := source.Next()
@@ -265,6 +268,7 @@ func (r *runner) count(items ...Item) {
 	r.progress(r.done)
 }
 
+// add puts an item's edit into the pending batch and flushes the batch when it is full. Items with nothing to store are only counted.
 func (r *runner) add(ctx context.Context, item *Item) error {
 	if item.Problem != "" || item.Skip != "" && !item.FactsOnly || item.Chunk != nil {
 		r.count(*item)

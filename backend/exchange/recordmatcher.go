@@ -19,8 +19,9 @@ type recordMatcher struct{ *Table }
 
 func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
 
-// assignID derives the item's record id from the row's key and returns the record if it already exists. A plain number such as 17 is
-// unique within one list only, so it is combined with the row's creation time, or else its title.
+// assignID derives the item's record id from the row's identifying value, its source number or else all its cells, and returns the
+// record if it already exists. A plain number such as 17 is unique within one list only, so it is combined with the row's creation
+// time, or else its title.
 func (t recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
 	if key := t.identityKey(cells); key != "" {
 		return t.lookUp(item, key)
@@ -37,17 +38,17 @@ func (t recordMatcher) assignID(item *Item, cells []string) (existing *record.St
 	if existing != nil && existing.Shown(t.kind.Title).AsText() == item.Title {
 		return existing, nil // an earlier release derived the id from the number alone
 	}
-	begun, isDay := t.cellOf(cells, vocabulary.CreatedAt), false
-	if begun == "" {
-		begun = item.Title
-	} else if at, ok := t.parseAnyDate(begun); ok {
-		begun, isDay = at.UTC().Format("2006-01-02T15:04"), at.Equal(startOfDay(at))
+	created, isDay := t.cellOf(cells, vocabulary.CreatedAt), false
+	if created == "" {
+		created = item.Title
+	} else if at, ok := t.parseAnyDate(created); ok {
+		created, isDay = at.UTC().Format("2006-01-02T15:04"), at.Equal(startOfDay(at))
 	}
-	existing, err = t.lookUp(item, number+"\x1f"+begun)
+	existing, err = t.lookUp(item, number+"\x1f"+created)
 	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(t.kind.Title).AsText(), item.Title) {
 		return existing, err
 	}
-	return t.lookUp(item, number+"\x1f"+begun+"\x1f"+item.Title) // two different lists were started on the same day
+	return t.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
 }
 
 // markSeen remembers the row and reports whether an earlier row described the same record.
@@ -100,6 +101,7 @@ func (t recordMatcher) repeatsName(title string, cells []string) (duplicate bool
 	return duplicate
 }
 
+// normaliseRow joins the normalised cells into a key that is equal for rows that differ only in letter case and spacing.
 func normaliseRow(cells []string) string {
 	plain := make([]string, len(cells))
 	for i, cell := range cells {
@@ -195,16 +197,16 @@ func (t recordMatcher) ownerOf(field, value string) (record.ID, error) {
 
 // isDistinctPerson reports whether the row has a login or an address that neither an existing person nor an earlier row has.
 func (t recordMatcher) isDistinctPerson(cells []string) bool {
-	own := false
+	hasIdentifier := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		cell := t.cellOf(cells, field)
 		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] ||
 			len(t.options.Directory.Match(identity.Person, cell)) > 0 {
 			return false
 		}
-		own = own || cell != ""
+		hasIdentifier = hasIdentifier || cell != ""
 	}
-	return own
+	return hasIdentifier
 }
 
 // nameMatches returns the existing records with the row's name, and the heading and cell that hold the name.
@@ -231,14 +233,14 @@ func (t recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, colu
 // deactivated if the user chose that for inactive people.
 func (t *Table) fillMissingFields(item *Item, cells []string, existing *record.State) (problem string, err error) {
 	deactivates := func(field string) bool { return field == identity.FieldActive && t.Mapping.Inactive == "leave" }
-	lacking := slices.Clone(cells)
+	missing := slices.Clone(cells)
 	for i, target := range t.targets {
 		if len(existing.Fields[target].Values) > 0 && !deactivates(target) {
-			lacking[i] = ""
+			missing[i] = ""
 		}
 	}
 	imported := Item{Line: item.Line, Record: existing.ID}
-	if problem, err := t.buildMutations(&imported, lacking, nil); problem != "" || err != nil {
+	if problem, err := t.buildMutations(&imported, missing, nil); problem != "" || err != nil {
 		return problem, err
 	}
 	item.Record, item.Space, item.IsNew = existing.ID, existing.Space, false

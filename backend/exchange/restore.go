@@ -60,6 +60,7 @@ type restorer struct {
 	on        clock.Stamp
 }
 
+// add appends a mutation of the restored record, attributed to the author and time of o.
 func (b *restorer) add(o origin, m record.Mutation) {
 	if o.At != b.at { // most mutations of a record share one time
 		b.at, b.on = o.At, o.stamp()

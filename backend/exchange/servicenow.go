@@ -80,6 +80,7 @@ func IsLog(mapping *config.Mapping, headings []string) bool {
 	return missingColumn(mapping, canonicalHeadings(mapping, headings)) == ""
 }
 
+// requiredColumns returns the columns that a log must have: number, step, step time, step author, state and every mapped field.
 func requiredColumns(mapping *config.Mapping) []string {
 	columns := []string{mapping.Number, mapping.Step, mapping.StepAt, mapping.StepBy, mapping.StateField}
 	for _, field := range mapping.Fields {
@@ -105,6 +106,7 @@ func canonicalHeadings(mapping *config.Mapping, headings []string) []string {
 	return named
 }
 
+// missingColumn returns the first required column that the header lacks, or "".
 func missingColumn(mapping *config.Mapping, header []string) string {
 	for _, column := range requiredColumns(mapping) {
 		if !slices.Contains(header, column) {
@@ -155,7 +157,8 @@ func (l *Log) parseTime(text string) (time.Time, error) {
 	return time.ParseInLocation(l.mapping.DateLayout, text, l.mapping.Zone)
 }
 
-// Next implements Source.
+// Next returns the next rejected line, referenced record or incident, or io.EOF. It builds one incident from its rows whenever the
+// queue is empty.
 func (l *Log) Next() (Item, error) {
 	if len(l.queue) == 0 && len(l.groups) > 0 {
 		group := l.groups[0]
@@ -205,6 +208,7 @@ func (l *Log) queueIncident(group []logRow) error {
 	return nil
 }
 
+// title joins the row's title columns with " · ", or returns the incident's number if they are all empty.
 func (l *Log) title(row *logRow) string {
 	var parts []string
 	for _, column := range l.mapping.Title {

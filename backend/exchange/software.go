@@ -27,7 +27,8 @@ func WithPrograms(source Source, programs []string, views Views, history func(re
 	return &softwareSource{Source: source, programs: programs, views: views, history: history}
 }
 
-// Next implements Source.
+// Next returns the next item, adding the software additions and removals to the first device. Those beyond programsPerEdit follow as
+// continuation items.
 func (s *softwareSource) Next() (Item, error) {
 	if len(s.rest) > 0 {
 		item := s.rest[0]
@@ -43,14 +44,14 @@ func (s *softwareSource) Next() (Item, error) {
 	if item.Problem != "" {
 		return item, nil
 	}
-	changes, err := s.softwareMutations(&item, programs)
-	if err != nil || len(changes) == 0 {
+	mutations, err := s.softwareMutations(&item, programs)
+	if err != nil || len(mutations) == 0 {
 		return item, err
 	}
-	first := min(len(changes), programsPerEdit)
+	first := min(len(mutations), programsPerEdit)
 	item.Skip = ""
-	item.Mutations = append(item.Mutations, changes[:first]...)
-	for part := range slices.Chunk(changes[first:], programsPerEdit) {
+	item.Mutations = append(item.Mutations, mutations[:first]...)
+	for part := range slices.Chunk(mutations[first:], programsPerEdit) {
 		s.rest = append(s.rest, Item{
 			Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Referenced: true,
 			Continuation: true,
@@ -65,8 +66,8 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 	if err != nil {
 		return nil, err
 	}
-	byHand, listed := map[string]bool{}, map[string]bool{}
-	var changes []record.Mutation
+	editedManually, listed := map[string]bool{}, map[string]bool{}
+	var mutations []record.Mutation
 	if existing != nil {
 		item.Space = existing.Space
 		rows, err := s.history(existing.ID)
@@ -75,16 +76,16 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 		}
 		for _, row := range rows {
 			if row.Field == asset.FieldSoftware {
-				byHand[cmp.Or(row.To.AsText(), row.From.AsText())] = row.Action != Action
+				editedManually[cmp.Or(row.To.AsText(), row.From.AsText())] = row.Action != Action
 			}
 		}
 		for _, element := range existing.Fields[asset.FieldSoftware].Elements {
 			program := element.Value.AsText()
 			listed[program] = true
-			if _, installed := slices.BinarySearch(programs, program); !installed && !byHand[program] {
-				gone := record.Mutation{Op: record.OpRemove, Record: existing.ID, Field: asset.FieldSoftware, Value: element.Value}
-				existing.FillSeen(&gone)
-				changes = append(changes, gone)
+			if _, installed := slices.BinarySearch(programs, program); !installed && !editedManually[program] {
+				removal := record.Mutation{Op: record.OpRemove, Record: existing.ID, Field: asset.FieldSoftware, Value: element.Value}
+				existing.FillSeen(&removal)
+				mutations = append(mutations, removal)
 				item.addDifference(asset.FieldSoftware, element.Value, nil, false)
 			}
 		}
@@ -92,17 +93,17 @@ func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]rec
 	for _, program := range programs {
 		switch {
 		case listed[program]:
-		case byHand[program]:
+		case editedManually[program]:
 			item.addKept("installed software")
 			item.addDifference(asset.FieldSoftware, nil, record.Text(program), true)
 		default:
 			if existing != nil {
 				item.addDifference(asset.FieldSoftware, nil, record.Text(program), false)
 			}
-			changes = append(changes, record.Mutation{
+			mutations = append(mutations, record.Mutation{
 				Op: record.OpAdd, Record: item.Record, Field: asset.FieldSoftware, Value: record.Text(program),
 			})
 		}
 	}
-	return changes, nil
+	return mutations, nil
 }

@@ -86,13 +86,13 @@ type Survey struct {
 
 // ReadTable opens a table whose rows become records of the mapping's kind. Names in it are resolved through the directory. If the
 // layout has unanswered questions, the rows must not be read.
-func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, around TableOptions) (*Table, error) {
-	if around.Zone == nil {
-		around.Zone = time.UTC
+func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, options TableOptions) (*Table, error) {
+	if options.Zone == nil {
+		options.Zone = time.UTC
 	}
 	t := &Table{
-		itemQueue: newItemQueue(around.Space, around.Views),
-		options:   around,
+		itemQueue: newItemQueue(options.Space, options.Views),
+		options:   options,
 		matched:   map[nameKey]bool{},
 		seen:      map[record.ID]bool{},
 		taken:     map[nameKey]bool{},
@@ -101,17 +101,17 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		firstSpellings:  map[nameKey]string{},
 		choiceCache:     map[choiceWord]choiceResult{},
 	}
-	t.Mapping, t.kinds, t.Headings = mapping, kinds, around.Columns
-	if around.Survey != nil {
-		t.fileOptions = around.Survey.fileOptions
+	t.Mapping, t.kinds, t.Headings = mapping, kinds, options.Columns
+	if options.Survey != nil {
+		t.fileOptions = options.Survey.fileOptions
 	}
 	if err := t.open(from); err != nil || t.HasOpenQuestions() {
 		return t, err
 	}
-	if around.Outdated {
+	if options.Outdated {
 		t.upgradeMapping()
 	}
-	if t.Mapping.Kind == "" || around.SavedMapping {
+	if t.Mapping.Kind == "" || options.SavedMapping {
 		if err := t.kindDetector().detect(from); err != nil || t.HasOpenQuestions() {
 			return t, err
 		}
@@ -119,7 +119,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if err := t.mapColumns(kinds); err != nil {
 		return t, err
 	}
-	if err := t.ensureSurvey(around.Survey); err != nil || t.HasOpenQuestions() {
+	if err := t.ensureSurvey(options.Survey); err != nil || t.HasOpenQuestions() {
 		return t, err
 	}
 	if t.hasSelfReferences() {
@@ -130,7 +130,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	return t, t.open(from)
 }
 
-// open reads the file from its start up to the headings.
+// open reads the file from its start up to the headings, and adds a question if its encoding, separator or sheet is ambiguous.
 func (t *Table) open(from io.ReadSeeker) error {
 	rows, err := tabular.Open(from, tabular.Options{
 		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
@@ -152,7 +152,8 @@ func (t *Table) open(from io.ReadSeeker) error {
 	return nil
 }
 
-// mapColumns decides which field each column goes into, suggesting a mapping if there is none.
+// mapColumns decides which field each column goes into, suggesting a mapping if there is none, and finds the key column. It returns an
+// error for an unknown or non-importable kind or field, or if no column can identify a record.
 func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
 	kind, known := kinds.Kind(t.Mapping.Kind)
@@ -199,7 +200,7 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	return nil
 }
 
-// Next implements Source. Records that a row refers to are returned before the row's own record.
+// Next returns the next item, or io.EOF. Records that a row refers to are returned before the row's own record.
 func (t *Table) Next() (Item, error) {
 	for len(t.queue) == 0 {
 		row, err := t.nextRow()
@@ -333,8 +334,8 @@ func (t *Table) queueRow(row tabular.Row) error {
 
 // discardRow drops everything queued for a rejected row, so that records only it refers to are not created and a later row may describe
 // the same record.
-func (t *Table) discardRow(refused *Item) {
-	delete(t.seen, refused.Record)
+func (t *Table) discardRow(rejected *Item) {
+	delete(t.seen, rejected.Record)
 	for i := range t.queue {
 		delete(t.queued, t.queue[i].Record)
 		delete(t.completed, t.queue[i].Record)
@@ -375,6 +376,7 @@ func (t *Table) buildMutations(item *Item, cells []string, existing *record.Stat
 	return "", nil
 }
 
+// stateField returns the name of the current kind's workflow state field, or "" if it has none.
 func (t *Table) stateField() string {
 	for _, field := range t.kind.Fields {
 		if field.Rule == record.RuleState {

@@ -105,13 +105,14 @@ func (t recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State
 	return t.findByName(row)
 }
 
-// findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row.
+// findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row. It returns nil
+// if the row was imported before. Several matches are a problem, unless the row has a tag or serial number and so is a new record.
 func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
 	if known, err := t.assignID(&Item{}, row.Cells); known != nil || err != nil {
 		return nil, "", err
 	}
 	var found *record.State
-	several := 0
+	matches := 0
 	name := t.cellOf(row.Cells, t.kind.Title)
 	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
 		state, err := t.views.View(known.ID)
@@ -120,16 +121,16 @@ func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 		}
 		if state != nil && !t.hasOtherIdentifier(state, row.Cells) {
 			found = state
-			several++
+			matches++
 		}
 	}
 	switch {
-	case several <= 1:
+	case matches <= 1:
 		return found, "", nil
 	case t.identityKey(row.Cells) != "":
 		return nil, "", nil
 	}
-	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, several), nil
+	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, matches), nil
 }
 
 // hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
@@ -156,14 +157,14 @@ func (t *Table) combinePersonColumns(cells []string, target, cell string) string
 	if len(parts) == 1 && login == "" || vocabulary.IsNobody(cell) {
 		return cell
 	}
-	who := parsePerson(cmp.Or(parts[vocabulary.Whole], strings.TrimSpace(parts[vocabulary.Given]+" "+parts[vocabulary.Surname]), login))
-	if address := parsePerson(parts[vocabulary.Address]).address; who.address == "" {
-		who.address = address
+	person := parsePerson(cmp.Or(parts[vocabulary.Whole], strings.TrimSpace(parts[vocabulary.Given]+" "+parts[vocabulary.Surname]), login))
+	if address := parsePerson(parts[vocabulary.Address]).address; person.address == "" {
+		person.address = address
 	}
 	if login != "" && !strings.Contains(login, " ") { // "front desk" is not a login
-		t.people.logins[who] = login
+		t.people.logins[person] = login
 	}
-	return who.cellText()
+	return person.cellText()
 }
 
 // setLogin adds a login to a queued new person.

@@ -45,6 +45,7 @@ func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key str
 	return t.choiceKey(field, word)
 }
 
+// lookUpChoiceKey is choiceKey without the cache. A blank word is known and has the empty key.
 func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	for mapped, key := range t.Mapping.Words[field] {
 		if vocabulary.Normalise(mapped) == vocabulary.Normalise(word) {

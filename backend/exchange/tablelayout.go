@@ -138,6 +138,7 @@ func (t *Table) addQuestion(about, answer string, choices ...QuestionChoice) {
 	t.Questions = append(t.Questions, Question{About: about, Answer: answer, Choices: choices})
 }
 
+// inspectRow collects a row's samples, date formats, choice words and people. An annotation row is only searched for a time zone.
 func (s *surveyor) inspectRow(cells []string) {
 	t := s.table
 	if t.isAnnotationRow(cells) {
@@ -166,6 +167,7 @@ func (l *Layout) addSample(column int, cell string) {
 	}
 }
 
+// truncateSample collapses white space and cuts the text to sampleRunesMax characters, marking a cut with an ellipsis.
 func truncateSample(cell string) string {
 	runes := []rune(strings.Join(strings.Fields(cell), " "))
 	if len(runes) > sampleRunesMax {
@@ -185,8 +187,8 @@ func (s *surveyor) inspectCell(column int, cell string) {
 			s.evidence[column].Add(cell)
 		}
 	case slices.Contains(commentFields, target):
-		if remark := parseComment(cell); remark.when != "" {
-			s.evidence[column].Add(remark.when)
+		if parsed := parseComment(cell); parsed.when != "" {
+			s.evidence[column].Add(parsed.when)
 		}
 	case field.Type == record.TypeChoice, target == vocabulary.TicketKind:
 		s.countWord(target, cell)
@@ -195,6 +197,8 @@ func (s *surveyor) inspectCell(column int, cell string) {
 	}
 }
 
+// countWord counts an occurrence of a word in a choice field in Layout.Words, with the key that it maps to. New words beyond
+// wordsMaxShown are ignored.
 func (s *surveyor) countWord(field, cell string) {
 	t := s.table
 	key, known := t.choiceKeyForKind(t.defaultKind, field, cell)

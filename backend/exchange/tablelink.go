@@ -28,7 +28,7 @@ func (b *rowBuilder) addLinks(column int, cell string) error {
 		return nil
 	}
 	for _, word := range strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == ',' || r == '\n' }) {
-		as, number := parseLink(strings.TrimSpace(word))
+		linkType, number := parseLink(strings.TrimSpace(word))
 		if _, is := vocabulary.ParseBool(number); is && !isDigits(number) {
 			continue // a yes or no, not a record number
 		}
@@ -42,7 +42,7 @@ func (b *rowBuilder) addLinks(column int, cell string) error {
 			}
 			continue
 		}
-		value, err := b.linkValue(other, cmp.Or(as, t.linkTypeFor(column, other)))
+		value, err := b.linkValue(other, cmp.Or(linkType, t.linkTypeFor(column, other)))
 		if err != nil {
 			return err
 		}
@@ -54,24 +54,24 @@ func (b *rowBuilder) addLinks(column int, cell string) error {
 }
 
 // linkValue returns the link to another record, or nil if that is the row's own record or already has the inverse link.
-func (b *rowBuilder) linkValue(other linkTarget, as string) (record.Value, error) {
+func (b *rowBuilder) linkValue(other linkTarget, linkType string) (record.Value, error) {
 	if other.id == b.item.Record {
 		return nil, nil
 	}
-	there, err := b.table.views.View(other.id)
+	target, err := b.table.views.View(other.id)
 	if err != nil {
 		return nil, err
 	}
-	meaning, _ := link.Of(as)
-	if there != nil && slices.Contains(record.LinksOf(there), record.Link{As: meaning.Inverse, To: b.item.Record}) {
+	meaning, _ := link.Of(linkType)
+	if target != nil && slices.Contains(record.LinksOf(target), record.Link{As: meaning.Inverse, To: b.item.Record}) {
 		return nil, nil
 	}
-	return record.Link{As: as, To: other.id}.Value(), nil
+	return record.Link{As: linkType, To: other.id}.Value(), nil
 }
 
 // parseLink splits a link as Holdfast exports it, "is caused by PRB-LYO-00042", into type and number. Other tools write only the
 // number.
-func parseLink(word string) (as, number string) {
+func parseLink(word string) (linkType, number string) {
 	for _, meaning := range link.Types() {
 		if len(word) > len(meaning.Label) && strings.EqualFold(word[:len(meaning.Label)+1], meaning.Label+" ") {
 			return meaning.Key, strings.TrimSpace(word[len(meaning.Label):])
@@ -82,11 +82,11 @@ func parseLink(word string) (as, number string) {
 
 // linkTypeFor returns the link type that the column's heading names, or else the default between the two kinds.
 func (t *Table) linkTypeFor(column int, other linkTarget) string {
-	as, _ := vocabulary.LinkOf(t.Headings[column])
-	if kind, known := t.kinds.Kind(other.kind); as == "" && known {
+	linkType, _ := vocabulary.LinkOf(t.Headings[column])
+	if kind, known := t.kinds.Kind(other.kind); linkType == "" && known {
 		return link.DefaultType(t.kind, kind)
 	}
-	return cmp.Or(as, link.RelatesTo)
+	return cmp.Or(linkType, link.RelatesTo)
 }
 
 // findByNumber returns the row of this table or the existing record with the number. It returns the zero value if none or several have

@@ -20,6 +20,8 @@ func (t *Table) sourceNumber(cells []string) string {
 	return normaliseNumber(cells[t.keyColumn])
 }
 
+// normaliseNumber undoes the formatting of a whole number: "3 421", "3421.0" and "3.421E+03" become "3421". Other text is only trimmed
+// and normalised to NFKC.
 func normaliseNumber(cell string) string {
 	number := strings.TrimSpace(norm.NFKC.String(cell))
 	if joined := strings.Join(strings.Fields(number), ""); isDigits(joined) {

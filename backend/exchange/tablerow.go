@@ -37,7 +37,8 @@ func (b *rowBuilder) add(m record.Mutation) {
 	b.item.Mutations = append(b.item.Mutations, m)
 }
 
-// addFields adds a mutation for each mapped cell with a value.
+// addFields adds the mutations for each mapped cell with a value, except the state, comments and creation or completion times, which
+// other steps add. It stops at the first cell with a problem.
 func (b *rowBuilder) addFields() (problem string, err error) {
 	b.filled = map[string]bool{}
 	for _, i := range b.table.order {
@@ -133,7 +134,8 @@ func (b *rowBuilder) addField(field record.Definition, column int, cell string) 
 	return "", nil
 }
 
-// parseValue converts a word into a value of the field's type. It returns nil for a word that means no value.
+// parseValue converts a word into a value of the field's type, queueing any person, category or other record that it names and that
+// does not exist yet. It returns nil for a word that means no value.
 func (b *rowBuilder) parseValue(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
 	t := b.table
 	switch field.Type {
@@ -251,6 +253,7 @@ func (b *rowBuilder) addState() (problem string, err error) {
 	return "", nil
 }
 
+// phaseOf returns the workflow phase of a state (open, paused, resolved or closed), or "" for a kind without a workflow.
 func (b *rowBuilder) phaseOf(state string) string {
 	if b.table.options.Phase == nil || !b.table.kind.Has(trait.HasWorkflow) {
 		return ""
@@ -258,7 +261,8 @@ func (b *rowBuilder) phaseOf(state string) string {
 	return b.table.options.Phase(b.table.kind.Name, state)
 }
 
-// addTransition adds the transition to a state, with its phase history and its resolution and closing times.
+// addTransition adds the transition to a state, with its phase history and its resolution and closing times. An existing record keeps
+// its state if that was edited locally, or if it is closed and the source still says resolved.
 func (b *rowBuilder) addTransition(name, key, phase string) {
 	before := ""
 	if b.update != nil {
@@ -320,6 +324,7 @@ func (b *rowBuilder) addPhase(phase string, at time.Time) {
 	})
 }
 
+// setTime sets a time field, dating the mutation to that time. It does nothing for the zero time.
 func (b *rowBuilder) setTime(field string, at time.Time) {
 	if !at.IsZero() {
 		b.add(record.Mutation{Op: record.OpSet, Field: field, Value: record.Instant(stamp(at)), On: stamp(at)})
@@ -334,20 +339,20 @@ func (b *rowBuilder) addComments() (problem string, err error) {
 		if !slices.Contains(commentFields, target) || cell == "" {
 			continue
 		}
-		remark := parseComment(cell)
+		parsed := parseComment(cell)
 		m := record.Mutation{
 			Op: record.OpAppend, Field: target, Item: t.deriveID("said", fmt.Sprint(b.item.Record, i, cell)),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(t.toMarkdown(remark.text))}),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(t.toMarkdown(parsed.text))}),
 		}
-		if at, ok := t.parseDate(i, remark.when); ok {
+		if at, ok := t.parseDate(i, parsed.when); ok {
 			m.On = stamp(at)
 		}
-		if who := parsePerson(t.nameOfAccount(b.cells, remark.account)); who != (personRef{}) {
+		if person := parsePerson(t.nameOfAccount(b.cells, parsed.account)); person != (personRef{}) {
 			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.nameResolver().resolve(b.item, author, who.cellText()); problem != "" || err != nil {
+			if m.By, problem, err = t.nameResolver().resolve(b.item, author, person.cellText()); problem != "" || err != nil {
 				return problem, err
 			}
-			t.nameResolver().reportMissingName(m.By, who.name)
+			t.nameResolver().reportMissingName(m.By, person.name)
 		}
 		b.add(m)
 	}

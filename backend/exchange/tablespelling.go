@@ -7,11 +7,11 @@ import (
 
 // firstSpelling returns a name as the table first spells it, so that other spellings refer to the same new record.
 func (t nameResolver) firstSpelling(kind, name string) string {
-	of := nameKey{kind, normaliseName(name)}
-	if _, met := t.firstSpellings[of]; !met {
-		t.firstSpellings[of] = name
+	key := nameKey{kind, normaliseName(name)}
+	if _, seen := t.firstSpellings[key]; !seen {
+		t.firstSpellings[key] = name
 	}
-	return t.firstSpellings[of]
+	return t.firstSpellings[key]
 }
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.

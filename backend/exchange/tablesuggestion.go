@@ -68,6 +68,7 @@ func rankKinds(header []string, kinds record.Catalogue) []kindFit {
 	return fits
 }
 
+// fitOf returns the entry of fits for a kind, or the zero value.
 func fitOf(fits []kindFit, kind string) kindFit {
 	if at := slices.IndexFunc(fits, func(fit kindFit) bool { return fit.kind == kind }); at >= 0 {
 		return fits[at]

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// rowTimes are the times in a ticket's life that its row states. Unknown times are zero.
+// rowTimes are the times of a ticket's history that its row states. Unknown times are zero.
 type rowTimes struct {
 	created, changed, resolved, closed time.Time
 	lastComment                        time.Time // the last reply or note

@@ -25,24 +25,27 @@ type recordUpdate struct {
 // factUpdates is the source fact that lists the source's modification times of the updates imported so far.
 const factUpdates = "updates"
 
-func (t *Table) newUpdate(here *record.State, m *rowTimes) *recordUpdate {
-	r := &recordUpdate{Table: t, existing: here, importTimes: []clock.Stamp{here.Created.When()}, on: stampOrZero(m.changed)}
-	for at := range strings.FieldsSeq(here.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText()) {
+// newUpdate prepares the update of an existing record. It collects the times that mark the record's values as imported, and chooses the
+// time to which the update is dated.
+func (t *Table) newUpdate(existing *record.State, m *rowTimes) *recordUpdate {
+	r := &recordUpdate{Table: t, existing: existing, importTimes: []clock.Stamp{existing.Created.When()}, on: stampOrZero(m.changed)}
+	for at := range strings.FieldsSeq(existing.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText()) {
 		if then, err := parseTime(at); err == nil {
 			r.importTimes = append(r.importTimes, stamp(then))
 		}
 	}
 	if r.on == 0 {
-		r.on = here.Created.When()
+		r.on = existing.Created.When()
 	}
 	if t.hasSeveralSources() {
-		r.previous = t.previousChecksums(here)
-		r.on = max(stampOrZero(t.options.Now), here.Changed.At+1) // the tool's own date may be earlier than an update from another tool
+		r.previous = t.previousChecksums(existing)
+		r.on = max(stampOrZero(t.options.Now), existing.Changed.At+1) // the tool's own date may be earlier than an update from another tool
 	}
 	return r
 }
 
-// apply reduces the row's mutations to those that change the record. It then calls complete to add the mutations that follow from them.
+// apply reduces the row's mutations to those that change the record, including the clearing of emptied cells, and reports the local
+// edits that it keeps. It then calls complete to add the mutations that follow from them, and marks the item as skipped if none remain.
 func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
 	all := slices.Concat(item.Mutations, r.clearEmptyCells(cells), r.clearPlaceholders(cells))
 	item.Mutations, item.IsNew = nil, false
@@ -157,12 +160,12 @@ func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) 
 // isSameMinute reports whether the stored and the imported time are equal apart from seconds, which tables omit.
 func (r *recordUpdate) isSameMinute(m *record.Mutation, shown record.Value) bool {
 	field, _ := r.kind.Field(m.Field)
-	here, there := shown.AsInstant().Time(), m.Value.AsInstant().Time()
+	stored, imported := shown.AsInstant().Time(), m.Value.AsInstant().Time()
 	if field.Day { // the same date may have been written in another zone
-		here, there = sla.DateFromStored(here, time.UTC).Midnight(time.UTC), sla.DateFromStored(there, time.UTC).Midnight(time.UTC)
+		stored, imported = sla.DateFromStored(stored, time.UTC).Midnight(time.UTC), sla.DateFromStored(imported, time.UTC).Midnight(time.UTC)
 	}
 	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 &&
-		here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
+		stored.Truncate(time.Minute).Equal(imported.Truncate(time.Minute))
 }
 
 // sameText reports whether two values differ at most in line endings and surrounding white space, which table cells do not keep.
@@ -213,7 +216,7 @@ func (r *recordUpdate) isImportedValue(name string) bool {
 
 // clearEmptyCells returns mutations that empty the fields whose cells are now empty.
 func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
-	var none []record.Mutation
+	var cleared []record.Mutation
 	if r.Mapping.Partial {
 		return nil
 	}
@@ -227,10 +230,10 @@ func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
 		if name == trait.FieldCaller {
 			cell = r.requesterOf(cells).cellText()
 		}
-		saysNone := isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)
-		if saysNone && !r.isUnreadable(name) && !slices.ContainsFunc(none, func(m record.Mutation) bool { return m.Field == name }) {
-			none = append(none, record.Mutation{Op: record.OpSet, Record: r.existing.ID, Field: name})
+		isEmpty := isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)
+		if isEmpty && !r.isUnreadable(name) && !slices.ContainsFunc(cleared, func(m record.Mutation) bool { return m.Field == name }) {
+			cleared = append(cleared, record.Mutation{Op: record.OpSet, Record: r.existing.ID, Field: name})
 		}
 	}
-	return none
+	return cleared
 }

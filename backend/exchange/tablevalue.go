@@ -19,6 +19,7 @@ type comment struct {
 
 var jiraComment = regexp.MustCompile(`(?s)^(\d[^;\n]{5,30});([^;\n]{1,100});(.*)$`)
 
+// parseComment splits Jira's "time;account;text" form. Any other cell is all text.
 func parseComment(cell string) comment {
 	if m := jiraComment.FindStringSubmatch(cell); m != nil {
 		return comment{when: m[1], account: m[2], text: strings.TrimSpace(m[3])}
@@ -36,11 +37,11 @@ func (t *Table) parseDate(column int, text string) (time.Time, bool) {
 
 // requesterOf returns the ticket's requester. Some tools write the name in one column and the address in another.
 func (t *Table) requesterOf(cells []string) personRef {
-	who := parsePerson(t.cellOf(cells, trait.FieldCaller))
-	if address := parsePerson(t.cellOf(cells, vocabulary.CallerAddress)).address; who.address == "" {
-		who.address = address
+	person := parsePerson(t.cellOf(cells, trait.FieldCaller))
+	if address := parsePerson(t.cellOf(cells, vocabulary.CallerAddress)).address; person.address == "" {
+		person.address = address
 	}
-	return who
+	return person
 }
 
 // cellText formats the person as a single cell, which parsePerson reads back.

@@ -8,28 +8,29 @@ import (
 // validatingSource turns items that fail validation into problems.
 type validatingSource struct {
 	Source
-	reason  func(*Item) (string, error)
-	refused bool // whether the previous item was rejected
+	validate func(*Item) (string, error)
+	rejected bool // whether the previous item was rejected
 }
 
 // WithValidation wraps a source so that an item becomes a problem if reason returns a message for it. Its continuation items are
 // dropped.
 func WithValidation(source Source, reason func(*Item) (string, error)) Source {
-	return &validatingSource{Source: source, reason: reason}
+	return &validatingSource{Source: source, validate: reason}
 }
 
-// Next implements Source.
+// Next returns the next item, replaced by a Problem if it fails validation, and drops the continuation items of a rejected one. Skipped
+// items and attachment chunks are not validated.
 func (r *validatingSource) Next() (Item, error) {
 	item, err := r.Source.Next()
-	for err == nil && item.Continuation && r.refused {
+	for err == nil && item.Continuation && r.rejected {
 		item, err = r.Source.Next()
 	}
 	if err != nil || item.Continuation || item.Skip != "" || item.Problem != "" || item.Chunk != nil {
 		return item, err
 	}
-	reason, err := r.reason(&item)
-	r.refused = reason != ""
-	if err == nil && r.refused {
+	reason, err := r.validate(&item)
+	r.rejected = reason != ""
+	if err == nil && r.rejected {
 		return Item{Line: item.Line, Record: item.Record, Problem: reason}, nil
 	}
 	return item, err

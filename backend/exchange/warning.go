@@ -31,6 +31,7 @@ const (
 	longTextRunes = 60
 )
 
+// isLongText reports whether a cell has at least longTextWords words or longTextRunes characters.
 func isLongText(cell string) bool {
 	words := 0
 	for word := range strings.FieldsSeq(cell) {

@@ -27,14 +27,14 @@ type Evidence struct {
 	NeedsZone            bool   // some date has a time but no zone
 }
 
-// Add examines one cell.
+// Add records what one cell reveals: evidence for a date order, an ambiguous or invalid sample, or a time without a zone.
 func (e *Evidence) Add(text string) {
 	p, ok := parseParts(text)
 	switch {
 	case !ok:
 		e.Invalid = text
 		return
-	case p.zone == nil && p.timed:
+	case p.zone == nil && p.hasTime:
 		e.NeedsZone = true
 	}
 	switch {
@@ -65,8 +65,8 @@ const monthsInYear = 12
 type parts struct {
 	first, second, year int // first and second are day and month if unambiguous is true
 	unambiguous         bool
-	clock               time.Duration
-	timed               bool
+	timeOfDay           time.Duration
+	hasTime             bool
 	zone                *time.Location
 }
 
@@ -85,23 +85,26 @@ var (
 // the time as a fraction.
 var serialDate = regexp.MustCompile(`^([2-6]\d{4})(?:[.,](\d{1,12}))?$`)
 
+// parseSerialDate parses a spreadsheet's day number, such as 46115.5, and reports whether the text is one.
 func parseSerialDate(text string) (p parts, is bool) {
 	m := serialDate.FindStringSubmatch(text)
 	if m == nil {
 		return p, false
 	}
 	day := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC).AddDate(0, 0, atoiOrZero(m[1]))
-	p = parts{first: day.Day(), second: int(day.Month()), year: day.Year(), unambiguous: true, timed: m[2] != ""}
-	if p.timed {
+	p = parts{first: day.Day(), second: int(day.Month()), year: day.Year(), unambiguous: true, hasTime: m[2] != ""}
+	if p.hasTime {
 		fraction, err := strconv.ParseFloat("0."+m[2], 64)
 		if err != nil {
 			return p, false
 		}
-		p.clock = min(time.Duration(fraction*float64(24*time.Hour)).Round(time.Second), 24*time.Hour-time.Second)
+		p.timeOfDay = min(time.Duration(fraction*float64(24*time.Hour)).Round(time.Second), 24*time.Hour-time.Second)
 	}
 	return p, true
 }
 
+// parseParts splits a date in any supported format, with its optional time and zone, into components. It neither decides the order of
+// an ambiguous date nor checks that the day exists.
 func parseParts(text string) (p parts, ok bool) {
 	text = normaliseEastAsian(strings.Join(strings.Fields(text), " "))
 	if !nameDay.MatchString(text) {
@@ -135,7 +138,7 @@ func parseParts(text string) (p parts, ok bool) {
 		return p, false
 	}
 	rest = strings.Trim(rest, " ,")
-	return p, rest == "" || p.readClock(rest)
+	return p, rest == "" || p.parseTimeOfDay(rest)
 }
 
 func atoiOrZero(digits string) int {
@@ -158,7 +161,8 @@ func fullYear(digits string) int {
 	return 1900 + year
 }
 
-func (p *parts) readClock(text string) bool {
+// parseTimeOfDay stores a 12-hour or 24-hour time and its optional zone in p, and reports whether the text is a valid time.
+func (p *parts) parseTimeOfDay(text string) bool {
 	m := dayClock.FindStringSubmatch(text)
 	if m == nil {
 		return false
@@ -176,8 +180,8 @@ func (p *parts) readClock(text string) bool {
 	if hour > 23 || minute > 59 || second > 59 {
 		return false
 	}
-	p.clock = time.Duration(hour)*time.Hour + time.Duration(minute)*time.Minute + time.Duration(second)*time.Second
-	p.timed = true
+	p.timeOfDay = time.Duration(hour)*time.Hour + time.Duration(minute)*time.Minute + time.Duration(second)*time.Second
+	p.hasTime = true
 	p.zone = parseZone(m[5])
 	return true
 }
@@ -212,6 +216,7 @@ var monthNames = []struct {
 	{"déc", 12},
 }
 
+// monthNumber returns 1 to 12 for a full or abbreviated month name in English, German or French, and 0 for any other word.
 func monthNumber(name string) int {
 	name = strings.ToLower(name)
 	for _, known := range monthNames {
@@ -239,6 +244,6 @@ func Read(text string, order Order, zone *time.Location) (time.Time, bool) {
 	if month > monthsInYear || at.Day() != day {
 		return time.Time{}, false
 	}
-	hour, minute, second := int(p.clock/time.Hour), int(p.clock/time.Minute)%60, int(p.clock/time.Second)%60
+	hour, minute, second := int(p.timeOfDay/time.Hour), int(p.timeOfDay/time.Minute)%60, int(p.timeOfDay/time.Second)%60
 	return time.Date(p.year, time.Month(month), day, hour, minute, second, 0, zone), true
 }

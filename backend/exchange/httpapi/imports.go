@@ -35,7 +35,8 @@ type planInput struct {
 	}
 }
 
-func (s routes) registerImports(router huma.API) {
+// registerImportsAndExport registers the routes that upload, dry-run, run, cancel and poll an import, and the full JSON Lines export.
+func (s routes) registerImportsAndExport(router huma.API) {
 	api.Handle(router, http.MethodPost, "/imports", "begin-import", "Announce a file to import", s.beginImport)
 	api.HandleChunk(
 		router, http.MethodPut, "/imports/{id}/chunks/{number}", "import-chunk", "Hand in a piece of the file, in order", s.importChunk,
@@ -61,6 +62,7 @@ func (s routes) withImport(op, id string, act func(api.Exchange) error) (*api.Bo
 	return api.Respond(v.Exchange.Import(id))
 }
 
+// beginImport registers a file that is about to be uploaded, and returns the new import.
 func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Body[api.Import], error) {
 	v, err := s.Services("api.beginImport")
 	if err != nil {
@@ -69,6 +71,7 @@ func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*api.Bod
 	return api.Respond(v.Exchange.Begin(ctx, in.Body))
 }
 
+// importChunk appends a chunk to an import's file. A chunk larger than limit.BlobChunkBytes is rejected.
 func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
 		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
@@ -98,6 +101,7 @@ type exportInput struct {
 	Files bool `query:"files" default:"true" doc:"include the content of attachments, as lines of kind file after the records"`
 }
 
+// export streams all records as a JSON Lines download, followed by the attachments unless files is false.
 func (s routes) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.export")
 	if err != nil {

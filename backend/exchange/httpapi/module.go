@@ -21,5 +21,5 @@ type routes struct{ *api.Server }
 
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
-	s.registerImports(router)
+	s.registerImportsAndExport(router)
 }

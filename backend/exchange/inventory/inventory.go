@@ -100,7 +100,8 @@ type Inventory struct {
 	defaultName, defaultClass string // of a new device whose inventory has none
 }
 
-// Read parses an inventory in UTF-8, or in UTF-16 as PowerShell writes it. Its error is ErrNotInventory.
+// Read parses an agent's JSON inventory, in UTF-8 or in UTF-16 as PowerShell writes it, into rows for the device and for each monitor
+// with a serial number, and a list of installed programs. It also accepts SNMP scans of network devices. Its error is ErrNotInventory.
 func Read(raw []byte) (*Inventory, error) {
 	var report agentReport
 	raw, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), raw)

@@ -53,6 +53,7 @@ func FromHTML(text string) string {
 
 var spaces = regexp.MustCompile(`[ \t\r\n]+`)
 
+// writeText writes a text node, collapsing white space outside <pre> and dropping the text of hidden elements.
 func (w *writer) writeText(raw string) {
 	if w.hidden > 0 {
 		return
@@ -76,6 +77,8 @@ func attribute(token *html.Token, name string) string {
 	return ""
 }
 
+// startTag writes the Markdown that opens an element, and tracks open lists, links and hidden elements. An image is reduced to its alt
+// text.
 func (w *writer) startTag(token *html.Token) {
 	if hidden[token.Data] && token.Type == html.StartTagToken {
 		w.hidden++
@@ -114,6 +117,7 @@ func (w *writer) startTag(token *html.Token) {
 	}
 }
 
+// startListItem writes the indented bullet or next number of the innermost list.
 func (w *writer) startListItem() {
 	if len(w.lists) == 0 {
 		w.lists = append(w.lists, 0)
@@ -127,6 +131,7 @@ func (w *writer) startListItem() {
 	w.out.WriteString("\n" + strings.Repeat("  ", last) + mark)
 }
 
+// endTag writes the Markdown that closes an element, and ends the list, link or hidden element that it opened.
 func (w *writer) endTag(name string) {
 	if hidden[name] && w.hidden > 0 {
 		w.hidden--

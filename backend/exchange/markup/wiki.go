@@ -7,8 +7,8 @@ import (
 
 // wikiRule replaces one form of Jira's markup.
 type wikiRule struct {
-	form *regexp.Regexp
-	as   string
+	pattern     *regexp.Regexp
+	replacement string
 }
 
 var wikiRules = []wikiRule{
@@ -56,6 +56,7 @@ func appendNonEmpty(lines []string, more ...string) []string {
 	return lines
 }
 
+// convertWikiLine converts the list marker, heading and inline markup of one line outside a code block to Markdown.
 func convertWikiLine(line string) string {
 	mark := ""
 	if m := wikiBullets.FindStringSubmatch(line); m != nil {
@@ -67,7 +68,7 @@ func convertWikiLine(line string) string {
 		mark = strings.Repeat("   ", len(m[1])-1) + sign
 	}
 	for _, rule := range wikiRules {
-		line = rule.form.ReplaceAllString(line, rule.as)
+		line = rule.pattern.ReplaceAllString(line, rule.replacement)
 	}
 	if m := wikiHeading.FindStringSubmatch(line); m != nil {
 		return strings.Repeat("#", int(m[1][0]-'0')) + " " + line[len(m[0]):]

@@ -126,7 +126,7 @@ const (
 
 // Tool returns the tool that exports tables with these headings, or "".
 func Tool(headings []string) string {
-	plain := plainAll(headings)
+	plain := normaliseAll(headings)
 	for _, tool := range tools {
 		all := true
 		for _, heading := range tool.headings {

@@ -2,7 +2,7 @@ package vocabulary
 
 // linkHeadings maps the headings of columns with record numbers to a link type, or to the default type between the two kinds.
 var linkHeadings = indexSynonyms(map[string]string{
-	usualLink: `links, linked, linked issues, linked tickets, linked incidents, linked problems, related, related to, related tickets, related incidents, related issues,
+	defaultLinkType: `links, linked, linked issues, linked tickets, linked incidents, linked problems, related, related to, related tickets, related incidents, related issues,
 		related records, related problem, related change, problem, problem id, problem number, incidents, affected incidents, change request, rfc, verknüpft, verknüpfungen,
 		verknüpfte tickets, verknüpfte störungen, verwandte tickets, zugehörige störungen, zugehöriges problem, störungen, liens, tickets liés, incidents liés,
 		inward issue link relates, outward issue link relates`,
@@ -19,15 +19,15 @@ var linkHeadings = indexSynonyms(map[string]string{
 	"explained_in":   `explained in, knowledge article, kb article, wissensartikel`,
 })
 
-const usualLink = "usual"
+const defaultLinkType = "usual"
 
 // LinkOf reports whether a column holds links, and returns their type, or "" for the default type.
-func LinkOf(heading string) (as string, is bool) {
-	as = linkHeadings[Normalise(heading)]
-	if as == usualLink {
+func LinkOf(heading string) (linkType string, isLink bool) {
+	linkType = linkHeadings[Normalise(heading)]
+	if linkType == defaultLinkType {
 		return "", true
 	}
-	return as, as != ""
+	return linkType, linkType != ""
 }
 
 // countHeadings are link headings under which some tools write the number of links instead of the records.

@@ -48,9 +48,10 @@ func IsPlaceholder(field, value string) bool {
 	return false
 }
 
-// compact is Plain without spaces, so that "Not Specified", "NotSpecified" and "not_specified" are equal.
+// compact is Normalise without spaces, so that "Not Specified", "NotSpecified" and "not_specified" are equal.
 func compact(text string) string { return strings.ReplaceAll(Normalise(text), " ", "") }
 
+// compactSet returns the set of the compacted entries of a comma-separated list.
 func compactSet(list string) map[string]bool {
 	set := map[string]bool{}
 	for word := range strings.SplitSeq(list, ",") {

@@ -9,7 +9,7 @@ import (
 // CheckoutColumns finds the columns "Checked Out" and "Type" of Snipe-IT's custom asset report. The first names whoever or
 // whatever has the asset, and the second says whether that is a user, a location or another asset.
 func CheckoutColumns(headings []string) (holder, holderType int, found bool) {
-	plain := plainAll(headings)
+	plain := normaliseAll(headings)
 	holder, holderType = slices.Index(plain, "checked out"), slices.Index(plain, "type")
 	adjacent := holderType == holder+1 || holderType == holder-1
 	// In other lists "Type" is the class of the asset, which the report has under "Category".
@@ -20,7 +20,7 @@ func CheckoutColumns(headings []string) (holder, holderType int, found bool) {
 // SnipeITFields returns, by heading, the asset fields of the columns that have their meaning only in Snipe-IT's custom report and
 // import template. An empty field means that the column is not imported.
 func SnipeITFields(headings []string) map[string]string {
-	plain := plainAll(headings)
+	plain := normaliseAll(headings)
 	holder, holderType, isReport := CheckoutColumns(headings)
 	isTemplate := slices.Contains(plain, "item name")
 	fields := map[string]string{}

@@ -5,7 +5,7 @@ import "slices"
 // KindsOf returns the kinds that characteristic headings point to: none if the table has no such headings, and several, the likeliest
 // first, if they are ambiguous.
 func KindsOf(headings []string) []string {
-	plain := plainAll(headings)
+	plain := normaliseAll(headings)
 	if namesField(plain, ticketHeadings, "priority", "urgency", "resolved_at") {
 		return nil
 	}
@@ -64,10 +64,10 @@ func IsRegion(headings []string, column int) bool {
 	if column == 0 || Normalise(headings[column]) != "state" || Normalise(headings[column-1]) != "city" {
 		return false
 	}
-	return hasAny(plainAll(headings), "country", "zip", "postal code", "status")
+	return hasAny(normaliseAll(headings), "country", "zip", "postal code", "status")
 }
 
-func plainAll(headings []string) []string {
+func normaliseAll(headings []string) []string {
 	plain := make([]string, len(headings))
 	for i, heading := range headings {
 		plain[i] = Normalise(heading)

@@ -31,26 +31,26 @@ func Normalise(text string) string {
 
 // indexSynonyms inverts maps from a key to its comma-separated synonyms, so that each synonym leads to its key.
 func indexSynonyms(languages ...map[string]string) map[string]string {
-	of := map[string]string{}
+	index := map[string]string{}
 	for _, lists := range languages {
 		for meaning, words := range lists {
 			for word := range strings.SplitSeq(words, ",") {
-				of[Normalise(word)] = meaning
+				index[Normalise(word)] = meaning
 			}
 		}
 	}
-	return of
+	return index
 }
 
 // indexAmbiguousSynonyms is indexSynonyms for words that may have several keys.
 func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
-	of := map[string][]string{}
+	index := map[string][]string{}
 	for _, meaning := range slices.Sorted(maps.Keys(lists)) {
 		for word := range strings.SplitSeq(lists[meaning], ",") {
-			of[Normalise(word)] = append(of[Normalise(word)], meaning)
+			index[Normalise(word)] = append(index[Normalise(word)], meaning)
 		}
 	}
-	return of
+	return index
 }
 
 // booleans are the words for yes and no.
@@ -60,8 +60,8 @@ var booleans = indexSynonyms(map[string]string{
 
 // ParseBool parses a word for yes or no; known is false for any other word.
 func ParseBool(word string) (yes, known bool) {
-	said := booleans[Normalise(word)]
-	return said == "yes", said != ""
+	meaning := booleans[Normalise(word)]
+	return meaning == "yes", meaning != ""
 }
 
 // nobody lists the words that mean no person or team.

@@ -59,6 +59,7 @@ func NewLock(passphrase string) (*Lock, error) {
 	return lock, nil
 }
 
+// newAEAD returns an AES-GCM cipher that generates a random nonce for each message.
 func newAEAD(key []byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key)
 	if err != nil {
@@ -94,15 +95,15 @@ func (p *Page) WriteLocked(to io.Writer, lock *Lock, pdf []byte) error {
 		return err
 	}
 	save, open, wrong := "Save as PDF", "Open", "This is not the passphrase, or the file is damaged."
-	if p.letter.German {
+	if p.options.German {
 		save, open, wrong = "Als PDF speichern", "Öffnen", "Das ist nicht die Passphrase, oder die Datei ist beschädigt."
 	}
-	text, hash, title := base64.StdEncoding.EncodeToString, sha256.Sum256([]byte(unlockScript)), html.EscapeString(p.letter.Title)
+	text, hash, title := base64.StdEncoding.EncodeToString, sha256.Sum256([]byte(unlockScript)), html.EscapeString(p.options.Title)
 	sealed := fmt.Sprintf(`data-rounds="%d" data-salt="%s" data-key="%s" data-sender="%s" data-page="%s" data-pdf="%s"`,
 		lock.Rounds, text(lock.Salt), text(lock.Private), text(sender),
 		text(sealer.Seal(nil, nil, []byte(p.body.String()), nil)), text(sealer.Seal(nil, nil, pdf, nil)),
 	)
-	return writeDocument(to, &p.letter, "'sha256-"+text(hash[:])+"'", `<p><a download="`+title+`.pdf" hidden>`+save+`</a></p>
+	return writeDocument(to, &p.options, "'sha256-"+text(hash[:])+"'", `<p><a download="`+title+`.pdf" hidden>`+save+`</a></p>
 <form `+sealed+`><h1>`+title+`</h1>
 <label>Passphrase <input id="passphrase" type="password" autofocus></label> <button>`+open+`</button>
 <p role="alert" hidden>`+wrong+`</p></form>

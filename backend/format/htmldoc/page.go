@@ -18,27 +18,27 @@ var style string
 
 // Page is an HTML document that is written from top to bottom. Its methods mirror those of pdf.Document.
 type Page struct {
-	letter                 pdf.Options
+	options                pdf.Options
 	body                   strings.Builder
 	chapters               int
 	softBreaks, hardBreaks *markdown.Renderer
 }
 
 // New starts a page with the organisation's name as its header.
-func New(letter pdf.Options) *Page {
-	p := &Page{letter: letter, softBreaks: markdown.New(), hardBreaks: markdown.NewForRecords()}
-	p.element("header", letter.Organisation)
+func New(options pdf.Options) *Page {
+	p := &Page{options: options, softBreaks: markdown.New(), hardBreaks: markdown.NewForRecords()}
+	p.writeElement("header", options.Organisation)
 	return p
 }
 
-func (p *Page) element(name, text string) {
+func (p *Page) writeElement(name, text string) {
 	fmt.Fprintf(&p.body, "<%s>%s</%s>\n", name, html.EscapeString(text), name)
 }
 
-// Title writes the document's title, with its type (what) above it.
-func (p *Page) Title(what, title string) {
-	p.Note(what)
-	p.element("h1", title)
+// Title writes the document's title, with its type (docType) above it.
+func (p *Page) Title(docType, title string) {
+	p.Note(docType)
+	p.writeElement("h1", title)
 }
 
 // Contents writes links to the chapters that follow.
@@ -50,21 +50,21 @@ func (p *Page) Contents(titles []string) {
 	p.body.WriteString("</nav>\n")
 }
 
-// Chapter starts the next chapter.
-func (p *Page) Chapter(what, title string) {
+// Chapter starts the next chapter with a title that Contents links to.
+func (p *Page) Chapter(docType, title string) {
 	fmt.Fprintf(&p.body, `<hr id="chapter-%d">`, p.chapters)
 	p.chapters++
-	p.Title(what, title)
+	p.Title(docType, title)
 }
 
 // Heading starts a section.
-func (p *Page) Heading(text string) { p.element("h2", text) }
+func (p *Page) Heading(text string) { p.writeElement("h2", text) }
 
 // Text writes a paragraph of plain text.
-func (p *Page) Text(text string) { p.element("div", text) }
+func (p *Page) Text(text string) { p.writeElement("div", text) }
 
 // Note writes an explanatory line in small type.
-func (p *Page) Note(text string) { p.element("small", text) }
+func (p *Page) Note(text string) { p.writeElement("small", text) }
 
 // Markdown renders Markdown. If breaks is true, every line break in the source is kept.
 func (p *Page) Markdown(source string, breaks bool) {
@@ -80,7 +80,7 @@ func (p *Page) Table(table pdf.Table) {
 	row := func(name string, cells []string) {
 		p.body.WriteString("<tr>")
 		for _, cell := range cells {
-			p.element(name, cell)
+			p.writeElement(name, cell)
 		}
 		p.body.WriteString("</tr>")
 	}
@@ -95,16 +95,16 @@ func (p *Page) Table(table pdf.Table) {
 
 // Write writes the complete HTML file.
 func (p *Page) Write(to io.Writer) error {
-	return writeDocument(to, &p.letter, "'none'", p.body.String())
+	return writeDocument(to, &p.options, "'none'", p.body.String())
 }
 
 // Body returns the HTML written so far, without the surrounding document.
 func (p *Page) Body() string { return p.body.String() }
 
 // writeDocument writes a complete file whose Content Security Policy forbids all fetches and allows only the given script sources.
-func writeDocument(to io.Writer, letter *pdf.Options, scripts, body string) error {
+func writeDocument(to io.Writer, options *pdf.Options, scripts, body string) error {
 	language := "en"
-	if letter.German {
+	if options.German {
 		language = "de"
 	}
 	_, err := fmt.Fprintf(to, `<!doctype html>
@@ -113,6 +113,6 @@ func writeDocument(to io.Writer, letter *pdf.Options, scripts, body string) erro
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>%s</title><style>%s</style></head>
 <body><main>%s</main></body></html>
-`, language, scripts, html.EscapeString(letter.Title), style, body)
+`, language, scripts, html.EscapeString(options.Title), style, body)
 	return err
 }

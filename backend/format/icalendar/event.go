@@ -37,7 +37,8 @@ type occurrence struct {
 
 func (o occurrence) end() moment { return o.start.add(o.length) }
 
-// readEvent returns nil for an event without a start, and fault.Invalid for one with a date that cannot be read.
+// readEvent converts a VEVENT into an event with its start, length, recurrence rules and exceptions. It returns nil for an event
+// without a start, and fault.Invalid for one with a date that cannot be read.
 func (f *file) readEvent(source *ics.VEvent) (*event, error) {
 	component := &source.ComponentBase
 	e := &event{

@@ -58,6 +58,8 @@ func ReadHolidays(text string, today sla.Date) (Holidays, error) {
 	return found, nil
 }
 
+// addHolidays adds the all-day occurrences of a series to found, or a single Yearly holiday if it repeats on a fixed date. A series
+// with other occurrences is counted as skipped.
 func (f *file) addHolidays(found *Holidays, s series, today sla.Date) error {
 	if s.master != nil && !coversWholeDays(s.master.start, s.master.length) && len(s.overrides) == 0 {
 		found.Skipped++
@@ -92,7 +94,8 @@ func (f *file) addHolidays(found *Holidays, s series, today sla.Date) error {
 	return nil
 }
 
-// coversWholeDays also accepts midnight to midnight, which is how Outlook writes an all-day event.
+// coversWholeDays reports whether an event is all-day and lasts at most a year. It also accepts midnight to midnight, which is how
+// Outlook writes an all-day event.
 func coversWholeDays(start moment, length time.Duration) bool {
 	fromMidnight := start.local.Equal(start.local.Truncate(day))
 	return fromMidnight && length > 0 && length <= holidayLengthMax && (start.allDay || length%day == 0)

@@ -23,7 +23,8 @@ type rule struct {
 	until   time.Time     // the last local time that may occur; zero: no limit
 }
 
-// parseRule reads the RRULE of a series that begins at first.
+// parseRule reads the RRULE of a series that begins at first. It returns errRule for a rule that is malformed, repeats more often than
+// daily or has an interval above intervalMax.
 func parseRule(text string, first moment) (rule, error) {
 	var r rule
 	var parts []string

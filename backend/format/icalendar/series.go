@@ -80,7 +80,8 @@ func (s series) currentOverrides() map[time.Time]*event {
 	return current
 }
 
-// occurrences expands a series, sorted by start. Rules are followed up to horizon; dates that the file lists may lie beyond it.
+// occurrences expands a series, sorted by start, applying its overrides and leaving out excluded and cancelled occurrences. Rules are
+// followed up to horizon; dates that the file lists may lie beyond it.
 func (f *file) occurrences(s series, horizon time.Time) ([]occurrence, error) {
 	overrides := s.currentOverrides()
 	var ranges []time.Time // the slots of THISANDFUTURE overrides, in order

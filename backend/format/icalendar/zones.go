@@ -31,6 +31,7 @@ func (f *file) zone(id string) *time.Location {
 	return zone
 }
 
+// ianaZone returns the zone with an IANA name, or nil if the name is unknown, empty or "Local".
 func ianaZone(name string) *time.Location {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || zone == time.Local {
@@ -142,6 +143,7 @@ func zoneOf(name string, transitions []transition) *time.Location {
 	return zone
 }
 
+// tzifHeader returns a TZif version 2 header with the given counts and no leap seconds.
 func tzifHeader(transitions, types, abbreviationBytes int) []byte {
 	const reservedBytes = 15
 	header := append([]byte("TZif2"), make([]byte, reservedBytes)...)

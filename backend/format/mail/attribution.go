@@ -25,6 +25,7 @@ var (
 	decoration = strings.NewReplacer("\ufeff", "", "**", "")
 )
 
+// linesOf splits Markdown into lines and notes for each its plain text and whether it is quoted, indented or in a code block.
 func linesOf(text string) (lines []textLine) {
 	fence := ""
 	for source := range strings.SplitSeq(text, "\n") {
@@ -46,6 +47,7 @@ func linesOf(text string) (lines []textLine) {
 	return lines
 }
 
+// joinLines returns the original Markdown of the lines, without surrounding white space.
 func joinLines(lines []textLine) string {
 	var text strings.Builder
 	for _, current := range lines {
@@ -130,7 +132,8 @@ func attributionAt(lines []textLine, at int) (attribution, bool) {
 	return sentenceAt(lines, at)
 }
 
-// readFields reads a block of header fields. Below a separator, their labels may be in any language.
+// readFields reports whether a block of header fields starts at the line, and if so stores its end, sender and subject in a. Below a
+// separator, the labels may be in any language.
 func (a *attribution) readFields(lines []textLine, at int, separated bool) bool {
 	const linesMax = 40
 	var sender, firstValue, subject string
@@ -187,7 +190,8 @@ func sentenceAt(lines []textLine, at int) (attribution, bool) {
 	return found, ends && (found.from.Email != "" || wroteWord.MatchString(text))
 }
 
-// senderIn reads "Doe, John <john@k.example>" and Outlook's "John Doe [mailto:john@k.example]".
+// senderIn returns the name and address in "Doe, John <john@k.example>" or Outlook's "John Doe [mailto:john@k.example]". It returns the
+// zero value if the text has no address.
 func senderIn(text string) Address {
 	address := emailPattern.FindStringIndex(text)
 	if address == nil {

@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/format/icalendar"
 )
 
-// readBody fills in the text, the attachments, and any bounce report or invitation.
+// readBody fills in the text, the attachments (also those inside winmail.dat), and any bounce report or invitation. It sets Partial if
+// content was unreadable or over a limit.
 func (m *Mail) readBody(e *enmime.Envelope) {
 	placeholders := map[string]string{} // by Content-ID
 	var packed winmail
@@ -52,7 +53,7 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 		e.Root.Content = []byte(e.HTML) // decoded by the charset that the page itself names
 	}
 	m.Text = cmp.Or(textOf(e.Root, placeholders), fromPlain(packed.text), fromHTML(packed.page, placeholders))
-	lost := slices.ContainsFunc(e.Errors, func(one *enmime.Error) bool { return one.Severe }) || m.Text == "" && packed.richText
+	lost := slices.ContainsFunc(e.Errors, func(parseErr *enmime.Error) bool { return parseErr.Severe }) || m.Text == "" && packed.richText
 	m.Partial = lost || len(m.Text) > textBytesMax || len(e.HTML) > pageBytesMax || len(m.Files) > filesMax ||
 		m.Text == "" && len(m.Files) == 0 && len(e.Errors)+len(e.HTML)+len(packed.page) > 0
 	m.Text, m.Files = truncate(strings.TrimSpace(m.Text), textBytesMax), m.Files[:min(len(m.Files), filesMax)]
@@ -61,6 +62,8 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 	}
 }
 
+// readInvitation sets Invitation to the earliest occurrence in a calendar attachment that starts less than two years after the mail's
+// date. An unreadable calendar is ignored.
 func (m *Mail) readInvitation(calendar string) {
 	const yearsAhead = 2
 	times, _, err := icalendar.ReadTimes(calendar, time.UTC, m.Date.AddDate(yearsAhead, 0, 0))

@@ -39,6 +39,7 @@ func StatusIn(response string) string {
 
 const bouncesMax = 50
 
+// parseBounces returns the recipients whose delivery failed according to a message/delivery-status report, at most bouncesMax.
 func parseBounces(report string) (bounces []Bounce) {
 	for block := range strings.SplitSeq(strings.NewReplacer("\r", "", "\n ", " ", "\n\t", " ").Replace(report), "\n\n") {
 		fields := map[string]string{}

@@ -63,6 +63,8 @@ func (f *Forward) Inner() *Forward {
 	return inner
 }
 
+// forwardIn splits a text at the attribution of a forwarded mail into the forwarder's remark and the original. It returns nil if the
+// text forwards nothing, or if it quotes an earlier mail as a reply does.
 func forwardIn(subject, text string, files []File) *Forward {
 	lines := linesOf(text)
 	for at := range lines {

@@ -36,24 +36,24 @@ type span struct {
 
 // converter writes the Markdown of an HTML mail line by line.
 type converter struct {
-	places map[string]string // by Content-ID
-	out    strings.Builder
-	line   []span
-	prefix []string // what the open quotes and list items put before each line
-	marker string   // what the next line has in place of the last prefix: a bullet or a number
-	head   string   // the marker of the open heading
-	gap    bool     // the next line starts a paragraph
-	last   string   // the prefix of the previous line
+	placeholders map[string]string // by Content-ID
+	out          strings.Builder
+	line         []span
+	prefix       []string // what the open quotes and list items put before each line
+	marker       string   // what the next line has in place of the last prefix: a bullet or a number
+	head         string   // the marker of the open heading
+	gap          bool     // the next line starts a paragraph
+	last         string   // the prefix of the previous line
 }
 
 // fromHTML converts the visible content of a page to Markdown, or returns "" if it cannot be parsed. Only images that came with the
 // mail are kept.
-func fromHTML(page string, places map[string]string) string {
+func fromHTML(page string, placeholders map[string]string) string {
 	root, err := html.Parse(strings.NewReader(truncate(page, pageBytesMax)))
 	if err != nil {
 		return ""
 	}
-	c := &converter{places: places}
+	c := &converter{placeholders: placeholders}
 	c.convertBlock(root, span{}, true)
 	return strings.TrimSpace(c.out.String())
 }
@@ -65,6 +65,7 @@ func attribute(node *html.Node, name string) string {
 	return ""
 }
 
+// convertChildren converts a node's text and visible child elements, numbering the items of an ordered list.
 func (c *converter) convertChildren(node *html.Node, format span) {
 	number, err := strconv.ParseUint(attribute(node, "start"), 10, 24)
 	if err != nil {
@@ -85,6 +86,8 @@ func (c *converter) convertChildren(node *html.Node, format span) {
 	}
 }
 
+// convertElement writes the Markdown for one element and its content, in the format inherited from its parents. Scripts, styles and the
+// head are dropped.
 func (c *converter) convertElement(node *html.Node, format span) {
 	switch name := node.Data; name {
 	case "head", "script", "style", "title", "template":
@@ -97,7 +100,7 @@ func (c *converter) convertElement(node *html.Node, format span) {
 		c.gap = true
 	case "img":
 		id, _ := url.PathUnescape(strings.TrimPrefix(attribute(node, "src"), "cid:")) // a malformed one names no picture
-		format.text, format.picture = attribute(node, "alt"), c.places[id]
+		format.text, format.picture = attribute(node, "alt"), c.placeholders[id]
 		c.add(format)
 	case "a":
 		if address := attribute(node, "href"); linkScheme.MatchString(address) {
@@ -132,6 +135,7 @@ func (c *converter) convertElement(node *html.Node, format span) {
 	}
 }
 
+// convertBlock converts a node's content on lines of its own, with an empty line before and after if paragraph is true.
 func (c *converter) convertBlock(node *html.Node, format span, paragraph bool) {
 	c.endLine()
 	c.gap = c.gap || paragraph
@@ -140,6 +144,7 @@ func (c *converter) convertBlock(node *html.Node, format span, paragraph bool) {
 	c.gap = c.gap || paragraph
 }
 
+// withPrefix calls write with one more quote or list prefix before each line, unless nestingMax is reached.
 func (c *converter) withPrefix(prefix string, write func()) {
 	if len(c.prefix) < nestingMax {
 		c.prefix = append(c.prefix, prefix)
@@ -148,6 +153,7 @@ func (c *converter) withPrefix(prefix string, write func()) {
 	write()
 }
 
+// convertListItem writes a list item with marker before its first line and matching indentation before the others.
 func (c *converter) convertListItem(node *html.Node, format span, marker string) {
 	c.endLine()
 	outer := strings.Join(c.prefix, "")
@@ -180,6 +186,7 @@ func (c *converter) convertPreformatted(node *html.Node) {
 	c.gap = true
 }
 
+// add appends a span to the current line, collapsing white space as a browser does.
 func (c *converter) add(next span) {
 	next.text = whiteSpace.ReplaceAllString(next.text, " ")
 	if len(c.line) == 0 || strings.HasSuffix(c.line[len(c.line)-1].text, " ") {
@@ -191,6 +198,7 @@ func (c *converter) add(next span) {
 	}
 }
 
+// endLine renders and writes the current line's spans. A line of only white space becomes a paragraph break.
 func (c *converter) endLine() {
 	if line := strings.TrimRightFunc(renderSpans(c.line), unicode.IsSpace); line != "" {
 		if c.head != "" && strings.HasSuffix(line, "#") { // Markdown drops the last run of # from a heading
@@ -204,6 +212,7 @@ func (c *converter) endLine() {
 	c.line = nil
 }
 
+// write outputs one finished line after the current quote prefix or list marker, preceded by an empty line if a paragraph starts.
 func (c *converter) write(line string) {
 	prefix := strings.Join(c.prefix, "")
 	if c.gap {
@@ -279,4 +288,4 @@ func escapeFragment(text string) string {
 	return lead + markdown.Escape(words) + trail
 }
 
-func imageMarkdown(place string) string { return "![](" + place + ")" }
+func imageMarkdown(placeholder string) string { return "![](" + placeholder + ")" }

@@ -86,8 +86,10 @@ var (
 	mboxLine       = regexp.MustCompile(`^From +[^\s:].*\n`) // mail exported from an mbox file starts with it
 )
 
-func (m *Mail) parse(raw []byte, withBody bool) (read bool) {
-	defer func() { read = recover() == nil && read }() // a parser panic on one mail must not block those after it
+// parse fills m from a raw message, including the body if withBody is true, and reports whether it succeeded. It fails for malformed
+// MIME, more than partsMax parts or a panic in the parser.
+func (m *Mail) parse(raw []byte, withBody bool) (ok bool) {
+	defer func() { ok = recover() == nil && ok }() // a parser panic on one mail must not block those after it
 	if bytes.Count(bytes.ToLower(raw), []byte("\ncontent-type:")) > partsMax {
 		return false
 	}
@@ -108,6 +110,8 @@ var (
 	listEntry    = regexp.MustCompile(`("(\\.|[^"\\])*"|[^,;])+`)
 )
 
+// readHeaders fills in the ID, subject, date, addresses and references, and decides from the headers whether the mail is automatic, a
+// reaction, or must not be acknowledged.
 func (m *Mail) readHeaders(e *enmime.Envelope) {
 	header := e.Root.Header
 	lower := func(name string) string { return strings.ToLower(strings.TrimSpace(header.Get(name))) }
@@ -122,9 +126,9 @@ func (m *Mail) readHeaders(e *enmime.Envelope) {
 	m.Reaction = strings.HasPrefix(submitted, "auto-replied") || lower("Return-Path") == "<>" || lower("Precedence") == "auto_reply" ||
 		lower("X-Autoreply")+lower("X-Autorespond") != "" || sender == "mailer-daemon" || sender == "postmaster" ||
 		sender == "" && strings.Contains(lower("From"), "mailer-daemon")
-	listed := lower("List-Id") != "" || lower("Precedence") == "list"
-	m.readOnBehalfOf(header, listed)
-	m.Automatic = m.Reaction || submitted != "" && submitted != "no" || listed && !m.Relayed ||
+	fromList := lower("List-Id") != "" || lower("Precedence") == "list"
+	m.readOnBehalfOf(header, fromList)
+	m.Automatic = m.Reaction || submitted != "" && submitted != "no" || fromList && !m.Relayed ||
 		slices.Contains([]string{"bulk", "junk"}, lower("Precedence"))
 	suppress := lower("X-Auto-Response-Suppress")
 	m.NoReceipt = m.Automatic || strings.Contains(suppress, "all") || strings.Contains(suppress, "autoreply")
@@ -132,16 +136,18 @@ func (m *Mail) readHeaders(e *enmime.Envelope) {
 
 var noReply = regexp.MustCompile(`^(no|do[-_.]?not)[-_.]?reply\b`)
 
-func (m *Mail) readOnBehalfOf(header textproto.MIMEHeader, listed bool) {
+// readOnBehalfOf sets OnBehalfOf from X-Original-From, or else from Reply-To, and sets Relayed if a mailing list replaced the author.
+// Reply-To is ignored in automatic replies and if it names the sender, a no-reply address or the list itself.
+func (m *Mail) readOnBehalfOf(header textproto.MIMEHeader, fromList bool) {
 	among := func(all []Address, address Address) bool {
 		return slices.ContainsFunc(all, func(other Address) bool { return other.Email == address.Email })
 	}
 	original, replyTo := cmp.Or(Addresses(header.Get("X-Original-From"))...), Addresses(header.Get("Reply-To"))
 	switch {
 	case original.Email != "" && original.Email != m.From.Email:
-		m.OnBehalfOf, m.Relayed = original, listed || among(m.Others, m.From)
+		m.OnBehalfOf, m.Relayed = original, fromList || among(m.Others, m.From)
 	case m.Reaction, len(replyTo) == 0, among(replyTo, m.From), noReply.MatchString(replyTo[0].Email):
-	case listed && among(m.Others, replyTo[0]): // the list asks for replies to itself
+	case fromList && among(m.Others, replyTo[0]): // the list asks for replies to itself
 	default:
 		m.OnBehalfOf = replyTo[0]
 	}

@@ -18,16 +18,16 @@ func isText(part *enmime.Part) bool {
 }
 
 // textOf returns the Markdown of all text in a part. Clients split a text into several parts around a file or a picture.
-func textOf(part *enmime.Part, places map[string]string) string {
+func textOf(part *enmime.Part, placeholders map[string]string) string {
 	switch {
 	case isText(part) && part.ContentType == "text/html":
-		return fromHTML(contentOf(part), places)
+		return fromHTML(contentOf(part), placeholders)
 	case isText(part):
 		return fromPlain(unwrapFlowed(part))
 	}
 	var texts []string
 	for child := part.FirstChild; child != nil; child = child.NextSibling {
-		if text := textOf(child, places); text != "" {
+		if text := textOf(child, placeholders); text != "" {
 			texts = append(texts, text)
 		}
 	}
@@ -54,6 +54,7 @@ func contentOf(part *enmime.Part) string {
 	return toUTF8(string(part.Content))
 }
 
+// fromPlain converts plain text to Markdown that displays it as written, cut to twice textBytesMax.
 func fromPlain(text string) string {
 	return strings.TrimSpace(markdown.Escape(truncate(toUTF8(text), 2*textBytesMax)))
 }

@@ -38,6 +38,7 @@ type cursor struct {
 	short bool
 }
 
+// take consumes and returns the next size bytes. If fewer remain, it sets short and returns nil from then on.
 func (c *cursor) take(size uint64) (taken []byte) {
 	if c.short = c.short || size > uint64(len(c.rest)); !c.short {
 		taken, c.rest = c.rest[:size], c.rest[size:]

@@ -18,10 +18,10 @@ func (p *Document) Contents(titles []string) {
 }
 
 // Chapter starts a chapter on a new page, so that its pages can be handed out separately.
-func (p *Document) Chapter(what, title string) {
+func (p *Document) Chapter(docType, title string) {
 	p.pdf.AddPage()
 	p.pdf.SetY(margin)
 	p.pdf.RegisterAlias(pageAlias(p.chapters), strconv.Itoa(p.pdf.PageNo()))
 	p.chapters++
-	p.Title(what, title)
+	p.Title(docType, title)
 }

@@ -26,6 +26,7 @@ type Options struct {
 	Fonts []string
 }
 
+// fontFiles returns the configured fallback font files, or those of the operating system if none are configured.
 func (l *Options) fontFiles() []string {
 	if l.Fonts != nil {
 		return l.Fonts
@@ -71,28 +72,28 @@ type Document struct {
 }
 
 // New starts a document with its letterhead.
-func New(letter Options) *Document {
+func New(options Options) *Document {
 	orientation := "P"
-	if letter.Landscape {
+	if options.Landscape {
 		orientation = "L"
 	}
 	pdf := fpdf.New(orientation, "mm", "A4", "")
 	p := &Document{
-		pdf: pdf, options: letter, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{},
+		pdf: pdf, options: options, left: margin, widths: map[string]float64{}, missingScripts: map[int]bool{},
 		glyphs: map[[2]rune]glyphChoice{},
 	}
 	p.textSize, p.smallSize = defaultTextSize, defaultSmallSize
-	if letter.Large {
+	if options.Large {
 		p.textSize, p.smallSize = 12, 11
 	}
 	pdf.SetMargins(margin, margin, margin)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
-	pdf.SetCreationDate(letter.Printed)
-	pdf.SetModificationDate(letter.Printed)
-	pdf.SetTitle(letter.Title, true)
-	pdf.SetAuthor(letter.Organisation, true)
-	pdf.SetLang(map[bool]string{true: "de", false: "en"}[letter.German])
+	pdf.SetCreationDate(options.Printed)
+	pdf.SetModificationDate(options.Printed)
+	pdf.SetTitle(options.Title, true)
+	pdf.SetAuthor(options.Organisation, true)
+	pdf.SetLang(map[bool]string{true: "de", false: "en"}[options.German])
 	pdf.AliasNbPages(pageCountAlias)
 	pdf.SetFooterFunc(p.drawFooter)
 	p.addFonts()
@@ -104,6 +105,7 @@ func New(letter Options) *Document {
 // pageCountAlias is the placeholder for the number of pages. It is as wide as two digits, which keeps the footer aligned.
 const pageCountAlias = "{n}"
 
+// drawLetterhead writes the organisation's name and address above a rule. Without an organisation it writes nothing.
 func (p *Document) drawLetterhead() {
 	if p.options.Organisation == "" {
 		return
@@ -117,6 +119,7 @@ func (p *Document) drawLetterhead() {
 	p.pdf.SetY(p.pdf.GetY() + 5)
 }
 
+// drawFooter writes the print time, time zone and title on the left of the footer, and "Page n of m" on the right.
 func (p *Document) drawFooter() {
 	width, height := p.pdf.GetPageSize()
 	pageLabel := "Page %s of " + pageCountAlias
@@ -152,6 +155,7 @@ func FormatDate(at time.Time, german bool) string {
 	return at.Format("2 Jan 2006")
 }
 
+// drawRule draws a thin horizontal line across the text width at the current position.
 func (p *Document) drawRule() {
 	width, _ := p.pdf.GetPageSize()
 	p.pdf.SetDrawColor(rule.r, rule.g, rule.b)
@@ -189,10 +193,10 @@ func (p *Document) headingSize(size float64) float64 {
 	return size
 }
 
-// Title writes the document's title, with its type (what) above it.
-func (p *Document) Title(what, title string) {
-	if what != "" {
-		p.writeLine(run{text: what, size: p.textSize, colour: muted})
+// Title writes the document's title, with its type (docType) above it.
+func (p *Document) Title(docType, title string) {
+	if docType != "" {
+		p.writeLine(run{text: docType, size: p.textSize, colour: muted})
 	}
 	p.writeParagraph([]run{{text: title, style: bold, size: p.headingSize(16)}})
 	p.advance(blockGap)
@@ -201,6 +205,7 @@ func (p *Document) Title(what, title string) {
 // Heading starts a section. It is never left alone at the end of a page.
 func (p *Document) Heading(text string) { p.writeHeading(text, 12) }
 
+// writeHeading writes a bold heading of the given size in points, on a new page unless four lines of text fit below it.
 func (p *Document) writeHeading(text string, size float64) {
 	size = p.headingSize(size)
 	p.ensureSpace(size*pointMM*lineFactor + 4*p.textSize*pointMM*lineFactor)
@@ -222,10 +227,10 @@ func (p *Document) Note(text string) {
 }
 
 // Byline writes the author and time above a comment.
-func (p *Document) Byline(who, when string) {
+func (p *Document) Byline(author, when string) {
 	p.ensureSpace(4 * p.textSize * pointMM * lineFactor)
 	p.advance(blockGap / 2)
-	p.writeParagraph([]run{{text: who, style: bold}, {text: "   " + when, size: p.smallSize, colour: muted}})
+	p.writeParagraph([]run{{text: author, style: bold}, {text: "   " + when, size: p.smallSize, colour: muted}})
 }
 
 // Field is a labelled value.

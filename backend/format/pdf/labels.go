@@ -43,23 +43,23 @@ const (
 
 // Labels lays labels out on sheets. first is the position of the first label, counted from 0, so that a partly used sheet can be
 // finished.
-func Labels(letter Options, sheet Sheet, first int, labels []Label) (*Document, error) {
+func Labels(options Options, sheet Sheet, first int, labels []Label) (*Document, error) {
 	pdf := fpdf.New("P", "mm", "A4", "")
-	p := &Document{pdf: pdf, options: letter, widths: map[string]float64{}, textSize: defaultTextSize}
+	p := &Document{pdf: pdf, options: options, widths: map[string]float64{}, textSize: defaultTextSize}
 	pdf.SetMargins(0, 0, 0)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
-	pdf.SetCreationDate(letter.Printed)
-	pdf.SetModificationDate(letter.Printed)
-	pdf.SetTitle(letter.Title, true)
+	pdf.SetCreationDate(options.Printed)
+	pdf.SetModificationDate(options.Printed)
+	pdf.SetTitle(options.Title, true)
 	p.addFonts()
-	each := sheet.Across * sheet.Down
+	perSheet := sheet.Across * sheet.Down
 	for i, label := range labels {
 		at := first + i
-		if i == 0 || at%each == 0 {
+		if i == 0 || at%perSheet == 0 {
 			pdf.AddPage()
 		}
-		at %= each
+		at %= perSheet
 		x := sheet.Left + float64(at%sheet.Across)*sheet.Step
 		y := sheet.Top + float64(at/sheet.Across)*sheet.Height
 		if err := p.drawLabel(x, y, &sheet, label); err != nil {
@@ -69,6 +69,7 @@ func Labels(letter Options, sheet Sheet, first int, labels []Label) (*Document, 
 	return p, nil
 }
 
+// drawLabel draws one label at x, y: a QR code, the code and name beside it, and a barcode below if the label is large enough.
 func (p *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 	x, y = x+labelEdge, y+labelEdge
 	width, height := sheet.Width-2*labelEdge, sheet.Height-2*labelEdge
@@ -91,13 +92,13 @@ func (p *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 		code.size -= 0.5
 	}
 	code.text = p.truncate(code, room)
-	high := size * pointMM * lineFactor
-	p.draw(beside, y, high, []run{code})
+	lineHeight := size * pointMM * lineFactor
+	p.draw(beside, y, lineHeight, []run{code})
 	small := run{size: max(size*0.75, 4)}
 	lines := p.wrap([]run{{text: label.Name, size: small.size}}, room)
 	step := small.size * pointMM * 1.2
 	for i, line := range lines {
-		if top := y + high + float64(i)*step; top+step <= y+square+0.2 {
+		if top := y + lineHeight + float64(i)*step; top+step <= y+square+0.2 {
 			p.draw(beside, top, step, line)
 		}
 	}
@@ -142,6 +143,7 @@ func encodeBarcode(text string, width float64) barcode.Barcode {
 	return bars
 }
 
+// drawBarcode draws the bars from x, y, scaled to fit width but no wider than 0.4 mm a module.
 func (p *Document) drawBarcode(x, y, width float64, bars barcode.Barcode) {
 	count := bars.Bounds().Dx()
 	module := min(width/float64(count), 0.4)

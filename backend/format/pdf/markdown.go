@@ -38,6 +38,7 @@ func (m *markdownWriter) writeBlocks(parent ast.Node) {
 
 var headingSizes = []float64{14, 12, 10.5}
 
+// writeBlock draws one block: a heading, paragraph, list, code block, quote, rule or table. Raw HTML is dropped.
 func (m *markdownWriter) writeBlock(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.Heading:
@@ -73,6 +74,7 @@ func (m *markdownWriter) indented(by float64, write func()) {
 	m.left -= by
 }
 
+// writeList draws the items of a list indented, each with its bullet or number.
 func (m *markdownWriter) writeList(list *ast.List) {
 	number := list.Start
 	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
@@ -91,6 +93,7 @@ func (m *markdownWriter) writeList(list *ast.List) {
 	}
 }
 
+// writeCode draws a code block in monospace on a shaded background, wrapping long lines.
 func (m *markdownWriter) writeCode(node ast.Node) {
 	var code strings.Builder
 	for i := range node.Lines().Len() {
@@ -113,6 +116,7 @@ func (m *markdownWriter) writeCode(node ast.Node) {
 	m.advance(blockGap)
 }
 
+// writeTable draws a Markdown table with its cells reduced to plain text.
 func (m *markdownWriter) writeTable(node *tables.Table) {
 	var table Table
 	for row := node.FirstChild(); row != nil; row = row.NextSibling() {

@@ -78,6 +78,7 @@ func (p *Document) SignHere(caption string) {
 	p.Signature(Picture{Caption: caption})
 }
 
+// drawImage draws an image that registerImage returned. An empty name draws nothing.
 func (p *Document) drawImage(name string, x, y float64, size [2]float64) {
 	if name != "" {
 		p.pdf.ImageOptions(name, x, y, size[0], size[1], false, fpdf.ImageOptions{ImageType: "jpg"}, 0, "")
@@ -86,7 +87,7 @@ func (p *Document) drawImage(name string, x, y float64, size [2]float64) {
 
 // registerImage adds a downscaled, upright copy of a picture to the PDF. It returns the image's name and its printed size, or "" if the
 // picture cannot be read.
-func (p *Document) registerImage(content []byte, wide, high float64) (name string, size [2]float64) {
+func (p *Document) registerImage(content []byte, maxWidth, maxHeight float64) (name string, size [2]float64) {
 	small, err := prepareImage(content)
 	if err != nil {
 		return "", size
@@ -96,7 +97,7 @@ func (p *Document) registerImage(content []byte, wide, high float64) (name strin
 		return "", size
 	}
 	bounds := small.Bounds()
-	scale := min(wide/float64(bounds.Dx()), high/float64(bounds.Dy()), pixelMax)
+	scale := min(maxWidth/float64(bounds.Dx()), maxHeight/float64(bounds.Dy()), pixelMax)
 	name = fmt.Sprintf("picture %d", p.pictures)
 	p.pictures++
 	p.pdf.RegisterImageOptionsReader(name, fpdf.ImageOptions{ImageType: "jpg"}, &file)
@@ -185,6 +186,7 @@ func jpegOrientation(file []byte) int {
 	}
 }
 
+// exifOrientation returns the orientation tag in the first directory of Exif data, or 1 if it is missing or the data is truncated.
 func exifOrientation(exif []byte) int {
 	var order binary.ByteOrder = binary.BigEndian
 	if bytes.HasPrefix(exif, []byte("II")) {

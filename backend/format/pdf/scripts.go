@@ -18,6 +18,7 @@ var builtinFonts = sync.OnceValue(func() map[face]*sfnt.Font {
 	return map[face]*sfnt.Font{plain: parseFont(dejavusanscondensed.TTF), mono: parseFont(dejavusansmono.TTF)}
 })
 
+// parseFont parses a TrueType font, or returns nil if it is invalid.
 func parseFont(font []byte) *sfnt.Font {
 	read, err := sfnt.Parse(font)
 	if err != nil {
@@ -97,14 +98,16 @@ func (p *Document) fontFor(r rune, style face) (rune, string) {
 	if style == mono {
 		key[1] = 1
 	}
-	known, there := p.glyphs[key]
-	if !there {
+	known, cached := p.glyphs[key]
+	if !cached {
 		known.rune, known.family = p.findFont(r, style)
 		p.glyphs[key] = known
 	}
 	return known.rune, known.family
 }
 
+// findFont returns the character and the family that can print it: "" for the run's own font, else the built-in text font or a system
+// font. If none can, it notes the script as missing and returns the box.
 func (p *Document) findFont(r rune, style face) (rune, string) {
 	own := plain
 	if style == mono {

@@ -39,6 +39,7 @@ func (p *Document) Table(table Table) {
 	p.advance(blockGap)
 }
 
+// drawRow draws one row with a rule below it and moves past it. Cells wrap and are cut off at cellLinesMax lines.
 func (p *Document) drawRow(cells []string, widths []float64, style run, height float64) {
 	top, lines, x := p.pdf.GetY()+0.8, 1, p.left
 	for i, width := range widths {
@@ -46,14 +47,14 @@ func (p *Document) drawRow(cells []string, widths []float64, style run, height f
 			break
 		}
 		style.text = cells[i]
-		broken := p.wrap([]run{style}, width)
-		if len(broken) > cellLinesMax {
-			broken = append(broken[:cellLinesMax-1:cellLinesMax-1], []run{{text: "…", size: style.size}})
+		wrapped := p.wrap([]run{style}, width)
+		if len(wrapped) > cellLinesMax {
+			wrapped = append(wrapped[:cellLinesMax-1:cellLinesMax-1], []run{{text: "…", size: style.size}})
 		}
-		for n, line := range broken {
+		for n, line := range wrapped {
 			p.draw(x, top+float64(n)*height, height, line)
 		}
-		lines = max(lines, len(broken))
+		lines = max(lines, len(wrapped))
 		x += width + cellGap
 	}
 	p.pdf.SetY(top + float64(lines)*height + 0.8)
@@ -94,13 +95,13 @@ func fitWidths(widths []float64, room float64) []float64 {
 			low = most
 		}
 	}
-	given := make([]float64, len(widths))
+	fitted := make([]float64, len(widths))
 	for i, width := range widths {
-		given[i] = min(width, low)
-		room -= given[i]
+		fitted[i] = min(width, low)
+		room -= fitted[i]
 	}
-	for i := range given {
-		given[i] += room / float64(len(given))
+	for i := range fitted {
+		fitted[i] += room / float64(len(fitted))
 	}
-	return given
+	return fitted
 }

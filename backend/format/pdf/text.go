@@ -23,6 +23,7 @@ const (
 
 const family = "text"
 
+// addFonts embeds the built-in regular, bold, oblique and monospace fonts.
 func (p *Document) addFonts() {
 	// From bytes: the library does not find fonts by absolute paths.
 	p.pdf.AddUTF8FontFromBytes(family, string(plain), dejavusanscondensed.TTF)
@@ -41,6 +42,7 @@ type run struct {
 	struck bool
 }
 
+// setStyle selects the font, size and colour of a run. In large print all text is black.
 func (p *Document) setStyle(r run) {
 	size := cmp.Or(r.size, p.textSize)
 	if r.style == mono {
@@ -87,13 +89,13 @@ func (p *Document) width(r run) float64 {
 	if known, ok := p.widths[key]; ok {
 		return known * size
 	}
-	one := 0.0
+	unitWidth := 0.0
 	for _, part := range p.splitByFont(r.text, r.style) {
 		p.setSegmentFont(part, run{style: r.style, size: 10})
-		one += p.pdf.GetStringWidth(part.text) / 10
+		unitWidth += p.pdf.GetStringWidth(part.text) / 10
 	}
-	p.widths[key] = one
-	return one * size
+	p.widths[key] = unitWidth
+	return unitWidth * size
 }
 
 // truncate shortens a run's text with an ellipsis so that it is no wider than room.
@@ -174,10 +176,10 @@ func (p *Document) wrap(runs []run, room float64) [][]run {
 				end()
 			}
 			for _, word := range splitWords(part) {
-				piece := r
-				piece.text = word
-				width := p.width(piece)
-				bare := piece
+				fragment := r
+				fragment.text = word
+				width := p.width(fragment)
+				bare := fragment
 				bare.text = strings.TrimRight(word, " ")
 				if used > 0 && used+p.width(bare) > room {
 					end()
@@ -188,11 +190,11 @@ func (p *Document) wrap(runs []run, room float64) [][]run {
 					line = append(line, first)
 					end()
 					bare.text = bare.text[len(first.text):]
-					piece.text = piece.text[len(first.text):]
-					width = p.width(piece)
+					fragment.text = fragment.text[len(first.text):]
+					width = p.width(fragment)
 				}
-				if piece.text != "" {
-					add(piece, width)
+				if fragment.text != "" {
+					add(fragment, width)
 				}
 			}
 		}

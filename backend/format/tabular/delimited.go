@@ -35,6 +35,7 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	return t, t.readHeadings(rows)
 }
 
+// findEncoding validates the given encoding, or detects it by reading the whole file. If it is ambiguous, it sets t.Question instead.
 func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {
@@ -92,6 +93,8 @@ const (
 	afterQuote // after the closing quote
 )
 
+// next parses the next row, which may span lines inside quotes, or returns io.EOF. An unclosed quote becomes a Problem, and a row
+// longer than RowBytesMax is an error.
 func (s *delimitedReader) next() (Row, error) {
 	row := Row{Line: s.line}
 	var cell strings.Builder

@@ -21,8 +21,8 @@ func eastAsianChoices(sample []byte) []Choice {
 		if err != nil {
 			continue
 		}
-		if usual, plausible := scoreEastAsian(string(text)); plausible {
-			fit = append(fit, fitting{Choice{Key: key, Sample: string(text)}, usual})
+		if score, plausible := scoreEastAsian(string(text)); plausible {
+			fit = append(fit, fitting{Choice{Key: key, Sample: string(text)}, score})
 		}
 	}
 	slices.SortStableFunc(fit, func(a, b fitting) int {
@@ -44,7 +44,7 @@ func eastAsianChoices(sample []byte) []Choice {
 // scoreEastAsian reports whether a decoded text is plausible: it has no invalid bytes, and its East Asian characters are mostly
 // consecutive, whereas a misread Polish letter stands alone. score is the share of kana and Hangul, which a wrong encoding rarely
 // produces.
-func scoreEastAsian(text string) (usual float64, plausible bool) {
+func scoreEastAsian(text string) (score float64, plausible bool) {
 	letters, consecutive, plain := 0, 0, 0
 	before := false
 	for _, r := range text {

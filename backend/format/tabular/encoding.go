@@ -67,6 +67,7 @@ func scanBytes(from io.Reader) (*byteStats, error) {
 	}
 }
 
+// add updates the statistics with the next chunk of the file. Zero bytes are counted in the first chunk only.
 func (l *byteStats) add(chunk []byte) {
 	if l.total == 0 {
 		for i, b := range chunk {
@@ -87,6 +88,7 @@ func (l *byteStats) add(chunk []byte) {
 	l.addSample(chunk)
 }
 
+// checkUTF8 notes invalid UTF-8 and counts multi-byte characters, keeping an incomplete character for the next chunk.
 func (l *byteStats) checkUTF8(chunk []byte) {
 	rest := append(l.partOfRune, chunk...)
 	for len(rest) > 0 {
@@ -118,6 +120,8 @@ var western = func() (is [256]bool) {
 // nonASCIIRunMin is a number of consecutive non-ASCII letters that no Western European word has.
 const nonASCIIRunMin = 4
 
+// checkWestern marks the file as doubtful if a byte, or the run of non-ASCII bytes that it extends, is unlikely in Western European
+// text.
 func (l *byteStats) checkWestern(b byte) {
 	if b < utf8.RuneSelf {
 		l.run = 0
@@ -130,6 +134,7 @@ func (l *byteStats) checkWestern(b byte) {
 // sampleBytes is the size of the sample that is shown to the user.
 const sampleBytes = 240
 
+// addSample adds the text around the first non-ASCII byte of each line to the sample, until that has sampleBytes.
 func (l *byteStats) addSample(chunk []byte) {
 	for line := range bytes.Lines(chunk) {
 		if len(l.sample) >= sampleBytes {
@@ -197,6 +202,7 @@ type newlineReader struct {
 	cr   bool // the last byte was a carriage return
 }
 
+// Read reads from the underlying reader and replaces CRLF and a lone CR with LF, also across calls.
 func (e *newlineReader) Read(into []byte) (int, error) {
 	for {
 		n, err := e.from.Read(into)

@@ -20,6 +20,7 @@ func headingAt(rows []Row) int {
 	return -1
 }
 
+// filledCells counts the cells that hold more than white space.
 func filledCells(cells []string) int {
 	filled := 0
 	for _, cell := range cells {
@@ -76,6 +77,7 @@ type bufferedRows struct {
 	rest rowReader
 }
 
+// next returns the next row that was read ahead, or else the next row of the file.
 func (r *bufferedRows) next() (Row, error) {
 	if len(r.head) == 0 {
 		return r.rest.next()

@@ -19,17 +19,17 @@ var listMemberNames = []string{
 // looksLikeJSONObjects reports whether a text starts with a JSON object or a list of objects.
 func looksLikeJSONObjects(from io.Reader) bool {
 	reader := bufio.NewReader(from)
-	signs := ""
-	for len(signs) < 2 {
+	start := ""
+	for len(start) < 2 {
 		r, _, err := reader.ReadRune()
 		if err != nil {
 			return false
 		}
 		if !unicode.IsSpace(r) && r != '\ufeff' {
-			signs += string(r)
+			start += string(r)
 		}
 	}
-	return signs == `{"` || signs == "[{"
+	return start == `{"` || start == "[{"
 }
 
 // openObjects opens JSON objects as a table whose headings are the member names. Unless the columns are known, it first reads every
@@ -54,6 +54,7 @@ func (t *Table) openObjects(from io.ReadSeeker) error {
 	return nil
 }
 
+// findColumns reads every object and adds its headings to columns. It returns an error if there are none or more than ColumnsMax.
 func (t *Table) findColumns(from io.ReadSeeker, columns *objectColumns) error {
 	all, err := t.newObjectReader(from)
 	if err != nil {
@@ -99,6 +100,7 @@ func (t *Table) newObjectReader(from io.ReadSeeker) (*objectReader, error) {
 	return begin()
 }
 
+// skipBOM returns a reader without the leading byte order mark, if there is one.
 func skipBOM(from io.Reader) io.Reader {
 	reader := bufio.NewReader(from)
 	if r, _, err := reader.ReadRune(); err == nil && r != '\ufeff' {
@@ -116,6 +118,7 @@ type lineCounter struct {
 	line   int
 }
 
+// Read reads from the underlying reader and records the offsets of line breaks for lineAt.
 func (c *lineCounter) Read(into []byte) (int, error) {
 	n, err := c.from.Read(into)
 	for i, b := range into[:n] {
@@ -128,8 +131,8 @@ func (c *lineCounter) Read(into []byte) (int, error) {
 }
 
 // lineAt returns the line of a byte offset. Offsets must not decrease between calls.
-func (c *lineCounter) lineAt(place int64) int {
-	for len(c.breaks) > 0 && c.breaks[0] < place {
+func (c *lineCounter) lineAt(offset int64) int {
+	for len(c.breaks) > 0 && c.breaks[0] < offset {
 		c.breaks = c.breaks[1:]
 		c.line++
 	}
@@ -157,7 +160,7 @@ func (o *objectReader) enterList() (bool, error) {
 		if err != nil {
 			return false, o.syntaxError(err)
 		}
-		if written, _ := name.(string); slices.Contains(listMemberNames, strings.ToLower(written)) {
+		if key, _ := name.(string); slices.Contains(listMemberNames, strings.ToLower(key)) {
 			token, err := o.decoder.Token()
 			if err != nil {
 				return false, o.syntaxError(err)
@@ -178,6 +181,7 @@ func (o *objectReader) enterList() (bool, error) {
 	return false, nil
 }
 
+// syntaxError wraps a JSON error in a message that names the line at which the decoder stopped.
 func (o *objectReader) syntaxError(err error) error {
 	return invalidFileError(
 		fmt.Sprintf(
@@ -218,12 +222,12 @@ func (o *objectReader) readMembers() (all []member, err error) {
 		if err != nil {
 			return nil, err
 		}
-		written, _ := name.(string)
+		key, _ := name.(string)
 		value, err := o.readValue()
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, member{written, value})
+		all = append(all, member{key, value})
 	}
 	_, err = o.decoder.Token()
 	return all, err
@@ -241,11 +245,11 @@ func (o *objectReader) readValue() (any, error) {
 	case json.Delim('['):
 		list := []any{}
 		for o.decoder.More() {
-			one, err := o.readValue()
+			element, err := o.readValue()
 			if err != nil {
 				return nil, err
 			}
-			list = append(list, one)
+			list = append(list, element)
 		}
 		_, err = o.decoder.Token()
 		return list, err
@@ -285,6 +289,7 @@ type objectRows struct {
 	columns *objectColumns
 }
 
+// next returns the next JSON object as a row with a cell for each column, or io.EOF.
 func (o *objectRows) next() (Row, error) {
 	members, line, err := o.objects.readObject()
 	if err != nil {

@@ -50,6 +50,7 @@ func cellsOf(members []member) (cells []objectCell) {
 	return cells
 }
 
+// listCells flattens a JSON array. Each comment becomes a cell of its own, and strings and named objects share one cell, a line each.
 func listCells(name string, list []any) (cells []objectCell) {
 	var lines []string
 	for _, one := range list {
@@ -86,22 +87,23 @@ func commentCell(heading string, comment []member, text string) objectCell {
 }
 
 // displayName returns the name of a nested person or thing, followed by its address if any, or "".
-func displayName(of []member) string {
-	name, address := textOf(of, nameNames), textOf(of, addressNames)
+func displayName(object []member) string {
+	name, address := textOf(object, nameNames), textOf(object, addressNames)
 	if name != "" && address != "" {
 		return name + " <" + address + ">"
 	}
 	return name + address
 }
 
-// textOf returns the value of the first of the names that the object has.
-func textOf(of []member, names []string) string {
+// textOf returns the first non-empty value among the members with these names, ignoring letter case. A nested object yields its display
+// name.
+func textOf(object []member, names []string) string {
 	for _, name := range names {
-		at := slices.IndexFunc(of, func(m member) bool { return strings.EqualFold(m.name, name) })
+		at := slices.IndexFunc(object, func(m member) bool { return strings.EqualFold(m.name, name) })
 		if at < 0 {
 			continue
 		}
-		switch value := of[at].value.(type) {
+		switch value := object[at].value.(type) {
 		case string:
 			if value != "" {
 				return value

@@ -170,6 +170,7 @@ func invalidFileError(sentence string, err error) error {
 	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Sentence: sentence, Err: err}
 }
 
+// tooLargeError returns the error for a file or workbook above its size limit.
 func tooLargeError(what string, bytesMax int64) error {
 	return invalidFileError(
 		fmt.Sprintf(

@@ -101,6 +101,7 @@ func rejectOtherArchive(from io.ReadSeeker, size int64) error {
 // readerAt implements io.ReaderAt by seeking. It is not safe for concurrent use.
 type readerAt struct{ from io.ReadSeeker }
 
+// ReadAt seeks to the offset and fills the buffer, which moves the position of the underlying reader. A short read returns io.EOF.
 func (r readerAt) ReadAt(into []byte, at int64) (int, error) {
 	if _, err := r.from.Seek(at, io.SeekStart); err != nil {
 		return 0, err

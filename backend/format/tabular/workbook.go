@@ -89,6 +89,7 @@ type sheetReader struct {
 	line       int
 }
 
+// openSheet returns a reader for the rows of the named sheet.
 func openSheet(book *excelize.File, name string) (*sheetReader, error) {
 	shown, err := book.Rows(name)
 	if err != nil {
@@ -105,6 +106,7 @@ func openSheet(book *excelize.File, name string) (*sheetReader, error) {
 	return s, nil
 }
 
+// next returns the next row of the sheet with its cells converted by cellText, or io.EOF. An unreadable row becomes a Problem.
 func (s *sheetReader) next() (Row, error) {
 	if !s.shown.Next() || !s.raw.Next() {
 		if err := errors.Join(s.shown.Error(), s.raw.Error()); err != nil {

@@ -52,6 +52,7 @@ func NewCSVWriter(to io.Writer) (Writer, error) {
 	return csvWriter{csv.NewWriter(to)}, err
 }
 
+// Write writes one row, formatting dates and escaping text that a spreadsheet would evaluate as a formula.
 func (w csvWriter) Write(cells []Cell) error {
 	row := make([]string, len(cells))
 	for i, cell := range cells {
@@ -65,6 +66,7 @@ func (w csvWriter) Write(cells []Cell) error {
 	return w.to.Write(row)
 }
 
+// Close flushes the buffered rows. It does not close the underlying writer.
 func (w csvWriter) Close() error {
 	w.to.Flush()
 	return w.to.Error()
@@ -164,6 +166,7 @@ const cellRunesMax = 32767
 // dayZero is the epoch of workbook dates.
 var dayZero = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 
+// Write appends one row with typed date, number and text cells. Text in the first row is bold, and text beyond cellRunesMax is cut off.
 func (w *workbookWriter) Write(cells []Cell) error {
 	for _, cell := range cells {
 		if !isMidnight(cell.At) {
@@ -203,6 +206,7 @@ func (w *workbookWriter) Write(cells []Cell) error {
 	return err
 }
 
+// Close ends the sheet, naming the time zone in its footer if any cell has a time of day, and finishes the ZIP archive.
 func (w *workbookWriter) Close() error {
 	footer := ""
 	if w.zone != "" {

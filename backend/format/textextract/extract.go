@@ -51,6 +51,8 @@ func (t *extraction) add(texts ...string) {
 
 var mailHead = regexp.MustCompile(`(?i)\A(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*)*?(?:mime-version|content-type|message-id):`)
 
+// addFile adds a file's name and text, detecting its format from the content and descending into archives, mails and PDFs. It marks the
+// extraction as partial if the format cannot be read fully or a limit is reached.
 func (t *extraction) addFile(ctx context.Context, name string, content []byte, depth int) {
 	t.add(name)
 	if depth > depthMax || t.bytesLeft <= 0 || ctx.Err() != nil {
@@ -76,6 +78,7 @@ func (t *extraction) addFile(ctx context.Context, name string, content []byte, d
 	}
 }
 
+// addArchive adds the text of every file in a ZIP archive, which includes office documents.
 func (t *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth int) {
 	for _, file := range packed.File {
 		content, err := readZipEntry(file, t.bytesLeft)
@@ -84,6 +87,7 @@ func (t *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth i
 	}
 }
 
+// readZipEntry unpacks a file, silently cutting it off at bytesMax.
 func readZipEntry(file *zip.File, bytesMax int) ([]byte, error) {
 	part, err := file.Open()
 	if err != nil {
@@ -99,6 +103,7 @@ func (t *extraction) addNested(ctx context.Context, name string, content []byte,
 	t.addFile(ctx, name, content, depth+1)
 }
 
+// addMail adds a mail's raw source, its decoded subject, names and text, and the text of its attachments.
 func (t *extraction) addMail(ctx context.Context, content []byte, depth int) {
 	source, _ := decodeText(content)
 	message := mail.Read(content)

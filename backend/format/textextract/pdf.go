@@ -31,6 +31,7 @@ func isPDF(content []byte) bool {
 // pdfEngine runs PDFium as WebAssembly, without access to files or the network.
 type pdfEngine struct{ pool pdfium.Pool }
 
+// instance returns a PDFium instance, compiling the sandboxed engine on first use. The caller must close it.
 func (e *pdfEngine) instance(ctx context.Context) (_ pdfium.Pdfium, err error) {
 	if e.pool == nil {
 		sandbox := wazero.NewRuntimeConfig().
@@ -48,6 +49,7 @@ func (e *pdfEngine) instance(ctx context.Context) (_ pdfium.Pdfium, err error) {
 	return e.pool.GetInstanceWithContext(ctx)
 }
 
+// close frees the engine if it was started. A later read starts it again.
 func (e *pdfEngine) close() error {
 	if e.pool == nil {
 		return nil
@@ -65,6 +67,8 @@ type pdfContent struct {
 	files   []responses.Attachment
 }
 
+// read extracts the text and embedded files of a PDF, giving up after pdfTimeMax or bytesMax. It returns what it has extracted even
+// with an error.
 func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int) (content pdfContent, err error) {
 	reader, err := e.instance(ctx)
 	if err != nil {
@@ -91,6 +95,8 @@ func (c *pdfContent) addText(text string) {
 	c.bytes += len(text)
 }
 
+// readDocument collects a PDF's metadata, the text of its pages and its embedded files. It returns io.ErrShortBuffer once bytesMax is
+// exceeded.
 func (c *pdfContent) readDocument(reader pdfium.Pdfium, file []byte, bytesMax int) error {
 	opened, err := reader.OpenDocument(&requests.OpenDocument{File: &file})
 	if err != nil {
@@ -120,6 +126,8 @@ func (c *pdfContent) readDocument(reader pdfium.Pdfium, file []byte, bytesMax in
 // hyphenAtLineEnd is what PDFium puts where a hyphen ends a line. It may belong to the word, as in a double name, or not.
 const hyphenAtLineEnd = "\x02"
 
+// readPage adds a page's text and annotations; words hyphenated at a line end are added both with and without the hyphen. A page with
+// content but no text, such as a scan, sets partial.
 func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
 	shown, err := reader.GetPageText(&requests.GetPageText{Page: page})
 	if err != nil {
@@ -147,13 +155,13 @@ func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) e
 		return err
 	}
 	for index := range all.Count {
-		one, err := reader.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: index})
+		entry, err := reader.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: index})
 		if err != nil {
 			return err
 		}
 		for _, key := range []string{"Contents", "T"} {
 			if value, err := reader.FPDFAnnot_GetStringValue(
-				&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key},
+				&requests.FPDFAnnot_GetStringValue{Annotation: entry.Annotation, Key: key},
 			); err == nil {
 				c.addText(value.Value)
 			}
@@ -179,15 +187,15 @@ func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DO
 		return err
 	}
 	for index := range all.AttachmentCount {
-		one, err := reader.FPDFDoc_GetAttachment(&requests.FPDFDoc_GetAttachment{Document: document, Index: index})
+		entry, err := reader.FPDFDoc_GetAttachment(&requests.FPDFDoc_GetAttachment{Document: document, Index: index})
 		if err != nil {
 			return err
 		}
-		name, err := reader.FPDFAttachment_GetName(&requests.FPDFAttachment_GetName{Attachment: one.Attachment})
+		name, err := reader.FPDFAttachment_GetName(&requests.FPDFAttachment_GetName{Attachment: entry.Attachment})
 		if err != nil {
 			return err
 		}
-		file, err := reader.FPDFAttachment_GetFile(&requests.FPDFAttachment_GetFile{Attachment: one.Attachment})
+		file, err := reader.FPDFAttachment_GetFile(&requests.FPDFAttachment_GetFile{Attachment: entry.Attachment})
 		if err != nil {
 			return err
 		}
@@ -200,6 +208,7 @@ func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DO
 	return nil
 }
 
+// addPDF adds the text of a PDF and of the files embedded in it. Any failure marks the extraction as partial.
 func (t *extraction) addPDF(ctx context.Context, file []byte, depth int) {
 	content, err := t.pdf.read(ctx, file, t.bytesLeft)
 	t.add(content.texts...)

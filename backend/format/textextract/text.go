@@ -52,6 +52,7 @@ func textVariants(name, text string) []string {
 
 var rtfControl = regexp.MustCompile(`\\u(-?\d{1,5}) ?(?:\\'[[:xdigit:]]{2}|\?)?|\\'([[:xdigit:]]{2})|\\([a-z]+)-?\d* ?|[{}\r\n]`)
 
+// stripRTF returns the text of an RTF document, decoding escaped characters and removing control words and braces.
 func stripRTF(text string) string {
 	return rtfControl.ReplaceAllStringFunc(text, func(control string) string {
 		parts := rtfControl.FindStringSubmatch(control)
