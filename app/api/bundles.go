@@ -213,7 +213,7 @@ func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[Bundl
 	return Respond(v.Bundles.Job(in.ID))
 }
 
-// cancelBundle cancels a job that writes or reads a bundle, and responds with its state. What was already imported stays.
+// cancelBundleJob cancels a job that writes or reads a bundle, and responds with its state. What was already imported stays.
 func (s syncRoutes) cancelBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.cancelBundle")
 	if err != nil {

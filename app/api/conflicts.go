@@ -41,7 +41,7 @@ type reviewInput struct {
 	Mine bool `query:"mine"`
 }
 
-// registerConflicts adds the routes that list sync conflicts and the recent activity on all records.
+// registerConflictsAndActivity adds the routes that list sync conflicts and the recent activity on all records.
 func (s *Server) registerConflictsAndActivity(router huma.API) {
 	Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied",

@@ -63,7 +63,7 @@ func (in *ListInput) filters() map[string][]string {
 	return all
 }
 
-// registerLists adds the routes that list and get people, teams and sites, and the Markdown preview.
+// registerDirectoryAndPreview adds the routes that list and get people, teams and sites, and the Markdown preview.
 func (s *Server) registerDirectoryAndPreview(router huma.API) {
 	s.HandleList(router, "people", "People", identity.Person)
 	s.HandleList(router, "teams", "Teams", identity.Team)

@@ -55,7 +55,8 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 // the site, which defaults to the actor's.
 func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
 	letterhead := pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
-	if letterhead.Organisation, letterhead.Address = v.Config.Published().Letterhead(); letterhead.Organisation != "" && len(letterhead.Address) > 0 {
+	if letterhead.Organisation, letterhead.Address = v.Config.Published().Letterhead(); letterhead.Organisation != "" &&
+		len(letterhead.Address) > 0 {
 		return letterhead, nil
 	}
 	state, err := v.SiteByCode(cmp.Or(site, v.Actor.Site))

@@ -163,7 +163,8 @@ func (v *Services) concurrentValue(kind string, definition record.Definition, wr
 	return ConcurrentValue{
 		Base: v.baseText(definition, written),
 		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: v.display(kind, definition, written.Value),
-		By: v.Ref(written.Author), At: OriginTime(written.Origin), Device: cmp.Or(v.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
+		By: v.Ref(written.Author), At: OriginTime(written.Origin),
+		Device: cmp.Or(v.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
 	}
 }
 

@@ -80,7 +80,7 @@ func New(t testing.TB, with ...Option) *App {
 	}
 	if o.joinable {
 		app := open(t, t.TempDir(), program.Desktop, o.newClock())
-		app.found(t, o.site)
+		app.createSite(t, o.site)
 		return app
 	}
 	folder := cloneTemplate(t, o) // first, so that the clock does not start before the template's last edit
@@ -105,6 +105,7 @@ func Parallel(t testing.TB) {
 // anyLoopbackPort has an empty port because with port 0 the program prefers its previous port, which would be the template's.
 const anyLoopbackPort = "127.0.0.1:"
 
+// open starts the program on a data folder, on a loopback port and with manual job timers. It is stopped when the test ends.
 func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	t.Helper()
 	p, err := program.Open(t.Context(), program.Config{
@@ -119,7 +120,8 @@ func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	return app
 }
 
-func (a *App) found(t testing.TB, site api.SiteOptions) {
+// createSite sets up a new site on the device, lets other devices join it, and waits until its first records are committed.
+func (a *App) createSite(t testing.TB, site api.SiteOptions) {
 	t.Helper()
 	if _, err := a.CreateSite(t.Context(), site); err != nil {
 		t.Fatal(err)

@@ -25,9 +25,9 @@ func AssertContainsVerbatim(t testing.TB, text string, wanted ...string) {
 // AssertOmits checks that text contains none of the unwanted strings.
 func AssertOmits(t testing.TB, text string, unwanted ...string) {
 	t.Helper()
-	for _, one := range unwanted {
-		if strings.Contains(text, one) {
-			t.Errorf("%q must not be in\n%s", one, text)
+	for _, fragment := range unwanted {
+		if strings.Contains(text, fragment) {
+			t.Errorf("%q must not be in\n%s", fragment, text)
 		}
 	}
 }

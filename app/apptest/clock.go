@@ -11,6 +11,7 @@ type Clock struct {
 	offset atomic.Int64 // nanoseconds
 }
 
+// newClock returns a clock that follows real time or, if the options freeze it, stands at their start time or at the present.
 func (o options) newClock() *Clock {
 	if !o.frozen {
 		return &Clock{base: time.Now}

@@ -6,7 +6,8 @@ import (
 	"holdfast/app/api"
 )
 
-// PublishFile writes a file of the configuration and publishes it.
+// PublishFile writes a file of the configuration and publishes the draft. It fails the test if the draft has errors or is not
+// published.
 func (a *App) PublishFile(t testing.TB, name, text string) {
 	t.Helper()
 	edited, err := a.Services().Config.Edit(t.Context(), name, text, a.DraftCommit(t, name))

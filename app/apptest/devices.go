@@ -30,7 +30,7 @@ func NewNodePair(t testing.TB) (first, second *App) {
 	t.Helper()
 	Parallel(t)
 	first = open(t, t.TempDir(), program.Node, options{}.newClock())
-	first.found(t, api.SiteOptions{Name: "Lyon office", Code: "LYO"})
+	first.createSite(t, api.SiteOptions{Name: "Lyon office", Code: "LYO"})
 	second = first.enrol(t, program.Node, "")
 	waittest.For(t, "both nodes to be voters", func() (string, bool) {
 		cluster, err := first.Services().Sync.Members(t.Context())
@@ -46,6 +46,8 @@ func (a *App) AddDesktop(t testing.TB, person string) *App {
 	return a.enrol(t, program.Desktop, person)
 }
 
+// enrol invites and starts a new device with a role, which shares a's clock, and joins it to the site. a must be the founder of a
+// joinable site.
 func (a *App) enrol(t testing.TB, role program.Role, person string) *App {
 	t.Helper()
 	if !a.joinable {

@@ -45,6 +45,7 @@ func (a *App) PDFText(t testing.TB, path, name string) string {
 	return pdftest.Text(file)
 }
 
+// download returns the body of a GET request, and fails the test unless the status is 200.
 func (a *App) download(t testing.TB, path string) []byte {
 	t.Helper()
 	status, body := a.Fetch(t, path)

@@ -39,6 +39,7 @@ func (a *App) PlanImport(t testing.TB, file string) api.Import {
 	return a.planImport(t, api.ImportRequest{Name: "tickets"}, []byte(file), api.ImportCorrections{})
 }
 
+// planImport uploads a file in chunks with format detection, and returns the import after a dry run with the corrections.
 func (a *App) planImport(t testing.TB, request api.ImportRequest, file []byte, corrections api.ImportCorrections) api.Import {
 	t.Helper()
 	imports := a.Services().Exchange
@@ -75,6 +76,7 @@ func (a *App) RunImport(t testing.TB, id string) api.Import {
 	return done
 }
 
+// waitForImport waits until an import reaches a state and returns it. It fails the test if the import fails or is cancelled.
 func (a *App) waitForImport(t testing.TB, id, state string) api.Import {
 	t.Helper()
 	return waittest.For(t, "the import to be "+state, func() (api.Import, bool) {

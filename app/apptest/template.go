@@ -51,7 +51,7 @@ func (tp *template) load(t testing.TB, o options) []templateEntry {
 	defer tp.mu.Unlock()
 	if tp.entries == nil {
 		app := open(t, t.TempDir(), program.Desktop, o.newClock())
-		app.found(t, o.site)
+		app.createSite(t, o.site)
 		app.Stop(t)
 		entries, err := readFolder(os.DirFS(app.DataFolder()))
 		if err != nil {
@@ -62,6 +62,7 @@ func (tp *template) load(t testing.TB, o options) []templateEntry {
 	return tp.entries
 }
 
+// readFolder reads a whole directory tree into memory, each directory before its contents.
 func readFolder(folder fs.FS) (entries []templateEntry, err error) {
 	err = fs.WalkDir(folder, ".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {

@@ -32,7 +32,7 @@ const MaxIDs = 100
 // AllKinds in an event's kinds means every kind of record.
 const AllKinds = "*"
 
-// Send queues an event for every subscriber. It never blocks.
+// Send numbers an event and queues it for every subscriber, merged with one that the subscriber has not received yet. It never blocks.
 func (b *Hub) Send(event api.ChangeEvent) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -52,6 +52,8 @@ func (b *Hub) Send(event api.ChangeEvent) {
 	}
 }
 
+// mergeEvents adds from to into. The result lists no record ids, which means that many records changed, if either event meant that or
+// the ids exceed MaxIDs.
 func mergeEvents(into, from *api.ChangeEvent) {
 	into.Revision, into.Sync, into.Config = from.Revision, into.Sync || from.Sync, into.Config || from.Config
 	many := (len(into.IDs) == 0 && len(into.Kinds) > 0) || (len(from.IDs) == 0 && len(from.Kinds) > 0)

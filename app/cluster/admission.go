@@ -22,24 +22,25 @@ import (
 // admissionTimeout limits how long a joining device waits for its admission to be committed.
 const admissionTimeout = 15 * time.Second
 
-// admitDevice records a new device and waits for the commit, so that the whole cluster knows it before it gets its certificate.
+// admitDevice records a new device and waits for the commit, so that the whole cluster knows it before it gets its certificate. It
+// fails if the invited person is inactive or another device used the invite, and does nothing for a certificate renewal.
 func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil
 	}
-	facts := desk.DeviceInfo{
+	device := desk.DeviceInfo{
 		Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite),
 	}
 	if len(a.Addresses) > 0 {
-		facts.Address = a.Addresses[0]
+		device.Address = a.Addresses[0]
 	}
 	if a.Role == enrol.Node && a.PersonName == "" {
-		facts.Person = record.ID{}
+		device.Person = record.ID{}
 	}
-	if r.Desk.IsInactive(facts.Person) {
+	if r.Desk.IsInactive(device.Person) {
 		return errInactiveInvitee("program.admitted")
 	}
-	edit, err := r.Desk.Cluster().Admit(ctx, facts, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
+	edit, err := r.Desk.Cluster().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
 	}
@@ -51,7 +52,7 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if err := r.AwaitCommit(ctx, edit); err != nil {
 		return err
 	}
-	return r.AwaitInviteUse(ctx, facts.Invite, a.Device)
+	return r.AwaitInviteUse(ctx, device.Invite, a.Device)
 }
 
 func errInactiveInvitee(op string) error {
@@ -95,7 +96,7 @@ func (r *Replica) mayClaimPerson(_ context.Context, person record.ID, device rec
 	return err == nil && known != nil && known.Shown(identity.FieldPerson).AsRef() == person
 }
 
-// similarNames returns the names of people that resemble name, leaving out the person with the id but.
+// similarNames returns the names of people that resemble name, leaving out the person with the id except.
 func (r *Replica) similarNames(name string, except record.ID) []string {
 	var names []string
 	for offset, total := 0, 1; offset < total; {
@@ -113,7 +114,8 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 	return names
 }
 
-// Invite creates an invite for one device.
+// Invite creates an invite for one device, with its text and QR code; the site defaults to the operator's. It fails unless this is a
+// sync node and the operator may invite, or if the invited person is inactive.
 func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
 	const op = "program.Invite"
 	if s.issuer == nil {
@@ -161,7 +163,7 @@ func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 	}, nil
 }
 
-// checkMayInvite fails with fault.Forbidden unless the operator may invite devices.
+// checkMayInvite fails with fault.Forbidden unless the operator may invite devices. A node that belongs to no person always may.
 func (s Admin) checkMayInvite(op string) error {
 	person := s.replica.operator().Person
 	if person == (record.ID{}) {

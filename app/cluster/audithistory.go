@@ -37,7 +37,8 @@ type historyWriter struct {
 	written map[record.DeviceID]bool
 }
 
-// writeSpace writes the commits of a space up to the frontier f.
+// writeSpace writes the commits of a space up to the frontier f, and then the frontier itself. It fails with store.Trimmed if a commit
+// is no longer retained.
 func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error {
 	for next := uint64(1); next <= f.Commit; {
 		if err := ctx.Err(); err != nil {
@@ -68,6 +69,8 @@ func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error
 	return h.file.End(f)
 }
 
+// writeCommit writes one signed commit, preceded by its device's key if that is not written yet. It fails with store.Trimmed for an
+// erased commit whose resulting hash is unknown.
 func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.Commit) error {
 	edit, err := record.Open(c.Sealed)
 	if err != nil {

@@ -15,7 +15,9 @@ import (
 // lastBackupKey is the metadata key of this device's newest verified backup.
 const lastBackupKey = "backup/last"
 
-// Backup writes everything that this device holds to a file, encrypted to the recovery key, and verifies the file by restoring it.
+// Backup writes everything that this device holds to a file, encrypted to the recovery key, and verifies the file by restoring it. It
+// then saves it as the newest backup and tells the cluster which commits it covers. It fails for a relative path, without a recovery
+// key, or while another backup runs.
 func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	const op = "program.Backup"
 	replica := s.replica
@@ -41,7 +43,7 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	}
 	defer s.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
-	made, err := backup.Create(ctx, backup.Request{
+	result, err := backup.Create(ctx, backup.Request{
 		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Header{
 			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
@@ -52,9 +54,10 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 		return api.Backup{}, err
 	}
 	view := api.Backup{
-		File: file, At: now, Bytes: made.Bytes, Files: made.Blobs, Waiting: int(made.Head.Pending), Spaces: len(made.Head.Frontiers),
+		File: file, At: now, Bytes: result.Bytes, Files: result.Blobs, Waiting: int(result.Head.Pending),
+		Spaces: len(result.Head.Frontiers),
 	}
-	view.DamagedFiles = made.Damaged
+	view.DamagedFiles = result.Damaged
 	raw, err := json.Marshal(view)
 	if err != nil {
 		return api.Backup{}, err
@@ -64,7 +67,7 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	}
 	s.warnOnError(
 		ctx, "how far the backup goes could not be told to the others; the next one tells",
-		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), made.Head.Frontiers),
+		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
 	)
 	return view, nil
 }

@@ -20,9 +20,9 @@ type correctedClock struct {
 
 	saveMu sync.Mutex // held while a node's measurement is applied and saved
 
-	mu     sync.Mutex
-	behind time.Duration
-	since  time.Time // when the lag was measured, by the wall clock
+	mu         sync.Mutex
+	behind     time.Duration
+	measuredAt time.Time // when the lag was measured, by the wall clock
 }
 
 // clockAdjustmentTolerance is how closely a jump of the wall clock must match the lag to count as the user setting the clock right.
@@ -37,19 +37,21 @@ func (c *correctedClock) now() time.Time {
 	if c.behind == 0 {
 		return now
 	}
-	jumped := now.Round(0).Sub(c.since.Round(0)) - now.Sub(c.since) // wall-clock time minus monotonic time
+	jumped := now.Round(0).Sub(c.measuredAt.Round(0)) - now.Sub(c.measuredAt) // wall-clock time minus monotonic time
 	if (jumped - c.behind).Abs() < clockAdjustmentTolerance {
 		c.behind = 0
 	}
 	return now.Add(c.behind)
 }
 
+// setLag sets how far the wall clock is behind the nodes' clocks, as measured now.
 func (c *correctedClock) setLag(behind time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.behind, c.since = behind, c.wall()
+	c.behind, c.measuredAt = behind, c.wall()
 }
 
+// lag returns the correction that is added to the wall clock.
 func (c *correctedClock) lag() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -88,21 +90,21 @@ func (s *Service) correctOwnClock(behind time.Duration) error {
 
 // recordPeerSkew saves a desktop's clock skew in its device record if it has changed noticeably.
 func (r *Replica) recordPeerSkew(ctx context.Context, peer transport.Peer) error {
-	off := peer.Skew
-	if off.Abs() <= limit.ClockTolerance {
-		off = 0
+	skew := peer.Skew
+	if skew.Abs() <= limit.ClockTolerance {
+		skew = 0
 	}
 	state, err := r.Store.View(identity.DeviceRecord(peer.Device))
 	if err != nil || state == nil {
 		return err
 	}
-	noted := time.Duration(state.Shown(identity.FieldClockSkew).AsInteger()) * time.Second
-	if (off - noted).Abs() < clockAdjustmentTolerance {
+	recorded := time.Duration(state.Shown(identity.FieldClockSkew).AsInteger()) * time.Second
+	if (skew - recorded).Abs() < clockAdjustmentTolerance {
 		return nil
 	}
 	m := record.Mutation{Op: record.OpSet, Record: state.ID, Field: identity.FieldClockSkew, Seen: state.SeenIn(identity.FieldClockSkew)}
-	if off != 0 {
-		m.Value = record.Integer(int64(off / time.Second))
+	if skew != 0 {
+		m.Value = record.Integer(int64(skew / time.Second))
 	}
 	_, err = r.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_clock", Mutations: []record.Mutation{m}})
 	return err

@@ -22,12 +22,12 @@ func (r *Replica) reportClones(ctx context.Context) error {
 	if reported, err := storewatch.Progress(r.Store, clonesReportedKey); err != nil || reported >= count {
 		return err
 	}
-	aside, err := r.Store.Quarantine(ctx)
+	quarantined, err := r.Store.Quarantine(ctx)
 	if err != nil {
 		return err
 	}
 	seen := map[record.DeviceID]bool{}
-	for _, q := range aside {
+	for _, q := range quarantined {
 		device := q.Edit.Device
 		if seen[device] {
 			continue
@@ -50,15 +50,16 @@ func (r *Replica) reportClones(ctx context.Context) error {
 	return storewatch.SetProgress(ctx, r.Store, clonesReportedKey, count)
 }
 
-// cloneChecks returns a warning for each cloned device. People who may not revoke devices are warned only about this one.
+// cloneChecks returns a warning for each cloned device that is not revoked. People who may not revoke devices are warned only about
+// this one.
 func (s Admin) cloneChecks() ([]api.Check, error) {
-	replica, everywhere := s.replica, true
+	replica, seesAll := s.replica, true
 	if person := replica.Actor().Person; person != (record.ID{}) {
 		may, err := replica.Desk.May(person, []string{policy.DeviceRevoke})
 		if err != nil {
 			return nil, err
 		}
-		everywhere = may[policy.DeviceRevoke]
+		seesAll = may[policy.DeviceRevoke]
 	}
 	rows, err := replica.deviceRows()
 	if err != nil {
@@ -71,7 +72,7 @@ func (s Admin) cloneChecks() ([]api.Check, error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case !mine && !everywhere, state == nil, !state.Shown(identity.FieldCopied).AsFlag(), len(state.Shown(identity.FieldRevoked)) > 0:
+		case !mine && !seesAll, state == nil, !state.Shown(identity.FieldCopied).AsFlag(), len(state.Shown(identity.FieldRevoked)) > 0:
 		default:
 			checks = append(checks, cloneCheck(&row, mine))
 		}
@@ -79,6 +80,7 @@ func (s Admin) cloneChecks() ([]api.Check, error) {
 	return checks, nil
 }
 
+// cloneCheck returns the warning that two copies of a device wrote under one id. mine selects the wording for this device itself.
 func cloneCheck(device *query.Row, mine bool) api.Check {
 	if mine {
 		return api.Check{

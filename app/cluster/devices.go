@@ -80,7 +80,8 @@ func (s Admin) lastSeen(device record.DeviceID) *time.Time {
 	return peers[at].LastExchange
 }
 
-// Revoke revokes a device. It takes effect when the edit is committed.
+// Revoke saves the edit that revokes a device; it takes effect when committed. It fails for this device itself, or if the operator may
+// not revoke devices.
 func (s Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRequest) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)

@@ -73,23 +73,24 @@ func siteMutations(state *record.State, site string, further []string) []record.
 			record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site), Seen: state.SeenIn(identity.FieldSite)},
 		)
 	}
-	held := map[string]bool{}
+	assigned := map[string]bool{}
 	for _, element := range state.Fields[identity.FieldSites].Elements {
 		code := element.Value.AsText()
-		held[code] = true
+		assigned[code] = true
 		if !slices.Contains(further, code) {
 			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: identity.FieldSites, Value: element.Value})
 		}
 	}
 	for _, code := range further {
-		if !held[code] {
+		if !assigned[code] {
 			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text(code)})
 		}
 	}
 	return mutations
 }
 
-// SetAddress changes the address of a Raft member. Only the leader can change it in Raft; the device record tells everybody else.
+// SetAddress changes the address of another Raft member, in the Raft configuration and in its device record, from which everybody else
+// learns it. It must be called on the leader.
 func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 	const op = "program.SetAddress"
 	device, err := s.authorizeMemberChange(op, id)
@@ -97,15 +98,15 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 		return err
 	}
 	host, port, err := net.SplitHostPort(address)
-	if number, wrong := strconv.ParseUint(port, 10, 16); err != nil || wrong != nil || number == 0 || host == "" {
+	if number, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || number == 0 || host == "" {
 		return fault.Newf(fault.Invalid, op, "%q is not an address. Write host and port, such as node2.example.org:7420.", address)
 	}
 	members, err := s.node.Members()
 	if err != nil {
 		return err
 	}
-	member, in := findMember(members, device)
-	if !in {
+	member, isMember := findMember(members, device)
+	if !isMember {
 		return fault.New(fault.NotFound, op, "This device is not a member of the group.")
 	}
 	if member.Self {

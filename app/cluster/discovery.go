@@ -12,38 +12,38 @@ import (
 
 // runDiscovery runs discovery on the local network while the settings allow it and the cluster has other devices. It answers other
 // devices, and asks for them while no node is reachable.
-func (s *Service) runDiscovery(life context.Context) {
-	moves, done := s.syncer.Changes()
+func (s *Service) runDiscovery(ctx context.Context) {
+	syncChanges, done := s.syncer.Changes()
 	defer done()
-	chosen, forget := s.config.Prefs.Changes()
-	defer forget()
+	prefsChanges, unsubscribePrefs := s.config.Prefs.Changes()
+	defer unsubscribePrefs()
 	var running *discovery.Service
 	stop := func() {
 		if running != nil {
-			s.warnOnError(life, "looking for devices nearby did not end in good order", running.Close())
+			s.warnOnError(ctx, "looking for devices nearby did not end in good order", running.Close())
 			running = nil
 		}
 	}
 	defer stop()
 	for tried := false; ; {
-		switch on := s.config.Prefs.Get().Nearby && !s.IsOnlyDevice(); {
-		case !on:
+		switch enabled := s.config.Prefs.Get().Nearby && !s.IsOnlyDevice(); {
+		case !enabled:
 			stop()
 			tried = false
 		case !tried:
 			var err error
 			running, err = s.startDiscovery()
-			s.warnOnError(life, "devices nearby are not looked for", err)
+			s.warnOnError(ctx, "devices nearby are not looked for", err)
 			tried = true
 		}
 		if running != nil {
 			running.SetSearching(s.syncer.NeedsDiscovery())
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
-		case <-moves:
-		case <-chosen:
+		case <-syncChanges:
+		case <-prefsChanges:
 		}
 	}
 }
@@ -57,7 +57,7 @@ func (s *Service) IsOnlyDevice() bool {
 	return err == nil && page.Total <= 1
 }
 
-// startDiscovery announces this device on the network interfaces where it listens.
+// startDiscovery announces this device on the network interfaces where it listens, and passes the peers that it finds to the syncer.
 func (s *Service) startDiscovery() (*discovery.Service, error) {
 	host, port, err := net.SplitHostPort(s.place.Listen)
 	if err != nil {

@@ -62,8 +62,9 @@ func newDivergenceDetector() *divergenceDetector {
 	return &divergenceDetector{stalled: map[peerSpace]stalledFrontiers{}, refused: map[record.DeviceID]time.Time{}}
 }
 
-// hasDiverged reports whether a device has diverged from this one, and must be called repeatedly. spaces holds both sides' frontiers
-// during a session; ended is the reason why the last session ended.
+// hasDiverged reports whether a device has stayed at different commits for divergedAfter, or recently ended a session because the
+// histories differ. It remembers what it sees, so it must be called repeatedly. spaces holds both sides' frontiers during a session;
+// ended is the reason why the last session ended.
 func (c *divergenceDetector) hasDiverged(now time.Time, device record.DeviceID, spaces []session.SpaceStatus, ended fault.Code) bool {
 	if ended == session.CodeHistoryDiffers {
 		c.refused[device] = now
@@ -71,15 +72,15 @@ func (c *divergenceDetector) hasDiverged(now time.Time, device record.DeviceID, 
 	at, refused := c.refused[device]
 	found := refused && now.Sub(at) < divergedAfter
 	for i := range spaces {
-		one := &spaces[i]
-		at := peerSpace{device, one.Space}
-		if !frontiersDiffer(&one.Mine, &one.Theirs) {
+		space := &spaces[i]
+		at := peerSpace{device, space.Space}
+		if !frontiersDiffer(&space.Mine, &space.Theirs) {
 			delete(c.stalled, at)
 			continue
 		}
 		before, known := c.stalled[at]
-		if !known || !sameCommit(&before.mine, &one.Mine) || !sameCommit(&before.theirs, &one.Theirs) {
-			c.stalled[at] = stalledFrontiers{one.Mine, one.Theirs, now}
+		if !known || !sameCommit(&before.mine, &space.Mine) || !sameCommit(&before.theirs, &space.Theirs) {
+			c.stalled[at] = stalledFrontiers{space.Mine, space.Theirs, now}
 			continue
 		}
 		found = found || now.Sub(before.since) >= divergedAfter
@@ -94,33 +95,34 @@ func frontiersDiffer(mine, theirs *record.Frontier) bool {
 
 func sameCommit(a, b *record.Frontier) bool { return a.Commit == b.Commit && a.Chain == b.Chain }
 
-// watchDivergence periodically checks whether nodes have diverged from this device and whether a recovery has renumbered records, and
-// notifies the interface of changes.
-func (s *Service) watchDivergence(life context.Context) {
-	seen, renumbered := newDivergenceDetector(), 0
+// watchDivergence periodically checks whether nodes have diverged from this device and whether a recovery has renumbered records. It
+// updates the alert sent to peers and notifies the interface of changes, until ctx ends.
+func (s *Service) watchDivergence(ctx context.Context) {
+	detector, renumbered := newDivergenceDetector(), 0
 	for {
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-time.After(healthCheckInterval):
 		}
 		before, found := s.diverged.Load(), &divergence{generation: s.replica.Book.Generation()}
 		if before != nil && before.generation != found.generation {
-			seen = newDivergenceDetector()
+			detector = newDivergenceDetector()
 		}
-		found.nodes = s.findDivergedNodes(seen)
+		found.nodes = s.findDivergedNodes(detector)
 		s.diverged.Store(found)
-		s.raiseAlert()
+		s.publishAlert()
 		renumberedBefore := renumbered
-		renumbered = s.replica.renumberedCount(life)
+		renumbered = s.replica.renumberedCount(ctx)
 		if !slices.Equal(before.nodesIn(found.generation), found.nodes) || renumbered != renumberedBefore {
 			s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}
 }
 
-// findDivergedNodes returns the nodes whose commits differ from this device's.
-func (s *Service) findDivergedNodes(seen *divergenceDetector) (found []record.DeviceID) {
+// findDivergedNodes returns the nodes whose commits differ from this device's. It returns nil while this node is left behind, halted or
+// rebuilding.
+func (s *Service) findDivergedNodes(detector *divergenceDetector) (found []record.DeviceID) {
 	if s.IsFenced() || len(s.haltChecks()) > 0 {
 		return nil
 	}
@@ -135,7 +137,7 @@ func (s *Service) findDivergedNodes(seen *divergenceDetector) (found []record.De
 		if peer.LastError != nil {
 			ended = peer.LastError.Code
 		}
-		if seen.hasDiverged(now, peer.Device, s.syncer.Spaces(peer.Device), ended) {
+		if detector.hasDiverged(now, peer.Device, s.syncer.Spaces(peer.Device), ended) {
 			found = append(found, peer.Device)
 		}
 	}
@@ -149,10 +151,10 @@ func (s *Service) comparisonFilter() func(*syncer.PeerStatus) bool {
 		return func(p *syncer.PeerStatus) bool { return p.Role == enrol.Node && !s.replica.IsExcluded(p.Device) }
 	}
 	members, err := s.node.Members()
-	own, in := findMember(members, s.device.ID())
+	own, isMember := findMember(members, s.device.ID())
 	return func(p *syncer.PeerStatus) bool {
-		other, also := findMember(members, p.Device)
-		return err == nil && in && also && own.Voter && other.Voter && (own.Leader || other.Leader)
+		other, peerIsMember := findMember(members, p.Device)
+		return err == nil && isMember && peerIsMember && own.Voter && other.Voter && (own.Leader || other.Leader)
 	}
 }
 

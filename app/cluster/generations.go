@@ -11,18 +11,19 @@ import (
 	"holdfast/sync/generation"
 )
 
-// OpenBook loads what this device knows of the cluster's recoveries.
+// OpenBook loads the history of the cluster's recoveries into Book, and adds the recovery statement that came with this device's
+// membership, if any.
 func (r *Replica) OpenBook(ctx context.Context) error {
 	var err error
 	r.recovered = make(chan struct{}, 1)
-	news := func(generation.Lineage) {
+	notify := func(generation.Lineage) {
 		select {
 		case r.recovered <- struct{}{}:
 		default:
 		}
 	}
 	membership := r.Trust.Membership()
-	if r.Book, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, news); err != nil {
+	if r.Book, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, notify); err != nil {
 		return err
 	}
 	if membership.Recovery == nil {
@@ -57,10 +58,10 @@ func (s *Service) IsFenced() bool {
 
 // followRecoveries reacts when a recovery becomes known: a node of the replaced Raft cluster stands down, and any other device restarts
 // its sessions.
-func (s *Service) followRecoveries(life context.Context) {
+func (s *Service) followRecoveries(ctx context.Context) {
 	for {
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-s.replica.recovered:
 		}
@@ -124,22 +125,22 @@ func (r *Replica) leftBehindGenerations() map[record.DeviceID]string {
 }
 
 // watchWithdrawnNumbers saves the numbers that a recovery withdrew as former numbers, so that search still finds the records by them.
-// It runs until life ends.
-func (r *Replica) watchWithdrawnNumbers(life context.Context) {
+// It runs until ctx ends.
+func (r *Replica) watchWithdrawnNumbers(ctx context.Context) {
 	changes := r.Store.Subscribe(1)
 	defer changes.Close()
-	for look := true; ; {
-		if look {
-			look = r.saveFormerNumbers(life)
+	for checkNow := true; ; {
+		if checkNow {
+			checkNow = r.saveFormerNumbers(ctx)
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case set, open := <-changes.C():
 			if !open {
 				return
 			}
-			look = look || set.Everything
+			checkNow = checkNow || set.Everything
 		}
 	}
 }
@@ -148,14 +149,14 @@ func (r *Replica) watchWithdrawnNumbers(life context.Context) {
 func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 	numbers, err := r.Store.WithdrawnNumbers()
 	r.warnOnError(ctx, "the numbers from before the recovery cannot be read", err)
-	for _, was := range numbers {
-		state, err := r.Store.Committed(was.Record)
+	for _, withdrawn := range numbers {
+		state, err := r.Store.Committed(withdrawn.Record)
 		if err != nil || state == nil || len(state.Shown(record.FieldNumber)) == 0 {
 			again = true
 			continue
 		}
-		if _, err = r.Desk.Cluster().AddFormerNumber(ctx, r.Maintainer(), was.Record, was.Number); err == nil {
-			err = r.Store.ForgetWithdrawn(ctx, was)
+		if _, err = r.Desk.Cluster().AddFormerNumber(ctx, r.Maintainer(), withdrawn.Record, withdrawn.Number); err == nil {
+			err = r.Store.ForgetWithdrawn(ctx, withdrawn)
 		}
 		again = again || err != nil
 		r.warnOnError(ctx, "a number from before the recovery could not be kept yet", err)
@@ -163,8 +164,8 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 	return again
 }
 
-// RecoveryKey creates a recovery key that replaces the cluster's previous one. The key is not stored, except that with keep it is held
-// until somebody confirms having written it down.
+// RecoveryKey creates a recovery key that replaces the cluster's previous one, waits for the commit and returns the key's text. Only a
+// sync node can. The key is not stored, except that with keep it is held until somebody confirms having written it down.
 func (s Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	const op = "program.RecoveryKey"
 	if s.issuer == nil {

@@ -16,11 +16,11 @@ import (
 	"holdfast/sync/generation"
 )
 
-// ClusterHealth returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this
-// device's data alone.
+// ClusterHealth returns the past recoveries, the state of the recovery key and backup, and this service's warnings, such as a halted
+// node, diverged histories or cloned devices. The API adds the membership, backup-age and device checks.
 func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 	replica := s.replica
-	care := api.ClusterHealth{
+	health := api.ClusterHealth{
 		Recoveries: []api.Recovery{},
 		MakesKeys:  s.issuer != nil,
 		Backup:     s.lastBackup(),
@@ -30,35 +30,37 @@ func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 	}
 	for _, statement := range replica.Book.Lineage() {
 		founder, _ := replica.Tables.Row(record.ID(statement.Founder))
-		care.Recoveries = append(
-			care.Recoveries,
+		health.Recoveries = append(
+			health.Recoveries,
 			api.Recovery{Generation: generation.Name(statement.Generation), At: time.Unix(statement.Begun, 0).UTC(), Device: founder.Title},
 		)
 	}
 	cluster, err := replica.Store.Committed(clusterrecovery.ClusterID)
 	if err != nil {
-		return care, err
+		return health, err
 	}
 	if cluster != nil && len(cluster.Shown(clusterrecovery.FieldAuthority)) > 0 {
-		made := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
-		care.RecoveryKey = &made
+		createdAt := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
+		health.RecoveryKey = &createdAt
 	}
-	copies, err := s.cloneChecks()
+	clones, err := s.cloneChecks()
 	if err != nil {
-		return care, err
+		return health, err
 	}
 	configuration, err := s.config.Configuration.Checks()
 	if err != nil {
-		return care, err
+		return health, err
 	}
 	status := s.syncer.Status()
-	care.Checks = slices.Concat(
-		care.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), copies, s.config.CrashChecks,
+	health.Checks = slices.Concat(
+		health.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), clones, s.config.CrashChecks,
 		configuration,
 	)
-	care.Checks = slices.Concat(s.historyChecks(&status), care.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks())
-	care.MayManage, err = s.canManage()
-	return care, err
+	health.Checks = slices.Concat(
+		s.historyChecks(&status), health.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
+	)
+	health.MayManage, err = s.canManage()
+	return health, err
 }
 
 // haltChecks returns a warning if this node has stopped applying commits or is rebuilding its data, and otherwise an empty list.
@@ -85,7 +87,7 @@ func (s Admin) suggestBackupFile() string {
 }
 
 // nodesSeenFromOutside lists the nodes as a device without a Raft member sees them. Such a device stays connected to one node and tries
-// others only when it loses that one, so their state is unknown.
+// others only when it loses that one, so the others' health is marked as unknown.
 func (s Admin) nodesSeenFromOutside() (api.Members, error) {
 	view := api.Members{Members: []api.Member{}, ObservedOnly: true}
 	connected, reached := map[string]bool{}, false

@@ -17,7 +17,8 @@ type inactiveOverlay struct {
 	replica *Replica
 }
 
-// View implements desk.Store.
+// View returns a record with its tentative edits. Once a node has reported this device's person as inactive, it returns a copy of that
+// person with the active flag cleared.
 func (r inactiveOverlay) View(id record.ID) (*record.State, error) {
 	state, err := r.Store.View(id)
 	if state == nil || state.Kind != identity.Person || !r.replica.isReportedInactive() || id != r.replica.Actor().Person {
@@ -53,7 +54,8 @@ func (r *Replica) operator() desk.Actor {
 	return r.Actor()
 }
 
-// reportInactive adds to the sync status that this device's person is inactive.
+// reportInactive updates view if this device's person is inactive: a node gets a notice, and a desktop is marked as no longer syncing.
+// A revoked device's status stays as it is.
 func (s *Service) reportInactive(view *api.SyncStatus) {
 	switch {
 	case view.Revoked || !s.replica.Desk.IsInactive(s.replica.Actor().Person):

@@ -32,7 +32,8 @@ const (
 	maxGenerationsPerDay = 8
 )
 
-// openLostCommitTracker comes before the Raft member starts, so that a node that was stopped decides nothing after a restart either.
+// openLostCommitTracker loads the tracker of commits that other devices hold and this node lacks. It must run before the Raft member
+// starts, so that a node that the tracker stopped decides nothing after a restart either.
 func (s *Service) openLostCommitTracker() (err error) {
 	replica := s.replica
 	s.lostCommits, err = lostcommit.Open(lostcommit.Config{
@@ -49,27 +50,30 @@ func (r *Replica) isUntrusted(device record.DeviceID) bool {
 	return r.IsExcluded(device) || r.Trust.Revoked(device) || err == nil && state != nil && len(state.Shown(identity.FieldRevoked)) > 0
 }
 
-// startLostCommitTracker recovers lost commits for as long as this device is a node.
-func (s *Service) startLostCommitTracker(_, life context.Context) error {
+// startLostCommitTracker starts recovering lost commits in the background if this device runs a Raft member. A node that has stood down
+// for a generation that it began itself starts succeedOwnGeneration instead.
+func (s *Service) startLostCommitTracker(_, serviceCtx context.Context) error {
 	switch {
 	case s.node != nil:
 		s.running.Go(func() {
-			s.lostCommits.Run(life, lostcommit.Host{
+			s.lostCommits.Run(serviceCtx, lostcommit.Host{
 				Raft: s.node, Peers: s.syncer, BeginGeneration: s.beginGeneration,
 				CanBeginGeneration: func() bool { return s.isSingleMember() && s.mayBeginGeneration() },
 				Changed: func() {
-					s.raiseAlert()
+					s.publishAlert()
 					s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 				},
 			})
 		})
 	case s.IsFenced() && s.replica.IsLatestFounder(s.device.ID()):
-		s.running.Go(func() { s.succeedOwnGeneration(life) })
+		s.running.Go(func() { s.succeedOwnGeneration(serviceCtx) })
 	}
 	return nil
 }
 
-// mayBeginGeneration reports whether no other node would be left behind. Peers count too: nodes may have joined since the copy was made.
+// mayBeginGeneration reports whether this node may begin a generation without an administrator: it holds the cluster's authority, is
+// under the daily limit, and would leave no other node behind. Peers count too, because nodes may have joined since the restored copy
+// was made.
 func (s *Service) mayBeginGeneration() bool {
 	replica, recent := s.replica, 0
 	for _, statement := range replica.Book.Lineage() {
@@ -83,8 +87,8 @@ func (s *Service) mayBeginGeneration() bool {
 	return s.issuer != nil && recent < maxGenerationsPerDay && !others && s.replica.isSoleNode()
 }
 
-// beginGeneration does what holdfast recover does, on the running node. Learning of the statement makes the node enter its site again,
-// where joinOwnGeneration completes the step; after a crash the next start does.
+// beginGeneration signs and saves the statement of a new generation on the running node, as holdfast recover does offline. That makes
+// the node reopen its site, where joinOwnGeneration completes the step; after a crash the next start does.
 func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Frontier) error {
 	replica := s.replica
 	if s.IsFenced() && s.node != nil {
@@ -112,7 +116,8 @@ func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Fronti
 	return replica.Book.Learn(ctx, [][]byte{signed.Statement})
 }
 
-// joinOwnGeneration makes this node the first voter of a generation that it has just begun, with a new Raft log.
+// joinOwnGeneration sets the Raft log aside and marks this node to found a new Raft cluster, if it has just begun a generation itself.
+// Otherwise it does nothing.
 func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
 	newest := s.replica.Book.Generation()
 	own, err := s.replica.Store.Meta(ownGenerationKey)
@@ -128,10 +133,10 @@ func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
 
 // succeedOwnGeneration recovers a cluster's only node when it was restored from a copy that predates a generation it began itself. It
 // has stood down and no other node can lead, so it catches up with the desktops and then begins the next generation.
-func (s *Service) succeedOwnGeneration(life context.Context) {
+func (s *Service) succeedOwnGeneration(serviceCtx context.Context) {
 	for settled := 0; ; {
 		select {
-		case <-life.Done():
+		case <-serviceCtx.Done():
 			return
 		case <-time.After(leaveRetryInterval):
 		}
@@ -141,12 +146,12 @@ func (s *Service) succeedOwnGeneration(life context.Context) {
 		if settled < 2 || !s.mayBeginGeneration() {
 			continue
 		}
-		err := s.beginGeneration(life, nil)
+		err := s.beginGeneration(serviceCtx, nil)
 		if err == nil {
 			s.config.Restart()
 			return
 		}
-		s.warnOnError(life, "a new generation could not be begun yet", err)
+		s.warnOnError(serviceCtx, "a new generation could not be begun yet", err)
 	}
 }
 
@@ -161,8 +166,9 @@ func (s *Service) caughtUpWithPeers() bool {
 	})
 }
 
-// raiseAlert passes this node's own evidence on to the other devices.
-func (s *Service) raiseAlert() {
+// publishAlert sets the alert that this node sends to its peers about lost or diverged commits, or clears it if there is no evidence of
+// any. It does nothing on a device without a Raft member.
+func (s *Service) publishAlert() {
 	if s.node == nil {
 		return
 	}
@@ -183,9 +189,9 @@ func (s *Service) raiseAlert() {
 // historyChecks returns the one warning about lost or diverged commits. The cluster's alert takes precedence over a desktop's own
 // comparison, which cannot tell a restored node from diverged nodes, so that every device names the same runbook.
 func (s *Service) historyChecks(status *syncer.Status) []api.Check {
-	apart := s.divergenceChecks()
-	if s.node != nil && len(apart) > 0 {
-		return apart
+	diverged := s.divergenceChecks()
+	if s.node != nil && len(diverged) > 0 {
+		return diverged
 	}
 	found := "A sync node appears to have been restored from an old copy: it lacks changes that were committed and that other devices hold" +
 		s.witnessNames(status.Peers) + ". "
@@ -209,7 +215,7 @@ func (s *Service) historyChecks(status *syncer.Status) []api.Check {
 				"Your work is saved. An administrator needs to follow \"holdfast runbook nodes-apart\".",
 		}}
 	default:
-		return apart
+		return diverged
 	}
 }
 

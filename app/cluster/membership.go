@@ -24,31 +24,31 @@ const memberRetryInterval = time.Second
 // watchMembers keeps the Raft membership in line with the device records. The leader adds admitted nodes as non-voters, promotes them
 // once they have caught up, and removes revoked ones. It follows the lists rather than the store, because it finds the nodes in the
 // lists, which are updated a moment later.
-func (s *Service) watchMembers(life context.Context) {
-	changes := s.config.Changes.Subscribe(life)
+func (s *Service) watchMembers(ctx context.Context) {
+	changes := s.config.Changes.Subscribe(ctx)
 	leadership, done := s.node.LeadershipChanges()
 	defer done()
 	tick := time.NewTicker(memberRetryInterval)
 	defer tick.Stop()
 	tick.Stop()
-	for look := true; ; {
-		if look {
-			again := s.reconcileMembers(life)
+	for checkNow := true; ; {
+		if checkNow {
+			again := s.reconcileMembers(ctx)
 			if s.disconnectRevoked() || again {
 				tick.Reset(memberRetryInterval)
 			} else {
 				tick.Stop()
 			}
 		}
-		look = true
+		checkNow = true
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case event, open := <-changes:
 			if !open {
 				return
 			}
-			look = slices.Contains(event.Kinds, identity.Device) || slices.Contains(event.Kinds, broadcast.AllKinds)
+			checkNow = slices.Contains(event.Kinds, identity.Device) || slices.Contains(event.Kinds, broadcast.AllKinds)
 		case <-leadership:
 		case <-tick.C:
 		}
@@ -75,10 +75,10 @@ func (s *Service) reconcileMembers(ctx context.Context) bool {
 	}
 	for _, state := range nodes {
 		device, address := record.DeviceID(state.ID), state.Shown(identity.FieldAddress).AsText()
-		member, in := findMember(members, device)
+		member, isMember := findMember(members, device)
 		switch {
 		case address == "":
-		case !in:
+		case !isMember:
 			again = true
 			s.warnOnError(ctx, "a node could not be taken into the group yet", s.node.Join(ctx, device, address))
 		case !member.Voter:
@@ -121,20 +121,20 @@ func (s *Service) disconnectRevoked() (again bool) {
 	if err != nil {
 		return false // the node is closing
 	}
-	voters, out := 0, map[record.DeviceID]bool{}
+	voters, revokedVoters := 0, map[record.DeviceID]bool{}
 	for _, member := range members {
 		if member.Voter {
 			voters++
 			if s.replica.Roster.isRevoked(member.Device) {
-				out[member.Device] = true
+				revokedVoters[member.Device] = true
 			}
 		}
 	}
-	needed := 2*(voters-len(out)) <= voters
+	needed := 2*(voters-len(revokedVoters)) <= voters
 	for _, device := range s.listener.Connected() {
 		switch {
 		case !s.replica.Roster.isRevoked(device):
-		case needed && out[device]:
+		case needed && revokedVoters[device]:
 			again = true
 		default:
 			s.listener.Drop(device)
@@ -222,9 +222,9 @@ func (s Admin) exclusionMessage(members []node.Member) string {
 	case isRefusedAsRevoked(&status):
 		return s.revokedMessage()
 	}
-	own, in := findMember(members, s.device.ID())
+	own, isMember := findMember(members, s.device.ID())
 	here := s.Addresses()
-	if !in || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
+	if !isMember || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
 		slices.Contains(here, own.Address) {
 		return ""
 	}
@@ -240,17 +240,17 @@ func isHealthUnknown(m *node.Member, leader node.Leadership) bool {
 
 // quorumWarning explains the risk that the number of voters carries, or returns "".
 func quorumWarning(members []api.Member) string {
-	voters, without := 0, ""
+	voters, nonVoter := 0, ""
 	for i := range members {
 		if members[i].Voter {
 			voters++
 		} else {
-			without = cmp.Or(members[i].Name, members[i].Address)
+			nonVoter = cmp.Or(members[i].Name, members[i].Address)
 		}
 	}
 	switch {
-	case without != "":
-		return "The node " + without +
+	case nonVoter != "":
+		return "The node " + nonVoter +
 			" has no vote: it is new, or its data was damaged, and takes over what the others have. It gets its vote by itself."
 	case voters == 1:
 		return "There is one node. When it is gone, nothing can be agreed until it is back; work goes on and is kept. Three nodes survive the loss of one."
@@ -262,7 +262,7 @@ func quorumWarning(members []api.Member) string {
 	return ""
 }
 
-// Promote makes a node a voter.
+// Promote makes a node a voter. It fails with fault.Unavailable while the node has not caught up.
 func (s Admin) Promote(ctx context.Context, id string) error {
 	device, err := s.authorizeMemberChange("program.Promote", id)
 	if err != nil {
@@ -273,7 +273,8 @@ func (s Admin) Promote(ctx context.Context, id string) error {
 
 const noLeaderMessage = "No node leads the group, so none can be taken out. Try again in a minute. If it stays so, start the nodes that do not answer; if most of them are gone for good, begin the site anew with holdfast recover."
 
-// Remove removes a node from the Raft cluster and revokes it.
+// Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
+// before.
 func (s Admin) Remove(ctx context.Context, id string) error {
 	device, err := s.authorizeMemberChange("program.Remove", id)
 	if err != nil {
@@ -289,8 +290,8 @@ func (s Admin) Remove(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	out := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
-	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, out); err != nil {
+	revokedVoters := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
+	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, revokedVoters); err != nil {
 		return err
 	}
 	err = s.node.Remove(ctx, device)
@@ -306,7 +307,7 @@ func (s Admin) checkIsNode(device record.DeviceID) error {
 	if err != nil {
 		return err
 	}
-	if _, in := findMember(members, device); in {
+	if _, isMember := findMember(members, device); isMember {
 		return nil
 	}
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
@@ -331,6 +332,7 @@ func (s Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 	return device, s.checkMayManage(op)
 }
 
+// parseID parses a record id, ignoring surrounding white space. It fails with fault.Invalid.
 func parseID(text string) (record.ID, error) {
 	id, err := uuid.Parse(strings.TrimSpace(text))
 	if err != nil {

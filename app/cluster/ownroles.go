@@ -26,15 +26,17 @@ type roleCachingStore struct {
 	saved []byte // what the file holds: the person's record with nothing but its name and roles
 }
 
-func newRoleCachingStore(of *store.Store, person record.ID, file string, log *slog.Logger) (*roleCachingStore, error) {
-	kept, err := os.ReadFile(file)
+// newRoleCachingStore wraps a store and loads the person's saved name and roles from file, which need not exist.
+func newRoleCachingStore(inner *store.Store, person record.ID, file string, log *slog.Logger) (*roleCachingStore, error) {
+	saved, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	return &roleCachingStore{Store: of, person: person, file: file, log: log, saved: kept}, nil
+	return &roleCachingStore{Store: inner, person: person, file: file, log: log, saved: saved}, nil
 }
 
-// View returns a record with its tentative edits, or nil. For this device's person it falls back to the file.
+// View returns a record with its tentative edits, or nil. Reading this device's person also saves their committed name and roles to the
+// file, and falls back to that file if the store lacks the person.
 func (r *roleCachingStore) View(id record.ID) (*record.State, error) {
 	state, err := r.Store.View(id)
 	if err != nil || id != r.person || id == (record.ID{}) {

@@ -16,24 +16,25 @@ import (
 // presenceService tells other devices which records are open here, and tracks which are open there.
 type presenceService struct {
 	service *Service
-	room    *presence.Tracker
+	tracker *presence.Tracker
 	number  atomic.Uint64 // of the last message; it starts from the time, so that a later run repeats no number
 }
 
-func newPresenceService(sh *Service) *presenceService {
-	c := &presenceService{service: sh, room: presence.New()}
-	c.number.Store(uint64(sh.wall().UnixMicro()))
+func newPresenceService(service *Service) *presenceService {
+	c := &presenceService{service: service, tracker: presence.New()}
+	c.number.Store(uint64(service.wall().UnixMicro()))
 	return c
 }
 
-// Say takes the state that a record's page reports, and returns the other people who have the record open.
-func (c *presenceService) Say(state *record.State, word presence.Signal) []api.Viewer {
+// Say records that the user has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
+// who have the record open.
+func (c *presenceService) Say(state *record.State, signal presence.Signal) []api.Viewer {
 	now := c.service.wall()
-	c.announce(state.Space, state.ID, c.room.HandleLocal(state.ID, word, now))
+	c.announce(state.Space, state.ID, c.tracker.HandleLocal(state.ID, signal, now))
 	people := map[record.ID]bool{}
-	for _, guest := range c.room.Others(state.ID, now) {
-		if person := c.personOf(guest.Device); person != (record.ID{}) && person != c.service.replica.Actor().Person {
-			people[person] = people[person] || guest.IsTyping
+	for _, viewer := range c.tracker.Others(state.ID, now) {
+		if person := c.personOf(viewer.Device); person != (record.ID{}) && person != c.service.replica.Actor().Person {
+			people[person] = people[person] || viewer.IsTyping
 		}
 	}
 	present := make([]api.Viewer, 0, len(people))
@@ -46,24 +47,25 @@ func (c *presenceService) Say(state *record.State, word presence.Signal) []api.V
 	return present
 }
 
-// announce sends this device's state for a record to its peers, unless there is nothing to say.
-func (c *presenceService) announce(space record.Space, id record.ID, word presence.Signal) {
-	if word == presence.NoSignal {
+// announce sends this device's presence signal for a record to its peers. It sends nothing for presence.NoSignal.
+func (c *presenceService) announce(space record.Space, id record.ID, signal presence.Signal) {
+	if signal == presence.NoSignal {
 		return
 	}
 	c.service.syncer.Broadcast(session.Ephemeral{
-		Space: space, Record: id, Device: c.service.device.ID(), Number: c.number.Add(1), Signal: uint64(word),
+		Space: space, Record: id, Device: c.service.device.ID(), Number: c.number.Add(1), Signal: uint64(signal),
 	})
 }
 
-// receive handles a presence message from another device.
-func (c *presenceService) receive(w session.Ephemeral) {
-	answer, changed := c.room.HandleRemote(w.Record, w.Device, presence.Signal(w.Signal), c.service.wall())
-	if answer != presence.NoSignal {
-		go c.announce(w.Space, w.Record, answer) // the session that brought it must not wait
+// receive records another device's presence message, replies with this device's presence if needed, and notifies the interface of a
+// change.
+func (c *presenceService) receive(message session.Ephemeral) {
+	reply, changed := c.tracker.HandleRemote(message.Record, message.Device, presence.Signal(message.Signal), c.service.wall())
+	if reply != presence.NoSignal {
+		go c.announce(message.Space, message.Record, reply) // the session that brought it must not wait
 	}
 	if changed {
-		c.service.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{w.Record.String()}})
+		c.service.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{message.Record.String()}})
 	}
 }
 

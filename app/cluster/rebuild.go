@@ -90,13 +90,14 @@ const (
 	leaveRetryInterval = time.Second
 )
 
-// watchForDamage repairs this node. If the database is damaged, it restarts the site, which sets the damaged part aside. If the node
-// lacks commits that it should have, it leaves the Raft cluster and fetches everything again.
-func (s *Service) watchForDamage(life context.Context) {
+// watchForDamage checks this node's health until ctx ends. If the database is damaged, it restarts the site, which sets the damaged
+// part aside. If the node lacks commits that it should have, it leaves the Raft cluster and fetches everything again. It also ends a
+// rebuild once the node is a voter again.
+func (s *Service) watchForDamage(ctx context.Context) {
 	wait := leaveRetryInterval // short at first, for damage that the start has found
 	for {
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-time.After(wait):
 		}
@@ -105,7 +106,7 @@ func (s *Service) watchForDamage(life context.Context) {
 		}
 		switch damage := s.node.Err(); {
 		case fault.Is(damage, node.Diverged):
-			if err := s.requestRemoval(life, false); err != nil {
+			if err := s.requestRemoval(ctx, false); err != nil {
 				s.log.Info("the others cannot do without this node's vote yet", "error", err)
 				wait = leaveRetryInterval
 				continue
@@ -113,7 +114,7 @@ func (s *Service) watchForDamage(life context.Context) {
 			if err := s.node.Close(); err != nil {
 				s.log.Warn("this node's part in the group's log did not end in good order", "error", err)
 			}
-			s.leaveAndRebuild(life)
+			s.leaveAndRebuild(ctx)
 			return
 		case fault.Is(damage, fault.Corrupt), s.replica.Store.Health().Decayed:
 			s.log.Warn("the database is damaged; this node sets that part aside")
@@ -139,16 +140,16 @@ func (s *Service) isVoter() bool {
 	if err != nil {
 		return false
 	}
-	own, in := findMember(members, s.device.ID())
-	return in && own.Voter
+	own, isMember := findMember(members, s.device.ID())
+	return isMember && own.Voter
 }
 
 // leaveAndRebuild asks the leader to remove this stopped node until that succeeds, and then restarts the site with an empty store.
-func (s *Service) leaveAndRebuild(life context.Context) {
+func (s *Service) leaveAndRebuild(ctx context.Context) {
 	err := s.replica.saveRebuildState(rebuildState{Stopped: true})
 	for reported := ""; ; {
 		if err == nil {
-			err = s.requestRemoval(life, true)
+			err = s.requestRemoval(ctx, true)
 		}
 		if err == nil {
 			err = s.replica.saveRebuildState(rebuildState{Stopped: true, Free: true})
@@ -157,12 +158,12 @@ func (s *Service) leaveAndRebuild(life context.Context) {
 			s.config.Restart()
 			return
 		}
-		if message := fault.SentenceOf(err); message != reported && life.Err() == nil {
+		if message := fault.SentenceOf(err); message != reported && ctx.Err() == nil {
 			reported = message
 			s.log.Warn("this node cannot begin anew yet", "error", err)
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-time.After(leaveRetryInterval):
 		}
@@ -170,7 +171,8 @@ func (s *Service) leaveAndRebuild(life context.Context) {
 	}
 }
 
-// requestRemoval asks each known node in turn, following redirects to the leader, until the leader has agreed.
+// requestRemoval asks the Raft leader to let this node leave, trying each known node in turn and following redirects. stopped says that
+// this node no longer uses its Raft log. It fails with fault.Unavailable if no leader agrees.
 func (s *Service) requestRemoval(ctx context.Context, stopped bool) error {
 	failed := error(fault.New(fault.Unavailable, "program.askToLeave", "No other node is known to take everything over from."))
 	own := s.device.ID()

@@ -17,18 +17,18 @@ const (
 )
 
 // watchCertificate renews this device's certificate when it is due. New connections use the new one; nothing restarts.
-func (s *Service) watchCertificate(life context.Context) {
+func (s *Service) watchCertificate(ctx context.Context) {
 	for {
 		wait := renewalCheckInterval
 		if s.replica.Trust.IsRenewalDue(s.wall()) {
-			if err := s.RenewCertificate(life); err != nil && life.Err() == nil {
+			if err := s.RenewCertificate(ctx); err != nil && ctx.Err() == nil {
 				s.log.Warn("the certificate of this device could not be renewed yet", "error", err)
 				wait = renewalRetryInterval
 			}
 		}
 		timer := time.NewTimer(wait)
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			timer.Stop()
 			return
 		case <-timer.C:
@@ -36,12 +36,13 @@ func (s *Service) watchCertificate(life context.Context) {
 	}
 }
 
-// RenewCertificate requests a new certificate, first at the given addresses and then from the known nodes, including this device.
-func (s *Service) RenewCertificate(ctx context.Context, at ...string) error {
+// RenewCertificate requests a new certificate, first at the given addresses and then from the known nodes, including this device. It
+// saves the certificate and uses it for new connections.
+func (s *Service) RenewCertificate(ctx context.Context, preferred ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, renewalTimeout)
 	defer cancel()
 	trust := s.replica.Trust
-	addresses := slices.Clone(at)
+	addresses := slices.Clone(preferred)
 	for _, peer := range s.knownPeers() {
 		if peer.Role == enrol.Node {
 			addresses = append(addresses, peer.Addresses...)

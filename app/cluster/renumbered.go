@@ -65,12 +65,12 @@ func (r *Replica) renumberedCount(ctx context.Context) (count int) {
 // do not count.
 func (r *Replica) renumberingTimes(ctx context.Context) ([]time.Time, error) {
 	var times []time.Time
-	for _, one := range r.Tables.Renumbered() {
-		site := one.Row.Space.Site()
-		if site != "" && !slices.ContainsFunc(one.Former, func(number string) bool { return strings.Contains(number, "-"+site+"-") }) {
+	for _, item := range r.Tables.Renumbered() {
+		site := item.Row.Space.Site()
+		if site != "" && !slices.ContainsFunc(item.Former, func(number string) bool { return strings.Contains(number, "-"+site+"-") }) {
 			continue // this spares reading the history of every imported ticket
 		}
-		history, err := r.Store.History(ctx, one.Row.ID)
+		history, err := r.Store.History(ctx, item.Row.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -27,7 +27,7 @@ type repairedFiles struct {
 // NoteRepairedFiles records which damaged files were replaced by their spare copies. It is saved because the start that repairs them
 // may not be one that a user sees.
 func (r *Replica) NoteRepairedFiles(ctx context.Context) error {
-	var there []string
+	var damagedFiles []string
 	for _, part := range []string{"device", "store"} {
 		entries, err := os.ReadDir(r.folder.Path(part))
 		if err != nil {
@@ -36,22 +36,25 @@ func (r *Replica) NoteRepairedFiles(ctx context.Context) error {
 		for _, entry := range entries {
 			name, damaged := strings.CutSuffix(entry.Name(), diskfile.DamagedSuffix)
 			if info, err := entry.Info(); damaged && err == nil {
-				there = append(there, filepath.ToSlash(filepath.Join(part, name))+" "+info.ModTime().UTC().Format(time.RFC3339Nano))
+				damagedFiles = append(
+					damagedFiles, filepath.ToSlash(filepath.Join(part, name))+" "+info.ModTime().UTC().Format(time.RFC3339Nano),
+				)
 			}
 		}
 	}
 	reported := r.loadRepairedFiles()
-	if !slices.ContainsFunc(there, func(file string) bool { return !slices.Contains(reported.Files, file) }) {
+	if !slices.ContainsFunc(damagedFiles, func(file string) bool { return !slices.Contains(reported.Files, file) }) {
 		return nil
 	}
-	r.log.Warn("small files of the data folder were damaged; their spares took their places", "files", there)
-	raw, err := json.Marshal(repairedFiles{At: r.wall(), Files: there})
+	r.log.Warn("small files of the data folder were damaged; their spares took their places", "files", damagedFiles)
+	raw, err := json.Marshal(repairedFiles{At: r.wall(), Files: damagedFiles})
 	if err != nil {
 		return err
 	}
 	return r.Store.SetMeta(ctx, repairedFilesKey, raw)
 }
 
+// loadRepairedFiles returns what NoteRepairedFiles last saved. If that cannot be read, it logs a warning.
 func (r *Replica) loadRepairedFiles() (reported repairedFiles) {
 	raw, err := r.Store.Meta(repairedFilesKey)
 	if err == nil && len(raw) > 0 {

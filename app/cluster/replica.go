@@ -87,11 +87,11 @@ func OpenReplica(ctx context.Context, c ReplicaConfig) (*Replica, error) {
 // DeskStore returns the store as the desk should read it: it knows the roles of this device's person even while the database is being
 // rebuilt, and shows that person as inactive once a node has said so.
 func (r *Replica) DeskStore() (desk.Store, error) {
-	kept, err := newRoleCachingStore(r.Store, r.Actor().Person, r.folder.Path("device", "roles"), r.log)
+	cached, err := newRoleCachingStore(r.Store, r.Actor().Person, r.folder.Path("device", "roles"), r.log)
 	if err != nil {
 		return nil, err
 	}
-	return inactiveOverlay{kept, r}, nil
+	return inactiveOverlay{cached, r}, nil
 }
 
 // LastRecovery returns when the cluster was last recovered, or the zero time if it never was.
@@ -109,7 +109,8 @@ func (r *Replica) Actor() desk.Actor {
 	return desk.Actor{Person: identity.Person, Site: identity.Site()}
 }
 
-// AwaitCommit waits until an edit is committed. It fails if the edit is parked, and with fault.Unavailable if ctx ends first.
+// AwaitCommit waits until an edit is committed, and returns at once for the zero id. It fails if the edit is parked, and with
+// fault.Unavailable if ctx ends first.
 func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 	if edit.IsZero() {
 		return nil
@@ -134,6 +135,7 @@ func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 	return err
 }
 
+// reasonOf returns the message that explains an outcome, or "" if it has none.
 func reasonOf(outcome *record.Outcome) string {
 	if outcome.Reason == nil {
 		return ""

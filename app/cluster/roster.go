@@ -27,7 +27,7 @@ type Roster struct {
 // certificatePrefix starts the metadata keys of other devices' certificates.
 const certificatePrefix = "cert/"
 
-// KeyOf returns a device's public key, or nil if the device is unknown.
+// KeyOf returns a device's public key from its committed record or else its saved certificate, or nil if the device is unknown.
 func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	if own := r.trust.Device(); own.ID() == device {
 		return own.PublicKey()
@@ -52,11 +52,11 @@ func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 	certificate := r.trust.Membership().Certificate
 	if r.trust.Device().ID() != device {
-		held, err := r.store.Meta(certificatePrefix + device.String())
-		if err != nil || held == nil {
+		saved, err := r.store.Meta(certificatePrefix + device.String())
+		if err != nil || saved == nil {
 			return session.Device{}, false
 		}
-		certificate = held
+		certificate = saved
 	}
 	key := r.KeyOf(device)
 	return session.Device{Key: key, Certificate: certificate}, key != nil
@@ -79,7 +79,7 @@ func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 	return r.store.SetMeta(ctx, certificatePrefix+identity.Device.String(), device.Certificate)
 }
 
-// statusOf returns a device's status according to the committed records.
+// statusOf returns a device's status according to the committed records. A device without a readable record counts as active.
 func (r *Roster) statusOf(device record.DeviceID) enrol.DeviceStatus {
 	state, err := r.store.Committed(identity.DeviceRecord(device))
 	switch {
@@ -127,7 +127,8 @@ func (r *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
 	}
 }
 
-// MayRead reports whether a known device may read a space, according to its record or else its certificate.
+// MayRead reports whether a device may read a space, according to its committed record or else its certificate. Revoked and unknown
+// devices may read nothing.
 func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
 	if r.Roster.isRevoked(device) {
 		return false
@@ -140,8 +141,8 @@ func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
 			return true
 		}
 	}
-	known, is := r.Roster.Introduce(device)
-	if !is {
+	known, found := r.Roster.Introduce(device)
+	if !found {
 		return false
 	}
 	identity, err := r.Trust.Verify(known.Certificate)

@@ -60,8 +60,8 @@ type Config struct {
 	SyncFirst func(record.Space) []record.ID
 	// PurgeDerived removes erased content from everything that is derived from the store, such as the search index.
 	PurgeDerived func(context.Context) error
-	// StartLeaderJobs is called once the Raft member runs. What it starts in running must end with life.
-	StartLeaderJobs func(life context.Context, raft *node.Node, running *sync.WaitGroup)
+	// StartLeaderJobs is called once the Raft member runs. What it starts in running must end with serviceCtx.
+	StartLeaderJobs func(serviceCtx context.Context, raft *node.Node, running *sync.WaitGroup)
 
 	// These ask the program to close the site, and with it the Service, so they must return without waiting. Restart opens it again,
 	// which repairs what can be repaired. StandDown opens it again after a recovery has left this node behind. Wipe erases its data.
@@ -104,9 +104,9 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 	if err := s.loadPlace(); err != nil {
 		return nil, err
 	}
-	life, end := context.WithCancel(context.Background())
+	serviceCtx, cancel := context.WithCancel(context.Background())
 	s.onClose(func() error {
-		end()
+		cancel()
 		s.running.Wait()
 		return nil
 	})
@@ -114,19 +114,21 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 		s.joinOwnGeneration, s.listen, s.startNode, s.startSyncer, s.startIssuer, s.startLostCommitTracker,
 	}
 	for _, step := range steps {
-		if err := step(ctx, life); err != nil {
+		if err := step(ctx, serviceCtx); err != nil {
 			return nil, errors.Join(err, s.Close())
 		}
 	}
-	s.running.Go(func() { s.runDailyMaintenance(life) })
+	s.running.Go(func() { s.runDailyMaintenance(serviceCtx) })
 	s.running.Go(func() {
 		storewatch.OnEachChange(
-			life, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again",
+			serviceCtx, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again",
 			s.purgeErased,
 		)
 	})
 	s.running.Go(func() {
-		storewatch.OnEachChange(life, s.replica.Store, s.log, "that a device was copied could not be noted yet", s.replica.reportClones)
+		storewatch.OnEachChange(
+			serviceCtx, s.replica.Store, s.log, "that a device was copied could not be noted yet", s.replica.reportClones,
+		)
 	})
 	return s, nil
 }
@@ -162,10 +164,10 @@ func (s *Service) listenAddress(requested string) string {
 	return net.JoinHostPort(host, last)
 }
 
-// listen opens the port and saves its address for the next start.
-func (s *Service) listen(_, life context.Context) error {
+// listen creates the dialer, opens the port and saves its address for the next start.
+func (s *Service) listen(_, serviceCtx context.Context) error {
 	s.dialer = &transport.Dialer{Credentials: s.replica.Trust, Wall: s.wall, EntryFormat: EntryFormat()}
-	listener, err := s.openPort(life)
+	listener, err := s.openPort(serviceCtx)
 	if err != nil {
 		return err
 	}
@@ -177,21 +179,22 @@ func (s *Service) listen(_, life context.Context) error {
 
 // openPort uses the port that was reserved while joining, or else the last one. If that is in use, it falls back to the configured
 // address.
-func (s *Service) openPort(life context.Context) (*transport.Listener, error) {
+func (s *Service) openPort(serviceCtx context.Context) (*transport.Listener, error) {
 	if reserved := s.config.TakeReserved(); reserved != nil {
-		return s.openListener(life, transport.Config{Socket: reserved})
+		return s.openListener(serviceCtx, transport.Config{Socket: reserved})
 	}
 	requested := s.config.Listen
 	address := s.listenAddress(requested)
-	listener, err := s.openListener(life, transport.Config{Addresses: []string{address}})
+	listener, err := s.openListener(serviceCtx, transport.Config{Addresses: []string{address}})
 	if fault.Is(err, fault.PortInUse) && address != requested {
-		return s.openListener(life, transport.Config{Addresses: []string{requested}})
+		return s.openListener(serviceCtx, transport.Config{Addresses: []string{requested}})
 	}
 	return listener, err
 }
 
-func (s *Service) openListener(life context.Context, at transport.Config) (*transport.Listener, error) {
-	return transport.Listen(life, transport.Config{
+// openListener listens on the addresses or the socket in at, for sync sessions, Raft, leave requests and enrolment.
+func (s *Service) openListener(serviceCtx context.Context, at transport.Config) (*transport.Listener, error) {
+	return transport.Listen(serviceCtx, transport.Config{
 		Addresses: at.Addresses, Socket: at.Socket,
 		Protocols:   []string{transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Enrolment},
 		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(),
@@ -226,12 +229,12 @@ func (r *Replica) IsNode() bool { return r.Trust.Identity().Role == enrol.Node }
 
 // startNode starts the Raft member and its background work, if this device is a node of the current generation. A node whose log is
 // damaged starts to rebuild instead.
-func (s *Service) startNode(ctx, life context.Context) error {
+func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 	if !s.replica.IsNode() || s.IsFenced() {
 		return nil
 	}
 	if s.replica.rebuild.Stopped && !s.replica.rebuild.Free {
-		s.running.Go(func() { s.leaveAndRebuild(life) })
+		s.running.Go(func() { s.leaveAndRebuild(serviceCtx) })
 		return nil
 	}
 	if s.place.Embedded && s.server {
@@ -261,7 +264,7 @@ func (s *Service) startNode(ctx, life context.Context) error {
 	if fault.Is(err, fault.Corrupt) && !s.place.Embedded && s.replica.hasOtherNodes() {
 		s.log.Error("This node cannot go on with its part of the group's log.", "error", err)
 		s.node = nil
-		s.running.Go(func() { s.leaveAndRebuild(life) })
+		s.running.Go(func() { s.leaveAndRebuild(serviceCtx) })
 		return nil
 	}
 	if err != nil {
@@ -269,7 +272,7 @@ func (s *Service) startNode(ctx, life context.Context) error {
 	}
 	if config.Stream != nil {
 		s.running.Go(func() { s.node.ServeLeaveRequests(s.listener.Protocol(transport.Leave)) })
-		s.running.Go(func() { s.watchForDamage(life) })
+		s.running.Go(func() { s.watchForDamage(serviceCtx) })
 	}
 	s.onClose(s.node.Close)
 	if s.place.Refounds {
@@ -278,8 +281,8 @@ func (s *Service) startNode(ctx, life context.Context) error {
 			return err
 		}
 	}
-	s.running.Go(func() { s.watchMembers(life) })
-	s.config.StartLeaderJobs(life, s.node, &s.running)
+	s.running.Go(func() { s.watchMembers(serviceCtx) })
+	s.config.StartLeaderJobs(serviceCtx, s.node, &s.running)
 	if s.place.Embedded {
 		s.awaitLeadership(ctx)
 	}
@@ -305,8 +308,8 @@ func (s *Service) awaitLeadership(ctx context.Context) {
 	}
 }
 
-// startIssuer lets a node that holds the cluster's authority admit other devices.
-func (s *Service) startIssuer(_, life context.Context) error {
+// startIssuer starts serving enrolment requests if this device holds the cluster's authority. Otherwise it does nothing.
+func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 	authority, err := enrol.LoadAuthority(s.folder.Path("device", "authority"), s.device, s.random)
 	if fault.Is(err, fault.NotFound) {
 		return nil
@@ -324,21 +327,21 @@ func (s *Service) startIssuer(_, life context.Context) error {
 		Random: s.random, Log: s.log,
 	})
 	s.running.Go(func() {
-		err := s.issuer.Serve(life, s.listener.Protocol(transport.Enrolment))
-		if err != nil && life.Err() == nil && !errors.Is(err, net.ErrClosed) {
+		err := s.issuer.Serve(serviceCtx, s.listener.Protocol(transport.Enrolment))
+		if err != nil && serviceCtx.Err() == nil && !errors.Is(err, net.ErrClosed) {
 			s.log.Error("devices can no longer be admitted here", "error", err)
 		}
 	})
 	return nil
 }
 
-func (s *Service) onClose(end func() error) { s.closers = append(s.closers, end) }
+func (s *Service) onClose(closer func() error) { s.closers = append(s.closers, closer) }
 
 // Close stops the sessions, the Raft member and the port, in that order, and then waits for the background work.
 func (s *Service) Close() error {
 	var errs []error
-	for _, end := range slices.Backward(s.closers) {
-		errs = append(errs, end())
+	for _, closer := range slices.Backward(s.closers) {
+		errs = append(errs, closer())
 	}
 	s.closers = nil
 	return errors.Join(errs...)

@@ -34,7 +34,8 @@ type SignedGeneration struct {
 	LeftBehind int               // nodes, not counting those that were revoked already
 }
 
-// Sign returns the signed statement of a generation that continues from the store's current state.
+// Sign returns the signed statement of a generation that continues from the store's current state and leaves all other nodes behind. It
+// does not save it.
 func (r *NewGeneration) Sign(
 	ctx context.Context, book *generation.History, abandoned []record.Frontier,
 ) (signed SignedGeneration, err error) {
@@ -47,14 +48,14 @@ func (r *NewGeneration) Sign(
 	statement := generation.Statement{
 		Cluster: r.Cluster, Founder: r.Folder.Device.ID(), Begun: r.Folder.Wall().Unix(), Abandoned: abandoned,
 	}
-	newest, room, all := max(book.Generation(), 1), generation.TailsMax, r.Store.Frontiers()
+	newest, remaining, all := max(book.Generation(), 1), generation.TailsMax, r.Store.Frontiers()
 	for i, f := range all {
 		newest = max(newest, f.Generation)
-		tail, err := r.chainTail(ctx, f, room/(len(all)-i), room)
+		tail, err := r.chainTail(ctx, f, remaining/(len(all)-i), remaining)
 		if err != nil {
 			return signed, err
 		}
-		room -= len(tail)
+		remaining -= len(tail)
 		statement.Bases = append(statement.Bases, generation.Base{
 			Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail,
 		})
@@ -70,8 +71,8 @@ func (r *NewGeneration) Sign(
 
 // chainTail returns the chain hashes of a space's newest commits, by which a device can tell that it holds different ones. It returns
 // up to share hashes from the store's log. If those do not cover the salvaged commits, it returns the hashes of the newest salvaged
-// commits, up to most.
-func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, most int) ([]record.Hash, error) {
+// commits, up to maxHashes.
+func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, maxHashes int) ([]record.Hash, error) {
 	before := r.Before[now.Space]
 	proven, err := r.Store.Chains(ctx, now.Space, share)
 	if err != nil || len(proven) > 0 && uint64(len(proven)) >= now.Commit-min(before.Commit, now.Commit) {
@@ -92,7 +93,7 @@ func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, shar
 		}
 		at += uint64(len(commits))
 	}
-	return tail[max(0, len(tail)-most):], nil
+	return tail[max(0, len(tail)-maxHashes):], nil
 }
 
 // chainReadBytes is how much of the log is read at once to compute its chain.

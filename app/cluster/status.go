@@ -17,14 +17,14 @@ import (
 )
 
 // startSyncer starts the sync sessions, paused if the user chose to work offline, and the background work that depends on them.
-func (s *Service) startSyncer(ctx, life context.Context) error {
+func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	config := syncer.Config{
 		Store: s.replica.Store, Credentials: s.replica.Trust, Dialer: s.dialer, Listener: s.listener.Protocol(transport.Session),
 		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall,
 		Log: s.log,
 	}
 	config.Version = s.config.Version
-	met := make(chan struct{}, 1)
+	sessionStarted := make(chan struct{}, 1)
 	config.Generations, config.AbandonedNodes = s.replica.Book, s.replica.formerNodes
 	if s.node != nil {
 		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
@@ -32,10 +32,10 @@ func (s *Service) startSyncer(ctx, life context.Context) error {
 	s.presence = newPresenceService(s)
 	config.SyncFirst, config.OnEphemeral = s.config.SyncFirst, s.presence.receive
 	config.OnSessionStart = func(peer transport.Peer) {
-		s.presence.room.PeerConnected()
-		s.running.Go(func() { s.handleClockSkew(life, peer) })
+		s.presence.tracker.PeerConnected()
+		s.running.Go(func() { s.handleClockSkew(serviceCtx, peer) })
 		select {
-		case met <- struct{}{}:
+		case sessionStarted <- struct{}{}:
 		default:
 		}
 	}
@@ -45,30 +45,30 @@ func (s *Service) startSyncer(ctx, life context.Context) error {
 	}
 	s.onClose(s.syncer.Close)
 	s.replica.inactive.Store(new(s.syncer.Inactive))
-	s.running.Go(func() { s.watchSyncStatus(life) })
-	s.running.Go(func() { s.followRecoveries(life) })
-	s.running.Go(func() { s.watchVersions(life, met) })
-	s.running.Go(func() { s.replica.watchWithdrawnNumbers(life) })
-	s.running.Go(func() { s.watchCertificate(life) })
-	s.running.Go(func() { s.runDiscovery(life) })
-	s.running.Go(func() { s.watchDivergence(life) })
+	s.running.Go(func() { s.watchSyncStatus(serviceCtx) })
+	s.running.Go(func() { s.followRecoveries(serviceCtx) })
+	s.running.Go(func() { s.watchVersions(serviceCtx, sessionStarted) })
+	s.running.Go(func() { s.replica.watchWithdrawnNumbers(serviceCtx) })
+	s.running.Go(func() { s.watchCertificate(serviceCtx) })
+	s.running.Go(func() { s.runDiscovery(serviceCtx) })
+	s.running.Go(func() { s.watchDivergence(serviceCtx) })
 	return nil
 }
 
 // watchSyncStatus notifies the interface whenever the sync status changes, and obeys a request to wipe the device.
-func (s *Service) watchSyncStatus(life context.Context) {
+func (s *Service) watchSyncStatus(serviceCtx context.Context) {
 	changes, done := s.syncer.Changes()
 	defer done()
-	s.markCompleteIfCaughtUp(life) // the syncer is already running and may have caught up before this subscription
+	s.markCompleteIfCaughtUp(serviceCtx) // the syncer is already running and may have caught up before this subscription
 	for {
 		select {
-		case <-life.Done():
+		case <-serviceCtx.Done():
 			return
 		case <-changes:
 			if s.wipeIfRequested() {
 				return
 			}
-			s.markCompleteIfCaughtUp(life)
+			s.markCompleteIfCaughtUp(serviceCtx)
 			s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}
@@ -125,11 +125,12 @@ func (s *Service) knownPeers() []enrol.Peer {
 }
 
 // commitHeldBy returns the newest commit of a space that a node has reported holding.
-func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
-	return s.syncer.PeerCommit(device, space)
+func (s *Service) commitHeldBy(device record.DeviceID, settings record.Space) uint64 {
+	return s.syncer.PeerCommit(device, settings)
 }
 
-// Status returns the sync status for the interface.
+// Status returns the sync status for the interface, with peers and notices. Its message puts a revocation, a recovery, damage or an
+// inactive person before the state of the sessions.
 func (s *Service) Status() api.SyncStatus {
 	status := s.syncer.Status()
 	membership := s.replica.Trust.Membership()
@@ -152,8 +153,8 @@ func (s *Service) Status() api.SyncStatus {
 	}
 	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
 	// These warnings take precedence over what the sessions report.
-	if wrong := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(wrong) > 0 {
-		view.Sentence = wrong[0].Sentence
+	if warnings := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(warnings) > 0 {
+		view.Sentence = warnings[0].Sentence
 		if status.State == syncer.UpToDate {
 			view.State = string(syncer.Syncing)
 		}
@@ -185,6 +186,7 @@ func (s *Service) notices(status *syncer.Status) []api.Check {
 	)
 }
 
+// peerView converts a peer's status to its API form, with the name from its device record.
 func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
 	known, _ := s.replica.Tables.Row(record.ID(p.Device)) // its certificate may have an older name
 	view := api.Peer{
@@ -231,6 +233,7 @@ func statusMessage(status *syncer.Status, zone *time.Location) string {
 	return "Up to date."
 }
 
+// waitingMessage returns "1 change waiting" or "n changes waiting".
 func waitingMessage(n int) string {
 	if n == 1 {
 		return "1 change waiting"
@@ -243,20 +246,20 @@ func clockTime(at time.Time, zone *time.Location) string { return at.In(zone).Fo
 // Pause stops syncing until Resume, across restarts too.
 func (s *Service) Pause() error {
 	s.syncer.Pause()
-	return s.config.Prefs.Update(func(space *prefs.Settings) { space.SyncPaused = true })
+	return s.config.Prefs.Update(func(settings *prefs.Settings) { settings.SyncPaused = true })
 }
 
 // Resume starts syncing again.
 func (s *Service) Resume() error {
 	s.syncer.Resume()
-	return s.config.Prefs.Update(func(space *prefs.Settings) { space.SyncPaused = false })
+	return s.config.Prefs.Update(func(settings *prefs.Settings) { settings.SyncPaused = false })
 }
 
 // wipeIfRequested starts erasing this device's data if a node has requested it, and reports whether it did.
 func (s *Service) wipeIfRequested() bool {
 	status := s.syncer.Status()
 	for i := range status.Peers {
-		if trouble := status.Peers[i].LastError; trouble != nil && trouble.Code == enrol.WipeAsked {
+		if lastErr := status.Peers[i].LastError; lastErr != nil && lastErr.Code == enrol.WipeAsked {
 			s.config.Wipe()
 			return true
 		}

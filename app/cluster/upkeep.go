@@ -14,19 +14,20 @@ const (
 	defaultKeepLogDays = 90
 )
 
-// runDailyMaintenance maintains the store and verifies the configuration repository, at the start and then once a day.
-func (s *Service) runDailyMaintenance(life context.Context) {
+// runDailyMaintenance maintains the store, and verifies and repairs the configuration repository, at the start and then once a day.
+// Each later run also checks the database's tables. Failures are only logged.
+func (s *Service) runDailyMaintenance(ctx context.Context) {
 	tick := time.NewTicker(maintenanceInterval)
 	defer tick.Stop()
 	for {
-		if err := s.replica.MaintainStore(life, s.config.Prefs.Get().KeepLogDays); err != nil && life.Err() == nil {
+		if err := s.replica.MaintainStore(ctx, s.config.Prefs.Get().KeepLogDays); err != nil && ctx.Err() == nil {
 			s.log.Warn("the store's upkeep is done again tomorrow", "error", err)
 		}
-		if err := s.config.Configuration.VerifyAndRepair(life); err != nil && life.Err() == nil {
+		if err := s.config.Configuration.VerifyAndRepair(ctx); err != nil && ctx.Err() == nil {
 			s.log.Warn("the configuration's folder is looked through again tomorrow", "error", err)
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-tick.C: // the start has read the tables already
 			if err := s.replica.Store.CheckTables(); err != nil {
@@ -36,8 +37,8 @@ func (s *Service) runDailyMaintenance(life context.Context) {
 	}
 }
 
-// MaintainStore trims commits older than days (0: the default), drops this device's own edits that a backup covers, and frees disk
-// space.
+// MaintainStore trims commits older than days, drops this device's own edits that a backup covers, and frees disk space. If days is 0,
+// a desktop keeps defaultKeepLogDays and a node keeps everything.
 func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 	if days == 0 && !r.IsNode() {
 		days = defaultKeepLogDays

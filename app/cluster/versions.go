@@ -21,37 +21,37 @@ const (
 )
 
 // watchVersions makes a node record which program version it and its peers run, so that every device can show it.
-func (s *Service) watchVersions(life context.Context, met <-chan struct{}) {
+func (s *Service) watchVersions(ctx context.Context, sessionStarted <-chan struct{}) {
 	for s.node != nil {
 		tick := versionInterval
 		if s.node.Leader().Leader == (record.DeviceID{}) {
 			tick = leaderlessVersionInterval
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
-		case <-met:
+		case <-sessionStarted:
 		case <-time.After(tick):
 		}
-		s.warnOnError(life, "the versions of devices could not be noted yet", s.recordVersions(life))
+		s.warnOnError(ctx, "the versions of devices could not be noted yet", s.recordVersions(ctx))
 	}
 }
 
 // recordVersions records the versions of connected devices. Each device is handled by one node: a desktop by the node that it is
 // connected to, and nodes by the leader.
 func (s *Service) recordVersions(ctx context.Context) error {
-	group := s.node.Leader()
-	if s.syncer.VersionOf(group.Leader) == "" {
+	leadership := s.node.Leader()
+	if s.syncer.VersionOf(leadership.Leader) == "" {
 		return nil // a leader of the first release would park the edits
 	}
 	var devices []record.DeviceID
 	for _, peer := range s.syncer.Status().Peers {
-		if peer.Connected && (group.Self || peer.Role != enrol.Node) {
+		if peer.Connected && (leadership.Self || peer.Role != enrol.Node) {
 			devices = append(devices, peer.Device)
 		}
 	}
-	if group.Self && len(devices) > 0 {
-		devices = append(devices, group.Leader)
+	if leadership.Self && len(devices) > 0 {
+		devices = append(devices, leadership.Leader)
 	}
 	for _, device := range devices {
 		if err := s.recordVersion(ctx, device); err != nil {
@@ -61,14 +61,15 @@ func (s *Service) recordVersions(ctx context.Context) error {
 	return nil
 }
 
+// recordVersion saves an edit with a device's program version, unless its record is missing or already has it.
 func (s *Service) recordVersion(ctx context.Context, device record.DeviceID) error {
 	version := s.syncer.VersionOf(device)
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil || state == nil || state.Text(identity.FieldVersion) == version {
 		return err
 	}
-	setting := state.SetMutation(identity.FieldVersion, record.Text(version))
-	_, err = s.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{setting}})
+	mutation := state.SetMutation(identity.FieldVersion, record.Text(version))
+	_, err = s.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{mutation}})
 	return err
 }
 

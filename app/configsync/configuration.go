@@ -124,8 +124,8 @@ func (c *Service) load(ctx context.Context) error {
 	return err
 }
 
-// activateNewestValid puts the newest version in force that this program understands. A newer program may have published one that it
-// does not.
+// activateNewestValid puts the newest version in force that this program understands, since a newer program may have published one that
+// it does not. If none of the last maxFallbackVersions is valid, it uses the starter configuration.
 func (c *Service) activateNewestValid(ctx context.Context, head config.Hash) error {
 	err := c.activate(ctx, head)
 	if !fault.Is(err, fault.Invalid) {
@@ -187,21 +187,21 @@ var starterEntry = config.CommitInfo{
 const german = "de"
 
 // PublishStarter publishes the starter configuration in a new site's language and time zone. It is a second commit, because the first
-// must be the same everywhere.
-func (c *Service) PublishStarter(ctx context.Context, f api.SiteOptions, zone *time.Location) error {
+// must be the same everywhere; an English site with the Berlin calendar needs none.
+func (c *Service) PublishStarter(ctx context.Context, options api.SiteOptions, zone *time.Location) error {
 	starter, message := config.Starter, "Begin with office hours in "+zone.String()
 	switch {
-	case f.Language == german:
+	case options.Language == german:
 		starter, message = config.GermanStarter, "Mit deutschen Texten beginnen"
-	case f.BerlinCalendar:
+	case options.BerlinCalendar:
 		return nil
 	}
 	tree, err := starter()
 	if err != nil {
 		return err
 	}
-	if !f.BerlinCalendar {
-		config.LocalizeCalendars(tree, zone, f.Language == german)
+	if !options.BerlinCalendar {
+		config.LocalizeCalendars(tree, zone, options.Language == german)
 	}
 	if err := c.replaceDraft(ctx, tree, message); err != nil {
 		return err
@@ -262,7 +262,7 @@ func shortHash(commit config.Hash) string { return string(commit[:min(len(commit
 func (c *Service) Rulebook() *desk.Rulebook { return c.current.Load().rulebook }
 
 // Published returns the labels and lists of the version in force.
-func (c *Service) Published() api.PublishedConfig { return vocabulary{c.current.Load().Value} }
+func (c *Service) Published() api.PublishedConfig { return publishedConfig{c.current.Load().Value} }
 
 // The key and path of the import mapping for incident logs.
 const (
@@ -273,11 +273,11 @@ const (
 // LogMapping parses an import mapping for incident logs against the version in force, and returns it with its text. An empty text
 // selects the configured mapping.
 func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
-	force := c.current.Load()
-	if text == "" || text == force.Tree[logMappingFile] {
-		return force.Value.Mappings[logMappingKey], force.Tree[logMappingFile], nil
+	current := c.current.Load()
+	if text == "" || text == current.Tree[logMappingFile] {
+		return current.Value.Mappings[logMappingKey], current.Tree[logMappingFile], nil
 	}
-	tree := maps.Clone(force.Tree)
+	tree := maps.Clone(current.Tree)
 	tree[logMappingFile] = text
 	loaded, problems := c.env.Schema.Load(tree)
 	if len(problems) > 0 {
@@ -319,7 +319,8 @@ func (c *Service) applyPublished(ctx context.Context) error {
 	return err
 }
 
-// advancePublished does the work of applyPublished. The caller holds mu.
+// advancePublished imports new publications, puts the published commit in force and moves the published branch to it. A draft without
+// changes of its own follows. The caller holds mu.
 func (c *Service) advancePublished(ctx context.Context) error {
 	published, err := c.importPublications(ctx)
 	if err != nil {
@@ -328,7 +329,7 @@ func (c *Service) advancePublished(ctx context.Context) error {
 	if published == "" {
 		return nil
 	}
-	if force := c.current.Load(); force != nil && force.Commit == published {
+	if current := c.current.Load(); current != nil && current.Commit == published {
 		return c.fastForwardDraft(ctx, published, published)
 	}
 	before, err := c.repository.Head(branchMain)

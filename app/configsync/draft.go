@@ -23,6 +23,7 @@ func (c *Service) commitInfo(message string) config.CommitInfo {
 	return config.CommitInfo{Author: name, At: c.env.Wall(), Message: message}
 }
 
+// problemViews converts configuration errors or warnings to their API form.
 func problemViews(problems []config.Problem) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
@@ -257,7 +258,7 @@ func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDi
 // diffMarkers are the prefixes of the lines of a diff.
 var diffMarkers = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
 
-// Revert undoes a commit in the draft.
+// Revert adds a commit to the draft that undoes the given one. It fails with fault.Conflict if later versions changed the same lines.
 func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEditResult, error) {
 	const op = "program.Revert"
 	c.mu.Lock()

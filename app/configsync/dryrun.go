@@ -18,7 +18,9 @@ import (
 // maxDryRunExamples limits the matching records that a dry run lists.
 const maxDryRunExamples = 50
 
-// DryRunRule dry-runs an automation rule against the histories of the records on this device, newest first.
+// DryRunRule reports on which records the automation rule in the file name would have fired, using the draft with text as that file's
+// content. It changes nothing, and examines only the newest 5,000 records unless all is set. An invalid draft, or a file without a
+// rule, is fault.Invalid.
 func (c *Service) DryRunRule(ctx context.Context, name, text string, all bool) (api.RuleDryRun, error) {
 	const op = "program.Rehearse"
 	tree, err := c.draftTreeWith(ctx, name, text)
@@ -37,9 +39,11 @@ func (c *Service) DryRunRule(ctx context.Context, name, text string, all bool) (
 	return c.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
+// dryRun replays the histories of the rule's records, newest first, and counts where the rule would have fired. If ctx ends, the
+// remaining records count as skipped.
 func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
 	now := c.env.Wall()
-	seen := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}
+	result := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}
 	rows := c.rowsOf(rule.Kinds)
 	for _, row := range PreviewRows(rows, all) {
 		if ctx.Err() != nil {
@@ -51,25 +55,25 @@ func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds recor
 		}
 		changes, err := c.env.Store.History(ctx, row.ID)
 		if err != nil {
-			return seen, err
+			return result, err
 		}
-		seen.Records++
-		seen.Since = row.Created.Time()
+		result.Records++
+		result.Since = row.Created.Time()
 		times := automation.DryRun(rule, kind, changes, trait.FieldCaller, c.env.Desk().RefersByID(c.env.Store, rule.Do.File), now)
 		if len(times) == 0 {
 			continue
 		}
-		seen.Matched++
-		seen.Times += len(times)
-		if len(seen.Examples) < maxDryRunExamples {
-			seen.Examples = append(seen.Examples, api.RuleDryRunMatch{
+		result.Matched++
+		result.Times += len(times)
+		if len(result.Examples) < maxDryRunExamples {
+			result.Examples = append(result.Examples, api.RuleDryRunMatch{
 				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1],
 				Times: len(times),
 			})
 		}
 	}
-	seen.Skipped = len(rows) - seen.Records
-	return seen, nil
+	result.Skipped = len(rows) - result.Records
+	return result, nil
 }
 
 // rowsOf returns the list rows of all records of the given kinds.

@@ -61,15 +61,15 @@ func (c *Service) rulebookAt(at time.Time) *desk.Rulebook {
 	if known := c.formerRulebooks.byCommit[commit]; known != nil {
 		return known
 	}
-	made := c.readRulebook(commit)
-	if made == nil {
+	loaded := c.readRulebook(commit)
+	if loaded == nil {
 		return current.rulebook
 	}
 	if c.formerRulebooks.byCommit == nil || len(c.formerRulebooks.byCommit) >= maxCachedRulebooks {
 		c.formerRulebooks.byCommit = map[config.Hash]*desk.Rulebook{}
 	}
-	c.formerRulebooks.byCommit[commit] = made
-	return made
+	c.formerRulebooks.byCommit[commit] = loaded
+	return loaded
 }
 
 // readRulebook loads the rulebook of a commit, or of the starter configuration for "". It returns nil if that fails.

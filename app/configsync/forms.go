@@ -23,7 +23,8 @@ const maxOccurrences = 10
 // Occurrences returns the next occurrences, at most limit, of the schedule that the file with the given key defines.
 type Occurrences func(loaded *config.Configuration, key string, now time.Time, limit int) []api.TimeSpan
 
-// Form parses a file for a form or, if value is set, first writes that value into the text. Nothing is saved.
+// Form parses a file for a form or, if value is set, first writes that value into the text. It also returns the file's errors and, for
+// a calendar or a schedule, the next times. Nothing is saved.
 func (c *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
 	schema, known := c.env.Schema.Describe(name)
 	if !known {
@@ -70,8 +71,8 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (next []api.TimeSpan, zone string) {
 	next = []api.TimeSpan{}
 	for i := range loaded.Recurring {
-		if one := &loaded.Recurring[i]; one.Key == key {
-			for _, at := range one.Schedule.Next(now, maxOccurrences) {
+		if recurring := &loaded.Recurring[i]; recurring.Key == key {
+			for _, at := range recurring.Schedule.Next(now, maxOccurrences) {
 				next = append(next, api.TimeSpan{From: at, To: at})
 				zone = at.Location().String()
 			}
@@ -118,7 +119,9 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 	return rows[:min(len(rows), maxPreviewRecords)]
 }
 
-// DraftDesks implements api.Configuration. It fails with fault.Invalid if the draft has errors.
+// DraftDesks returns preview desks that work by the draft, with the file name replaced by text. draft applies it from now on;
+// retroactive applies it to the past too, and is nil if no workflow or SLA changes. It fails with fault.Invalid if the draft has
+// errors.
 func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
 	tree, err := c.draftTreeWith(ctx, name, text)
 	if err != nil {

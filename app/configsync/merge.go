@@ -54,11 +54,11 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 	if err != nil {
 		return api.Publication{}, err
 	}
-	answer := api.Publication{State: "merged", Commit: string(merged.Commit), Conflicts: conflictPaths(merged.Conflicts)}
+	result := api.Publication{State: "merged", Commit: string(merged.Commit), Conflicts: conflictPaths(merged.Conflicts)}
 	if len(merged.Conflicts) > 0 {
-		answer.State = "conflict"
+		result.State = "conflict"
 	}
-	return answer, c.moveBranch(ctx, branchDraft, merged.Commit)
+	return result, c.moveBranch(ctx, branchDraft, merged.Commit)
 }
 
 // mergedParents returns the other versions that were merged into the draft since the published one. They remain parents of what is

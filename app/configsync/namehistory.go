@@ -23,9 +23,9 @@ type NameHistory struct {
 	published sync.Map // reference.Name -> publishedName
 }
 
-// kindNames holds the names of a kind's records at one edition of its list. It is replaced, never modified.
+// kindNames holds the names of a kind's records at one version of its list. It is replaced, never modified.
 type kindNames struct {
-	edition query.Version
+	version query.Version
 	records map[record.ID]listedNames
 	holders sync.Map // key of a name -> []reference.Tenure
 }
@@ -46,7 +46,8 @@ type publishedName struct {
 	since   clock.Stamp
 }
 
-// OfRecord lists the names of one record.
+// OfRecord returns the current and former names of a record, each with the period in which it applied. For a renamed record it reads
+// the history and caches the result.
 func (h *NameHistory) OfRecord(state *record.State) []reference.Tenure {
 	fields := h.service.env.Desk().NameFields(state.Kind)
 	if !reference.Renamed(state, fields) {
@@ -70,7 +71,7 @@ func (h *NameHistory) OfRecord(state *record.State) []reference.Tenure {
 	return tenures
 }
 
-// OfName lists who had a name among the records of a kind that are not archived.
+// OfName returns which records of a kind have or had a name, and in which periods. Archived records are left out.
 func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
 	if h.service.env.Tables() == nil || h.service.env.Tables().For(kind) == nil {
 		return nil
@@ -94,12 +95,12 @@ func (h *NameHistory) OfName(kind, name string) []reference.Tenure {
 // namesOf brings the names of a kind up to date, reading only the records whose rows have changed.
 func (h *NameHistory) namesOf(kind string) *kindNames {
 	table := h.service.env.Tables().For(kind)
-	names := &kindNames{edition: table.Version(), records: map[record.ID]listedNames{}}
+	names := &kindNames{version: table.Version(), records: map[record.ID]listedNames{}}
 	before, known := cached[*kindNames](&h.kinds, kind)
 	if !known {
 		before = &kindNames{}
 	}
-	if before.edition == names.edition {
+	if before.version == names.version {
 		return before
 	}
 	for _, id := range table.Matching(nil) {
@@ -108,7 +109,7 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 		if !known || listed.edited != row.Edited || listed.title != row.Title {
 			state, err := h.service.env.Store.View(id)
 			if err != nil || state == nil {
-				continue // it is read again with the next edition
+				continue // it is read again with the list's next version
 			}
 			listed = listedNames{row.Edited, row.Title, h.OfRecord(state)}
 		}
@@ -134,6 +135,8 @@ func (h *NameHistory) Published(name reference.Name) clock.Stamp {
 	return since
 }
 
+// firstPublished searches the published versions backwards for the time since which a file has mentioned a name without interruption.
+// It returns 0 if the starter configuration already did, and the maximum stamp if the current version does not.
 func (h *NameHistory) firstPublished(current *Version, name reference.Name) (clock.Stamp, error) {
 	since, checked := clock.Stamp(math.MaxInt64), current.Tree[name.File]
 	if !config.Mentions(checked, name.Text) {
@@ -153,6 +156,7 @@ func (h *NameHistory) firstPublished(current *Version, name reference.Name) (clo
 	return 0, nil
 }
 
+// cached returns the value under key, and whether there is one of type T.
 func cached[T any](cache *sync.Map, key any) (T, bool) {
 	stored, _ := cache.Load(key)
 	value, ok := stored.(T)

@@ -15,8 +15,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Publish validates the draft and submits it to the cluster, merging it first if the published branch has moved. Offline, the
-// publication stays tentative.
+// Publish validates the draft and submits it to the cluster, merging it first if the published branch has moved. The result's state
+// reports errors in the draft and merge conflicts; offline, the publication stays tentative. It fails with fault.Forbidden if the user
+// may not publish.
 func (c *Service) Publish(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	may, err := c.env.Desk().May(c.env.Actor().Person, []string{policy.ConfigPublish})
@@ -43,7 +44,8 @@ func (c *Service) publishDraft(ctx context.Context, message string) (api.Publica
 	return publication, err
 }
 
-// submitAndAwait submits the draft and waits for the outcome. If another publication wins, it merges and submits again.
+// submitAndAwait submits the draft and waits up to outcomeTimeout for the outcome. If another publication wins, it merges and submits
+// again, at most maxPublishAttempts times. After a conflict, the published version is merged into the draft for review.
 func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	merged := false
@@ -125,10 +127,10 @@ func (c *Service) publicationBase(ctx context.Context) (from, published config.H
 	if from, err = c.importPublications(ctx); err != nil {
 		return "", "", err
 	}
-	if waiting := c.pendingCommit(); waiting != "" {
-		held, err := c.draftContains(waiting)
-		if err != nil || held {
-			return waiting, waiting, err
+	if pending := c.pendingCommit(); pending != "" {
+		contained, err := c.draftContains(pending)
+		if err != nil || contained {
+			return pending, pending, err
 		}
 	}
 	if from == "" {
@@ -168,24 +170,24 @@ func (c *Service) rebaseDraft(ctx context.Context, published config.Hash, messag
 	if err != nil || draft == published {
 		return draft, nil, err
 	}
-	above, err := c.repository.IsAncestor(published, draft)
+	containsPublished, err := c.repository.IsAncestor(published, draft)
 	if err != nil {
 		return "", nil, err
 	}
-	var one config.Hash
-	if above {
-		one, err = c.squash(ctx, published, draft, message)
+	var rebased config.Hash
+	if containsPublished {
+		rebased, err = c.squash(ctx, published, draft, message)
 	} else {
 		var merged config.MergeResult
 		merged, err = c.repository.Merge(ctx, "", published, draft, c.commitInfo(message))
-		if one = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
+		if rebased = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
 			return draft, conflictPaths(merged.Conflicts), nil
 		}
 	}
 	if err != nil {
 		return "", nil, err
 	}
-	return one, nil, c.moveBranch(ctx, branchDraft, one)
+	return rebased, nil, c.moveBranch(ctx, branchDraft, rebased)
 }
 
 // squash makes one commit of all the draft's changes, with the versions that it merged as further parents.

@@ -58,6 +58,7 @@ func (c *Service) backUpBranch(ctx context.Context, branch string) {
 }
 
 // repair rebuilds the repository from the copies of both branches, the publications in the store, and whatever else is still readable.
+// It saves a note, from which Checks tells the user whether the draft lost changes.
 func (c *Service) repair(ctx context.Context) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -69,25 +70,25 @@ func (c *Service) repair(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	keptMain, keptErr := c.repository.RestoreBranch(ctx, branchMain)
+	mainBackup, mainErr := c.repository.RestoreBranch(ctx, branchMain)
 	c.unpackAll(ctx)
-	published, err := c.repairBranch(ctx, branchMain, keptMain, first)
+	published, err := c.repairBranch(ctx, branchMain, mainBackup, first)
 	if err != nil {
 		return err
 	}
-	keptDraft, draftErr := c.repository.RestoreBranch(ctx, branchDraft)
-	c.env.Log.Info("copies of the configuration were read", "published", keptErr, "draft", draftErr)
-	whole, err := c.intactHead(ctx, branchDraft)
+	draftBackup, draftErr := c.repository.RestoreBranch(ctx, branchDraft)
+	c.env.Log.Info("copies of the configuration were read", "published", mainErr, "draft", draftErr)
+	intact, err := c.intactHead(ctx, branchDraft)
 	if err != nil {
 		return err
 	}
-	lost := whole == "" && draftErr != nil
+	lost := intact == "" && draftErr != nil
 	if lost {
-		if keptDraft, err = c.salvageDraft(ctx, newest, published); err != nil {
+		if draftBackup, err = c.salvageDraft(ctx, newest, published); err != nil {
 			return err
 		}
 	}
-	if _, err := c.repairBranch(ctx, branchDraft, keptDraft, published); err != nil {
+	if _, err := c.repairBranch(ctx, branchDraft, draftBackup, published); err != nil {
 		return err
 	}
 	return c.saveRepairNote(ctx, repairNote{At: c.env.Wall(), DraftLost: lost})
@@ -137,7 +138,7 @@ func (c *Service) intactCommit(ctx context.Context, head config.Hash) (config.Ha
 
 // repairBranch leaves an intact branch alone. It moves a damaged one to its backup copy or, if that is damaged too, to the fallback. It
 // returns the branch's commit.
-func (c *Service) repairBranch(ctx context.Context, branch string, kept, fallback config.Hash) (config.Hash, error) {
+func (c *Service) repairBranch(ctx context.Context, branch string, backup, fallback config.Hash) (config.Hash, error) {
 	head, err := c.intactHead(ctx, branch)
 	if err != nil {
 		return "", err
@@ -146,13 +147,13 @@ func (c *Service) repairBranch(ctx context.Context, branch string, kept, fallbac
 		c.backUpBranch(ctx, branch)
 		return head, nil
 	}
-	if kept, err = c.intactCommit(ctx, kept); err != nil {
+	if backup, err = c.intactCommit(ctx, backup); err != nil {
 		return "", err
 	}
-	if kept == "" {
-		kept = fallback
+	if backup == "" {
+		backup = fallback
 	}
-	return kept, c.moveBranch(ctx, branch, kept)
+	return backup, c.moveBranch(ctx, branch, backup)
 }
 
 // salvageDraft commits what can still be read of a draft that has no backup copy. It returns "" if nothing is left.
@@ -173,7 +174,8 @@ func (c *Service) salvageDraft(ctx context.Context, newest, published config.Has
 	)
 }
 
-// VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged.
+// VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged. It refreshes the
+// backup copies of intact branches.
 func (c *Service) VerifyAndRepair(ctx context.Context) error {
 	for _, branch := range []string{branchMain, branchDraft} {
 		head, err := c.intactHead(ctx, branch)
@@ -194,6 +196,7 @@ func (c *Service) VerifyAndRepair(ctx context.Context) error {
 // isDamage reports whether err means that part of the repository is corrupt or missing.
 func isDamage(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) }
 
+// saveRepairNote stores the record of a repair in the store's metadata, where Checks finds it.
 func (c *Service) saveRepairNote(ctx context.Context, note repairNote) error {
 	raw, err := json.Marshal(note)
 	if err != nil {

@@ -29,11 +29,11 @@ func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rule
 			return nil
 		},
 		SLATargets: func(kind, named, priority string) (*sla.TargetSet, string, sla.ChangeRule) {
-			policy, promise, ok := c.SLA.Choose(kind, named, priority)
+			policy, targets, ok := c.SLA.Choose(kind, named, priority)
 			if !ok {
 				return nil, "", ""
 			}
-			return promise, policy.Label + " (" + version + ")", policy.OnChange
+			return targets, policy.Label + " (" + version + ")", policy.OnChange
 		},
 	}
 	for _, extend := range s.env.RulebookExtensions {

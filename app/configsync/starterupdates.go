@@ -13,20 +13,20 @@ import (
 func (c *Service) StarterUpdates(ctx context.Context) (api.StarterUpdates, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	_, _, news, err := c.starterUpdates(ctx)
-	return api.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(news))...)}, err
+	_, _, additions, err := c.starterUpdates(ctx)
+	return api.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(additions))...)}, err
 }
 
 // ApplyStarterUpdates adds the files that StarterUpdates lists to the draft, for review.
 func (c *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	draft, tree, news, err := c.starterUpdates(ctx)
-	if err != nil || len(news) == 0 {
+	draft, tree, additions, err := c.starterUpdates(ctx)
+	if err != nil || len(additions) == 0 {
 		return api.ConfigEditResult{Commit: string(draft), Problems: []api.ConfigProblem{}, Notices: []api.ConfigProblem{}}, err
 	}
 	after := maps.Clone(tree)
-	maps.Copy(after, news)
+	maps.Copy(after, additions)
 	commit, err := c.repository.Commit(
 		ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"),
 	)
@@ -37,13 +37,13 @@ func (c *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult
 }
 
 // starterUpdates returns the draft's commit and files, and the files that the starter pack would add or extend.
-func (c *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, news config.Tree, err error) {
+func (c *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, additions config.Tree, err error) {
 	if draft, err = c.repository.Head(branchDraft); err != nil {
 		return draft, nil, nil, err
 	}
 	if tree, err = c.repository.ReadTree(ctx, draft); err != nil {
 		return draft, nil, nil, err
 	}
-	news, err = c.env.Schema.StarterAdditions(tree)
-	return draft, tree, news, err
+	additions, err = c.env.Schema.StarterAdditions(tree)
+	return draft, tree, additions, err
 }

@@ -30,11 +30,11 @@ func (f *Folder) Unlock(keys Keys) error {
 	if err != nil || !exists {
 		return err
 	}
-	means := keys.Means()
-	if f.Key, err = vault.Open(f.Dir, means); err != nil || means.Recovery == "" {
+	credentials := keys.Means()
+	if f.Key, err = vault.Open(f.Dir, credentials); err != nil || credentials.Recovery == "" {
 		return err
 	}
-	err = vault.Reseal(f.Dir, means, f.Random)
+	err = vault.Reseal(f.Dir, credentials, f.Random)
 	if fault.Is(err, vault.PassphraseUnconfirmed) {
 		f.Key = nil
 		return err
@@ -56,26 +56,26 @@ func (f *Folder) LoadDevice() (err error) {
 // Encrypt prepares a new folder, encrypted if wanted, and returns its recovery code, or "" if it is not encrypted. An encrypted store
 // left by an unfinished first run is kept, under a new recovery code, because nobody has seen the first. A non-empty passphrase takes
 // precedence over the one in Keys.
-func (f *Folder) Encrypt(wanted bool, passphrase string) (recovery string, err error) {
+func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, err error) {
 	keys := f.Keys
 	keys.Passphrase = cmp.Or(passphrase, keys.Passphrase)
-	left, err := vault.Exists(f.Dir)
+	hasVault, err := vault.Exists(f.Dir)
 	if err != nil {
 		return "", err
 	}
 	_, err = os.Stat(f.Path("store"))
-	stored := err == nil
+	hasStore := err == nil
 	switch {
-	case left && stored:
+	case hasVault && hasStore:
 		if err := f.Unlock(keys); err != nil {
 			return "", err
 		}
 		return vault.ReplaceRecoveryCode(f.Dir, keys.Means(), f.Random)
-	case left:
+	case hasVault:
 		if err := vault.Discard(f.Dir); err != nil {
 			return "", err
 		}
-	case wanted && stored:
+	case wanted && hasStore:
 		return "", fault.New(
 			fault.Conflict,
 			"program.lock",
@@ -86,8 +86,8 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recovery string, err e
 	if !wanted {
 		return "", nil
 	}
-	f.Key, recovery, err = vault.Create(f.Dir, vault.Options{Passphrase: keys.Passphrase}, keys.Keyring, f.Random)
-	return recovery, err
+	f.Key, recoveryCode, err = vault.Create(f.Dir, vault.Options{Passphrase: keys.Passphrase}, keys.Keyring, f.Random)
+	return recoveryCode, err
 }
 
 // ExplainWrongKey adds advice to an error that says the store or the device key does not open with the folder's key: even with the

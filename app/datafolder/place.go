@@ -23,6 +23,7 @@ type Place struct {
 	Behind time.Duration `json:"behind,omitempty"`
 }
 
+// readPlace parses a place file. It fails with fault.Corrupt if the file is not valid JSON.
 func readPlace(path string) (at Place, err error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {

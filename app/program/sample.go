@@ -26,7 +26,9 @@ func (s *site) addSampleHistory(ctx context.Context, options api.SiteOptions) er
 		}
 		return nil
 	}
-	past := sample.Past{Tickets: options.Tickets, Seed: uint64(options.Seed), Language: options.Language, Now: s.program.config.Wall().In(s.zone())}
+	past := sample.Past{
+		Tickets: options.Tickets, Seed: uint64(options.Seed), Language: options.Language, Now: s.program.config.Wall().In(s.zone()),
+	}
 	err := sample.GeneratePast(s.desk, s.actor(), past, func(drafts []record.Draft) error {
 		edits, err := s.store.Append(ctx, drafts...)
 		if err != nil {

@@ -98,7 +98,8 @@ func (p *Program) newFounding(options api.SiteOptions) (desk.Founding, error) {
 		return desk.Founding{}, err
 	}
 	founding := desk.Founding{
-		SiteName: strings.TrimSpace(options.Name), SiteCode: strings.ToUpper(strings.TrimSpace(options.Code)), PersonName: strings.TrimSpace(options.Person),
+		SiteName: strings.TrimSpace(options.Name), SiteCode: strings.ToUpper(strings.TrimSpace(options.Code)),
+		PersonName: strings.TrimSpace(options.Person),
 		DeviceName: cmp.Or(deviceName, cluster.DefaultDeviceName()), Device: p.folder.Device.PublicKey(),
 	}
 	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(options.Zone), p.ComputerZone().String()))
@@ -161,7 +162,8 @@ func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding,
 	if err := s.config.PublishStarter(ctx, options, s.zone()); err != nil {
 		return err
 	}
-	if options.Tickets > 0 || !options.Starter && !options.Sample { // the sample history includes the starter pack and the sample organisation
+	// The sample history includes the starter pack and the sample organisation.
+	if options.Tickets > 0 || !options.Starter && !options.Sample {
 		return nil
 	}
 	edits, err := sample.AddStarterPack(ctx, s.desk, s.actor(), options.Language, options.Sample, s.program.config.Wall().In(s.zone()))

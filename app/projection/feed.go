@@ -47,31 +47,32 @@ type Feed struct {
 	savedChecks         atomic.Int64 // overdue checks in the snapshot
 	snapshotMu          sync.Mutex   // held while the snapshot is written
 	rebuilds            sync.WaitGroup
-	life                context.Context // of all background work
-	stop                context.CancelFunc
+	ctx                 context.Context // bounds all background work
+	cancel              context.CancelFunc
 	closing             chan struct{} // closed to stop following after the current change
 	background          sync.WaitGroup
 }
 
-// Start loads the lists and the index, and then follows the store. It subscribes first, so no change in between is missed.
+// Start loads the lists and the index, and then follows the store in the background until Close. It subscribes first, so no change in
+// between is missed.
 func (f *Feed) Start(ctx context.Context, index *search.Index) error {
 	f.index = index
 	f.subscription = f.store.Subscribe(16)
 	f.revision.Store(f.store.Revision())
-	f.life, f.stop = context.WithCancel(context.Background())
+	f.ctx, f.cancel = context.WithCancel(context.Background())
 	f.closing = make(chan struct{})
 	if err := f.load(ctx); err != nil {
 		f.subscription.Close()
 		f.stopAndWait()
 		return err
 	}
-	f.background.Go(func() { f.follow(f.life) })
+	f.background.Go(func() { f.follow(f.ctx) })
 	return nil
 }
 
 // stopAndWait cancels all background work and waits for it.
 func (f *Feed) stopAndWait() {
-	f.stop()
+	f.cancel()
 	f.rebuilds.Wait()
 	f.background.Wait()
 }
@@ -84,7 +85,7 @@ func (f *Feed) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	defer f.stopAndWait()
-	context.AfterFunc(ctx, f.stop)
+	context.AfterFunc(ctx, f.cancel)
 	close(f.closing)
 	f.background.Wait()
 	for !f.failed.Load() && f.revision.Load() < f.store.Revision() && ctx.Err() == nil {
@@ -126,7 +127,7 @@ func (f *Feed) loadTables(ctx context.Context) error {
 	return err
 }
 
-// reloadAll rebuilds the lists and the index after the store may have changed everywhere.
+// reloadAll reads all records into the lists again and starts rebuilding the index, after the store may have changed everywhere.
 func (f *Feed) reloadAll(ctx context.Context) error {
 	err := f.loadTables(ctx)
 	f.RebuildIndex()
@@ -137,8 +138,8 @@ func (f *Feed) reloadAll(ctx context.Context) error {
 func (f *Feed) follow(ctx context.Context) {
 	f.configuration.Follow(ctx) // a publication committed just before the last stop may not have been applied
 	f.markIndex(0)
-	quiet := time.NewTimer(idleTime)
-	defer quiet.Stop()
+	idle := time.NewTimer(idleTime)
+	defer idle.Stop()
 	for {
 		select {
 		case <-ctx.Done():
@@ -147,15 +148,15 @@ func (f *Feed) follow(ctx context.Context) {
 			return
 		case <-f.configuration.Changed():
 			f.logFailure(ctx, f.applyConfiguration(ctx))
-			quiet.Reset(idleTime)
+			idle.Reset(idleTime)
 		case <-f.index.Resets():
 			f.RebuildIndex()
-			quiet.Reset(idleTime)
-		case <-quiet.C:
+			idle.Reset(idleTime)
+		case <-idle.C:
 			f.releaseMemory()
-			kept, marked := f.startSnapshot(thresholdWhenIdle), f.markIndex(0)
-			if !kept || !marked {
-				quiet.Reset(idleTime)
+			saved, marked := f.startSnapshot(thresholdWhenIdle), f.markIndex(0)
+			if !saved || !marked {
+				idle.Reset(idleTime)
 				continue
 			}
 			f.background.Go(func() { f.verifyStore(ctx) })
@@ -166,7 +167,7 @@ func (f *Feed) follow(ctx context.Context) {
 			f.handleChanges(ctx, set)
 			f.startSnapshot(thresholdWhenBusy)
 			f.markIndex(maxUnmarkedDocuments)
-			quiet.Reset(idleTime)
+			idle.Reset(idleTime)
 		}
 	}
 }
@@ -199,7 +200,7 @@ func (f *Feed) CatchUp(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-f.life.Done():
+		case <-f.ctx.Done():
 			return
 		case <-time.After(time.Millisecond):
 		}
@@ -215,12 +216,12 @@ type checkpoint struct {
 // reachedPosition returns a store position that the feed has reached: the current one, or else the one remembered from an earlier call.
 // It returns false, and remembers the position, while the feed is behind.
 func (m *checkpoint) reachedPosition(f *Feed) (store.Position, bool) {
-	taken := f.revision.Load()
+	applied := f.revision.Load()
 	position, revision := f.store.Position()
-	if taken < revision && m.revision > 0 {
+	if applied < revision && m.revision > 0 {
 		position, revision = m.position, m.revision
 	}
-	if f.failed.Load() || taken < revision {
+	if f.failed.Load() || applied < revision {
 		*m = checkpoint{position, revision}
 		return store.Position{}, false
 	}
@@ -234,7 +235,8 @@ func (f *Feed) logFailure(ctx context.Context, err error) {
 	}
 }
 
-// applyConfiguration recomputes all rows, because phases and due times depend on the configuration in force.
+// applyConfiguration recomputes all rows, because phases and due times depend on the configuration in force, and tells the interface to
+// reload. If the kinds' fields changed, it also rebuilds the search index.
 func (f *Feed) applyConfiguration(ctx context.Context) error {
 	redefined, err := f.tables.Redefine(ctx, f.desk.Kinds())
 	if err != nil {
@@ -250,7 +252,7 @@ func (f *Feed) applyConfiguration(ctx context.Context) error {
 	return nil
 }
 
-// applyChanges updates the lists and the index for a change set, and sends the change event.
+// applyChanges updates the lists and the index for a change set, applies a newly published configuration, and sends the change event.
 func (f *Feed) applyChanges(ctx context.Context, set store.ChangeSet) error {
 	event := api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}
 	if len(set.Moved) > 0 || set.Everything {
@@ -278,7 +280,8 @@ func (f *Feed) applyChanges(ctx context.Context, set store.ChangeSet) error {
 	return nil
 }
 
-// refreshRecords updates the rows and documents of the changed records and of those that depend on them, and describes them in event.
+// refreshRecords updates the rows and search documents of the changed records, queues them for pending work, and refreshes the rows
+// that depend on them. It adds their ids and kinds to event.
 func (f *Feed) refreshRecords(ids []record.ID, event *api.ChangeEvent) error {
 	states, gone, err := f.readRecords(ids)
 	if err != nil {
@@ -286,8 +289,8 @@ func (f *Feed) refreshRecords(ids []record.ID, event *api.ChangeEvent) error {
 	}
 	f.unsavedRows.Add(int64(len(ids)))
 	related := f.modules.related(f.tables, states)
-	if ok := append(slices.Clip(ids), related...); len(ok) <= broadcast.MaxIDs {
-		for _, id := range ok {
+	if affected := append(slices.Clip(ids), related...); len(affected) <= broadcast.MaxIDs {
+		for _, id := range affected {
 			event.IDs = append(event.IDs, id.String())
 		}
 	}

@@ -62,8 +62,8 @@ func (k *snapshotFile) removeLeftovers() {
 	}
 }
 
-// restore fills empty tables from the file if isValid accepts its header. A rejected file is deleted, because it may hold erased
-// content.
+// restore fills empty tables from the file if isValid accepts its header, and reports whether it did. A rejected or unreadable file is
+// deleted, because it may hold erased content.
 func (k *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeader) bool) bool {
 	k.removeLeftovers()
 	file, err := os.Open(k.path())
@@ -118,11 +118,11 @@ func (k *snapshotFile) discard() error {
 	return os.RemoveAll(k.folder)
 }
 
-// restoreSnapshot fills the lists from the snapshot and brings them up to date. It returns false, leaving them empty, if all records
-// must be read.
+// restoreSnapshot fills the lists and the scheduler's pending work and overdue checks from the snapshot, and brings them up to date. It
+// returns false, leaving them empty, if all records must be read.
 func (f *Feed) restoreSnapshot(ctx context.Context) (bool, error) {
 	var changed []record.ID
-	var failed error
+	var sinceErr error
 	var pending []scheduler.QueuedRecord
 	var checks []byte
 	restored := f.snapshot.restore(f.tables, func(header *snapshotHeader) bool {
@@ -130,12 +130,12 @@ func (f *Feed) restoreSnapshot(ctx context.Context) (bool, error) {
 			return false
 		}
 		ok := false
-		changed, ok, failed = f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
+		changed, ok, sinceErr = f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
 		pending, checks = header.Tended, header.Looked
 		return ok
 	})
-	if failed != nil || !restored {
-		return false, failed
+	if sinceErr != nil || !restored {
+		return false, sinceErr
 	}
 	f.overdue.Restore(checks, f.configuration.Rulebook())
 	f.savedChecks.Store(int64(f.overdue.Len()))

@@ -28,9 +28,10 @@ type Module struct {
 // Modules combines the modules of all areas. Each method concatenates their answers in order.
 type Modules []Module
 
-func collect[T any](modules Modules, of func(*Module) []T) (all []T) {
+// collect concatenates what get returns for each module.
+func collect[T any](modules Modules, get func(*Module) []T) (all []T) {
 	for i := range modules {
-		all = append(all, of(&modules[i])...)
+		all = append(all, get(&modules[i])...)
 	}
 	return all
 }
@@ -39,6 +40,7 @@ func (ms Modules) sharedTables() [][]string {
 	return collect(ms, func(m *Module) [][]string { return m.SharedTables })
 }
 
+// related returns the records that any area wants refreshed together with the changed ones.
 func (ms Modules) related(tables *query.Tables, changed []*record.State) []record.ID {
 	return collect(ms, func(m *Module) []record.ID {
 		if m.Related == nil {
@@ -48,6 +50,7 @@ func (ms Modules) related(tables *query.Tables, changed []*record.State) []recor
 	})
 }
 
+// dependents returns the records whose rows any area derives from the changed one.
 func (ms Modules) dependents(tables *query.Tables, changed *record.State) []record.ID {
 	return collect(ms, func(m *Module) []record.ID {
 		if m.Dependents == nil {
@@ -57,7 +60,7 @@ func (ms Modules) dependents(tables *query.Tables, changed *record.State) []reco
 	})
 }
 
-// SyncFirst implements Module.SyncFirst for all areas.
+// SyncFirst returns the records of a space that any area wants a new device to receive before the rest.
 func (ms Modules) SyncFirst(tables *query.Tables, space record.Space) []record.ID {
 	return collect(ms, func(m *Module) []record.ID {
 		if m.SyncFirst == nil {
@@ -67,7 +70,7 @@ func (ms Modules) SyncFirst(tables *query.Tables, space record.Space) []record.I
 	})
 }
 
-// MetricInputs implements Module.MetricInputs for all areas.
+// MetricInputs returns the areas' descriptions of the list data on which cached reports depend.
 func (ms Modules) MetricInputs(tables *query.Tables) []string {
 	return collect(ms, func(m *Module) []string {
 		if m.MetricInputs == nil {

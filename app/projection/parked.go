@@ -17,6 +17,7 @@ type parkedCounts struct {
 	count map[record.ID]int
 }
 
+// of returns the number of parked edits of a record.
 func (c *parkedCounts) of(id record.ID) int {
 	c.mu.RLock()
 	defer c.mu.RUnlock()

@@ -73,7 +73,7 @@ func (f *Feed) RebuildIndex() {
 		position, _ := f.store.Position()
 		err := f.index.Rebuild(f.encodeMark(position), func(put func(...search.Document)) error {
 			batch := make([]search.Document, 0, indexBatchSize)
-			err := f.store.EachView(f.life, func(state *record.State) error {
+			err := f.store.EachView(f.ctx, func(state *record.State) error {
 				if batch = append(batch, f.desk.SearchDocument(state)); len(batch) == indexBatchSize {
 					put(batch...)
 					batch = batch[:0]
@@ -87,7 +87,7 @@ func (f *Feed) RebuildIndex() {
 			f.indexState.rebuilding.Add(-1)
 			// Searches during the rebuild were incomplete, and the interface keeps results until something changes.
 			f.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}})
-		} else if f.life.Err() == nil {
+		} else if f.ctx.Err() == nil {
 			f.log.Error("the search index lacks records until the next start", "error", err)
 		}
 	})
@@ -130,7 +130,7 @@ func (f *Feed) markIndex(ahead int) bool {
 	return true
 }
 
-// FlushIndex waits until all indexed documents and the mark are on disk.
+// FlushIndex waits for running rebuilds, and then until all indexed documents and the mark are on disk. A failure is only logged.
 func (f *Feed) FlushIndex(ctx context.Context) {
 	f.rebuilds.Wait()
 	if err := f.index.Flush(ctx); err != nil {

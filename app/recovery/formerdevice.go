@@ -17,21 +17,21 @@ const revokeTimeout = 15 * time.Second
 // revokeFormerDevice revokes the device that this node was before. It first waits until none of that device's edits is undecided,
 // because those would be sent to review. If the cluster does not answer in time, it tells the user how to revoke it later.
 func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, former record.DeviceID) error {
-	within, cancel := context.WithTimeout(ctx, revokeTimeout)
+	timeoutCtx, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
-	committed := func(condition func(*record.State) bool) error {
-		return storewatch.Until(within, s.Store, func() (bool, error) {
+	awaitRecord := func(condition func(*record.State) bool) error {
+		return storewatch.Until(timeoutCtx, s.Store, func() (bool, error) {
 			state, err := s.Store.Committed(identity.DeviceRecord(former))
 			return state != nil && condition(state), err
 		})
 	}
-	err := committed(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
+	err := awaitRecord(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
 	if err == nil {
-		out := desk.Revocation{Why: "It joined again as " + s.Trust.Device().ID().String(), As: identity.Left}
-		err = s.Desk.Cluster().Revoke(within, s.Maintainer(), former, out)
+		revocation := desk.Revocation{Why: "It joined again as " + s.Trust.Device().ID().String(), As: identity.Left}
+		err = s.Desk.Cluster().Revoke(timeoutCtx, s.Maintainer(), former, revocation)
 	}
 	if err == nil {
-		err = committed(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })
+		err = awaitRecord(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()

@@ -59,11 +59,11 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 	if len(names) == 0 {
 		return nil
 	}
-	who, all, there := strings.Join(names, ", "), nodes, len(names)
+	who, all, running := strings.Join(names, ", "), nodes, len(names)
 	if own {
-		all, there = all+1, there+1
+		all, running = all+1, running+1
 	}
-	if there*2 > all {
+	if running*2 > all {
 		return fault.Newf(
 			NodesAnswer,
 			op,
@@ -96,14 +96,14 @@ func (r *recovery) listCandidates(
 			return nil
 		}
 		node := state.Shown(identity.FieldRole).AsText() == identity.RoleNode
-		one := candidate{device, state.Shown(identity.FieldTitle).AsText(), state.Shown(identity.FieldAddress).AsText()}
+		entry := candidate{device, state.Shown(identity.FieldTitle).AsText(), state.Shown(identity.FieldAddress).AsText()}
 		switch {
 		case device == r.folder.Device.ID():
 			own = node
 		case node:
-			others = append(others, one)
+			others = append(others, entry)
 		default:
-			desktops = append(desktops, one)
+			desktops = append(desktops, entry)
 		}
 		return nil
 	})
@@ -120,21 +120,21 @@ func (r *recovery) runningNodes(ctx context.Context, others []candidate, known i
 	dialer := &transport.Dialer{Credentials: r.trust, Wall: r.folder.Wall, EntryFormat: cluster.EntryFormat()}
 	var mu sync.Mutex
 	names := map[string]bool{}
-	ask := func(address, name string, node bool) {
+	probe := func(address, name string, node bool) {
 		if name = r.probeNode(ctx, dialer, address, name, node, former); name != "" {
 			mu.Lock()
 			names[name] = true
 			mu.Unlock()
 		}
 	}
-	var asking sync.WaitGroup
+	var probes sync.WaitGroup
 	for i, other := range others {
-		asking.Go(func() { ask(other.address, other.name, i < known) })
+		probes.Go(func() { probe(other.address, other.name, i < known) })
 	}
 	for _, address := range r.discoverAddresses(ctx) {
-		asking.Go(func() { ask(address, "", false) })
+		probes.Go(func() { probe(address, "", false) })
 	}
-	asking.Wait()
+	probes.Wait()
 	return slices.Sorted(maps.Keys(names))
 }
 
@@ -181,7 +181,7 @@ func (r *recovery) discoverAddresses(ctx context.Context) []string {
 	}
 	slices.Sort(sites)
 	found := make(chan string, maxProbedDevices)
-	around, err := discovery.New(discovery.Config{
+	service, err := discovery.New(discovery.Config{
 		Authority: r.trust.Membership().Authority, Sites: slices.Compact(sites), Random: r.folder.Random, Log: r.folder.Log,
 		Interfaces: func() ([]discovery.Interface, error) { return interfaces, nil },
 		Found: func(address string) {
@@ -194,11 +194,11 @@ func (r *recovery) discoverAddresses(ctx context.Context) []string {
 	if err != nil {
 		return nil
 	}
-	around.SetSearching(true)
+	service.SetSearching(true)
 	ctx, cancel := context.WithTimeout(ctx, discoveryTime)
 	defer cancel()
 	<-ctx.Done()
-	if err := around.Close(); err != nil {
+	if err := service.Close(); err != nil {
 		r.folder.Log.Warn("looking for nodes nearby did not end in good order", "error", err)
 	}
 	close(found)

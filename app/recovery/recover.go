@@ -75,6 +75,8 @@ func Recover(ctx context.Context, c Config, options RecoverOptions) (Recovered, 
 	return newRecovery(c).recover(ctx, options)
 }
 
+// recover opens the folder, checks that its data is complete and that no other node answers, begins the new generation and closes the
+// store.
 func (r *recovery) recover(ctx context.Context, options RecoverOptions) (Recovered, error) {
 	if err := r.openFolder(ctx); err != nil {
 		return Recovered{}, err
@@ -130,7 +132,8 @@ func (r *recovery) openFolder(ctx context.Context) error {
 	return datafolder.ExplainWrongKey(err)
 }
 
-// refound carries out the recovery on the open store, up to the point where the next start founds the new Raft cluster.
+// refound carries out the recovery on the open store: it salvages the Raft log, begins a new generation, makes this device a node and
+// sets the old log aside. The next start founds the new Raft cluster.
 func (r *recovery) refound(ctx context.Context, key string) error {
 	if err := r.openAuthority(key); err != nil {
 		return err
@@ -196,6 +199,7 @@ func (r *recovery) openAuthority(key string) error {
 	return nil
 }
 
+// fingerprintOf returns the fingerprint of a membership's certificate authority, or the zero value if it cannot be parsed.
 func fingerprintOf(m *enrol.Membership) enrol.Fingerprint {
 	trust, err := enrol.NewTrust(m.Authority)
 	if err != nil {
@@ -245,6 +249,7 @@ func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 	return signed.Number, book.Learn(ctx, [][]byte{signed.Statement})
 }
 
+// openBook loads the history of the cluster's recoveries from the store.
 func (r *recovery) openBook() (*generation.History, error) {
 	return generation.OpenHistory(r.store, r.membership.Cluster.String(), r.trust.VerifyStatement, nil)
 }

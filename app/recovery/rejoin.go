@@ -60,15 +60,17 @@ type rejoiner struct {
 // changed. It then sets the old content aside inside the data folder, deleting nothing, and joins as a new device with an empty store.
 // It can be repeated after a failure. Faults: fault.InUse, fault.Invalid (not an invite for a node), fault.Conflict (this node was not
 // left behind), and those of joining.
-func Rejoin(ctx context.Context, c Config, invite string, told func(sentence string)) (Rejoined, error) {
+func Rejoin(ctx context.Context, c Config, invite string, report func(sentence string)) (Rejoined, error) {
 	if err := c.complete("program.Rejoin"); err != nil {
 		return Rejoined{}, err
 	}
-	r := &rejoiner{config: c, folder: &c.Folder, invite: invite, report: told}
+	r := &rejoiner{config: c, folder: &c.Folder, invite: invite, report: report}
 	err := r.run(ctx)
 	return r.result, err
 }
 
+// run validates the invite, hands over the node's data, sets it aside and joins again. It skips the steps that RejoinFile shows as
+// done.
 func (r *rejoiner) run(ctx context.Context) error {
 	parsed, err := enrol.ParseInvite(r.invite)
 	if err != nil {
@@ -122,13 +124,15 @@ func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 // closeWithError closes p and returns err joined with the result.
 func closeWithError(p Program, err error) error { return errors.Join(err, p.Close()) }
 
-// awaitHandover waits until the old node's data may be set aside. It fails if the device has no reason to rejoin.
+// awaitHandover waits until the cluster holds all of the old node's data, or the node turns out to be revoked. Meanwhile it dials the
+// invite's addresses and reports progress. It fails with fault.Conflict if the device has no reason to rejoin, and with
+// fault.Unavailable if ctx ends.
 func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	changes := p.Changes(ctx)
-	again := time.NewTicker(redialInterval)
-	defer again.Stop()
-	lastMessage, call, belonged, damaged := "", true, false, false
+	redialTicker := time.NewTicker(redialInterval)
+	defer redialTicker.Stop()
+	lastMessage, redial, belonged, damaged := "", true, false, false
 	for {
 		s := cluster.Handover{Service: p.Cluster()}
 		switch {
@@ -153,16 +157,16 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			s.IsCovered() { // even if it has repaired itself meanwhile, the user asked for a fresh start
 			return nil
 		}
-		if belongs := call && !damaged && s.IsInSyncWith(invite.Addresses); belongs && belonged {
+		if belongs := redial && !damaged && s.IsInSyncWith(invite.Addresses); belongs && belonged {
 			return fault.New(
 				fault.Conflict,
 				op,
 				"No recovery has left this node behind: it belongs to the cluster as it is. Start it with holdfast node; nothing was changed.",
 			)
-		} else if call {
+		} else if redial {
 			belonged = belongs
 		}
-		if call && !s.ReachesRecoveredCluster() {
+		if redial && !s.ReachesRecoveredCluster() {
 			if err := s.Syncer().Connect(ctx, invite.Addresses...); err != nil && ctx.Err() == nil {
 				r.folder.Log.Info("nobody answered at the addresses of the invite", "error", err)
 			}
@@ -171,7 +175,7 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 			lastMessage = now
 			r.report(now)
 		}
-		call = false
+		redial = false
 		select {
 		case <-ctx.Done():
 			return fault.Wrap(
@@ -181,8 +185,8 @@ func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.In
 				"The recovered cluster does not hold everything yet that this node has. Nothing was changed; start it again, so that it goes on handing over.",
 			)
 		case <-changes:
-		case <-again.C:
-			call = true
+		case <-redialTicker.C:
+			redial = true
 		}
 	}
 }
@@ -210,6 +214,7 @@ func CheckRejoinFinished(folder string) error {
 	)
 }
 
+// saveProgress writes RejoinFile, from which an interrupted rejoin resumes.
 func (r *rejoiner) saveProgress() error {
 	raw, err := json.Marshal(r.progress)
 	if err != nil {
@@ -264,7 +269,8 @@ func (r *rejoiner) moveContentAside() error {
 	return err
 }
 
-// join enrols this computer as a new device, copies the old attachments and revokes the old device.
+// join enrols this computer as a new device unless an earlier attempt did, copies the old attachments, revokes the old device and
+// removes RejoinFile.
 func (r *rejoiner) join(ctx context.Context) error {
 	r.config.AfterStep("set aside")
 	listen := r.config.Listen
@@ -276,9 +282,9 @@ func (r *rejoiner) join(ctx context.Context) error {
 		return err
 	}
 	if p.Cluster() == nil {
-		locked, err := vault.Exists(r.result.Aside)
+		wasEncrypted, err := vault.Exists(r.result.Aside)
 		if err == nil {
-			r.result.Recovery, err = p.Join(ctx, api.JoinOptions{Invite: r.invite, Device: r.progress.Named, Encrypt: locked})
+			r.result.Recovery, err = p.Join(ctx, api.JoinOptions{Invite: r.invite, Device: r.progress.Named, Encrypt: wasEncrypted})
 		}
 		if err != nil {
 			return closeWithError(p, err)

@@ -41,6 +41,8 @@ func Restore(ctx context.Context, c Config, options RestoreOptions) (Recovered, 
 // restoreMarker is a file that exists while a restore is unfinished. A folder that has it holds nothing that is not in the backup.
 const restoreMarker = "restore-unfinished"
 
+// restore fills the folder from the backup, begins a new generation and removes the restore marker. If the backup cannot be loaded or
+// other nodes answer, it deletes the folder.
 func (r *recovery) restore(ctx context.Context, options RestoreOptions) (Recovered, error) {
 	key, err := enrol.ParseRecoveryKey(options.Key)
 	if err != nil {
@@ -80,21 +82,22 @@ func isUnused(folder string) bool {
 	if err != nil || len(parts) != 1 || parts[0].Name() != "device" {
 		return false
 	}
-	kept, err := os.ReadDir(filepath.Join(folder, "device"))
-	return err == nil && !slices.ContainsFunc(kept, func(file fs.DirEntry) bool { return !strings.HasPrefix(file.Name(), "key") })
+	deviceFiles, err := os.ReadDir(filepath.Join(folder, "device"))
+	return err == nil && !slices.ContainsFunc(deviceFiles, func(file fs.DirEntry) bool { return !strings.HasPrefix(file.Name(), "key") })
 }
 
-// prepareFolder creates the folder, or clears what an interrupted restore left, and marks the restore as unfinished.
+// prepareFolder creates the folder, or clears what an interrupted restore or an unused first run left, and marks the restore as
+// unfinished. It fails with fault.Conflict if the folder holds anything else.
 func (r *recovery) prepareFolder() error {
 	const op = "program.Restore"
 	p := r.folder
-	left, err := os.ReadDir(p.Dir)
-	if err == nil && len(left) > 0 {
+	entries, err := os.ReadDir(p.Dir)
+	if err == nil && len(entries) > 0 {
 		if _, err := os.Stat(p.Path(restoreMarker)); err != nil && !isUnused(p.Dir) {
 			return fault.New(fault.Conflict, op, "The folder "+p.Dir+" is not empty. Restore into a new one; nothing was changed.")
 		}
 	}
-	for _, entry := range left {
+	for _, entry := range entries {
 		if entry.Name() == restoreMarker {
 			continue
 		}
@@ -129,7 +132,8 @@ func CheckRestoreFinished(p *datafolder.Folder) error {
 	)
 }
 
-// loadBackup creates the device and its store, and reads the backup into it.
+// loadBackup creates the device and its store, reads the backup into it, issues the device a certificate and checks that no other node
+// answers. The store stays open only on success.
 func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key enrol.RecoveryKey) (err error) {
 	p := r.folder
 	if r.result.Recovery, err = p.Encrypt(options.Encrypt, ""); err != nil {
@@ -163,7 +167,7 @@ func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key e
 	return r.checkNoNodeAnswers(ctx, options.Anyway)
 }
 
-// enrolNewDevice issues the new device a certificate of the backup's cluster.
+// enrolNewDevice issues the new device a node certificate of the backup's cluster, and saves the backup's recovery statements.
 func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Header, key enrol.RecoveryKey, name string) error {
 	p := r.folder
 	sealed, err := desk.SealedAuthority(r.store)

@@ -30,7 +30,8 @@ func NewPacedStore(s *store.Store) *PacedStore {
 	return &PacedStore{Store: s, Ahead: MaxUncommitted, Patience: defaultPatience}
 }
 
-// Append appends edits like the store, and returns once the cluster has caught up.
+// Append appends edits like the store. If more than Ahead edits are then uncommitted, it waits for the cluster to catch up, but gives
+// up when nothing was committed for Patience, and does not wait again until something is.
 func (p *PacedStore) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	ids, err := p.Store.Append(ctx, drafts...)
 	if err == nil && p.PendingCount() > p.Ahead && p.commitCount() != p.gaveUpAt.Load() {
@@ -43,17 +44,17 @@ func (p *PacedStore) Append(ctx context.Context, drafts ...record.Draft) ([]reco
 func (p *PacedStore) awaitCommits(ctx context.Context) {
 	changes := p.Subscribe(1)
 	defer changes.Close()
-	agreed, over := p.commitCount(), time.After(p.Patience)
+	committed, timeout := p.commitCount(), time.After(p.Patience)
 	for p.PendingCount() > p.Ahead {
 		select {
 		case _, open := <-changes.C():
 			if !open {
 				return
 			}
-			if now := p.commitCount(); now != agreed {
-				agreed, over = now, time.After(p.Patience)
+			if now := p.commitCount(); now != committed {
+				committed, timeout = now, time.After(p.Patience)
 			}
-		case <-over:
+		case <-timeout:
 			p.gaveUpAt.Store(p.commitCount())
 			return
 		case <-ctx.Done():

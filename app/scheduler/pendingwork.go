@@ -48,13 +48,14 @@ func (t *Queue) Add(state *record.State) {
 	if !t.desk.Jobs().MayHaveWork(state) {
 		return
 	}
-	lasting := t.desk.Jobs().HasPersistentWork(state)
+	persistent := t.desk.Jobs().HasPersistentWork(state)
 	t.mu.Lock()
-	t.ids[state.ID] = lasting
+	t.ids[state.ID] = persistent
 	t.mu.Unlock()
 	t.wake()
 }
 
+// wake signals the scheduler that the queue has records. It never blocks.
 func (t *Queue) wake() {
 	select {
 	case t.added <- struct{}{}:
@@ -77,8 +78,8 @@ func (t *Queue) Snapshot() ([]QueuedRecord, bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	all := make([]QueuedRecord, 0, len(t.ids))
-	for id, lasting := range t.ids {
-		all = append(all, QueuedRecord{id, lasting})
+	for id, persistent := range t.ids {
+		all = append(all, QueuedRecord{id, persistent})
 	}
 	return all, true
 }
@@ -87,9 +88,9 @@ func (t *Queue) Snapshot() ([]QueuedRecord, bool) {
 func (t *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, one := range all {
-		if one.Lasting || changed(one.Record) >= t.recent {
-			t.ids[one.Record] = one.Lasting
+	for _, entry := range all {
+		if entry.Lasting || changed(entry.Record) >= t.recent {
+			t.ids[entry.Record] = entry.Lasting
 		}
 	}
 	t.wake()
@@ -102,6 +103,7 @@ func (t *Queue) Len() int {
 	return len(t.ids)
 }
 
+// recordIDs returns the queued records in no particular order, without removing them.
 func (t *Queue) recordIDs() []record.ID {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -124,7 +126,7 @@ type watchedStore struct {
 	queue *Queue
 }
 
-// EachView implements query.Store.
+// EachView calls yield for every record, and also adds those that may have pending work to the queue.
 func (n watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
 	return n.Store.EachView(ctx, func(state *record.State) error {
 		n.queue.addAtLoad(state)
@@ -153,19 +155,19 @@ func (s *Scheduler) proposePendingWork(ctx context.Context) error {
 // proposeBatch proposes the pending work of some records together. Records whose work fails are retried later.
 func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID) error {
 	var errs []error
-	owed := s.env.Proposals()
+	proposals := s.env.Proposals()
 	for _, id := range ids {
 		s.pending.remove(id) // first, so that any later change queues it again
 		drafts, err := s.pendingWorkOf(id)
 		if err == nil {
-			err = owed.Add(ctx, drafts...)
+			err = proposals.Add(ctx, drafts...)
 		}
 		if err != nil {
 			errs = append(errs, err)
 			s.pending.retryLater(id)
 		}
 	}
-	if err := owed.Send(ctx); err != nil {
+	if err := proposals.Send(ctx); err != nil {
 		errs = append(errs, err)
 		s.pending.retryLater(ids...)
 	}

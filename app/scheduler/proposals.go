@@ -10,8 +10,8 @@ import (
 // Proposals collects the system's edits and appends them in batches, waiting while the cluster is behind. It is not safe for concurrent
 // use.
 type Proposals struct {
-	env     *Env
-	waiting []record.Draft
+	env    *Env
+	queued []record.Draft
 }
 
 // Add queues edits, skipping those that this device has proposed already and that are undecided. A full batch is sent at once.
@@ -20,7 +20,7 @@ func (p *Proposals) Add(ctx context.Context, drafts ...record.Draft) error {
 		if p.isAlreadyProposed(draft) {
 			continue
 		}
-		if p.waiting = append(p.waiting, draft); len(p.waiting) < limit.BatchEdits {
+		if p.queued = append(p.queued, draft); len(p.queued) < limit.BatchEdits {
 			continue
 		}
 		if err := p.Send(ctx); err != nil {
@@ -32,11 +32,11 @@ func (p *Proposals) Add(ctx context.Context, drafts ...record.Draft) error {
 
 // Send appends the queued edits to the store.
 func (p *Proposals) Send(ctx context.Context) error {
-	if len(p.waiting) == 0 {
+	if len(p.queued) == 0 {
 		return nil
 	}
-	drafts := p.waiting
-	p.waiting = nil
+	drafts := p.queued
+	p.queued = nil
 	_, err := p.env.Paced.Append(ctx, drafts...)
 	return err
 }

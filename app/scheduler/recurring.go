@@ -7,6 +7,8 @@ import (
 // RecurringRecords returns the job that creates the configuration's recurring records when they fall due.
 func RecurringRecords() Job { return Job{Name: "recurring-records", Run: createRecurringRecords} }
 
+// createRecurringRecords proposes the edits that create the recurring records that are due. A definition that fails is logged and
+// skipped.
 func createRecurringRecords(ctx context.Context, env *Env) error {
 	if len(env.Rulebook().Recurring) == 0 {
 		return nil

@@ -46,27 +46,27 @@ func New(c Config) *Scheduler {
 	return &Scheduler{env: c.Env, jobs: c.Jobs, pending: c.Pending, lastRecovery: c.LastRecovery, timers: c.Timers}
 }
 
-// StartLeaderJobs starts the leader's jobs in running. They idle while raft does not decide, and end with life.
-// A sync node calls it once, before any other method.
-func (s *Scheduler) StartLeaderJobs(life context.Context, raft Raft, running *sync.WaitGroup) {
+// StartLeaderJobs starts the leader's jobs in running. They idle while raft does not decide, and end with ctx. A sync node calls it
+// once, before any other method.
+func (s *Scheduler) StartLeaderJobs(ctx context.Context, raft Raft, running *sync.WaitGroup) {
 	s.raft = raft
-	running.Go(func() { s.runRounds(life) })
+	running.Go(func() { s.runRounds(ctx) })
 	for _, job := range s.jobs {
 		switch {
 		case job.On != OnLeader || job.isInRound():
 		case job.OnChange != nil:
-			running.Go(func() { s.runOnChanges(life, &job) })
+			running.Go(func() { s.runOnChanges(ctx, &job) })
 		default:
-			running.Go(func() { s.runOnTicks(life, &job) })
+			running.Go(func() { s.runOnTicks(ctx, &job) })
 		}
 	}
 }
 
-// StartLocalJobs starts in running the jobs that this device runs whether or not it leads. They end with life.
-func (s *Scheduler) StartLocalJobs(life context.Context, running *sync.WaitGroup) {
+// StartLocalJobs starts in running the jobs that this device runs whether or not it leads. They end with ctx.
+func (s *Scheduler) StartLocalJobs(ctx context.Context, running *sync.WaitGroup) {
 	for _, job := range s.jobs {
 		if job.On != OnLeader && s.runsHere(&job) {
-			running.Go(func() { s.runWithPauses(life, &job) })
+			running.Go(func() { s.runWithPauses(ctx, &job) })
 		}
 	}
 }
@@ -107,6 +107,7 @@ func (s *Scheduler) runsHere(job *Job) bool {
 	}
 }
 
+// run runs a job once, unless it does not belong on this device at the moment.
 func (s *Scheduler) run(ctx context.Context, job *Job) error {
 	if !s.runsHere(job) {
 		return nil
@@ -115,27 +116,27 @@ func (s *Scheduler) run(ctx context.Context, job *Job) error {
 }
 
 // logFailure logs err, unless the scheduler is shutting down.
-func (s *Scheduler) logFailure(life context.Context, message string, err error) {
-	if err != nil && life.Err() == nil {
+func (s *Scheduler) logFailure(ctx context.Context, message string, err error) {
+	if err != nil && ctx.Err() == nil {
 		s.env.Log.Error(message, "error", err)
 	}
 }
 
 // runRounds proposes pending work as soon as it is queued, and follows it with the jobs of the round when they are due.
-func (s *Scheduler) runRounds(life context.Context) {
+func (s *Scheduler) runRounds(ctx context.Context) {
 	leadership, done := s.raft.LeadershipChanges()
 	defer done()
 	ticks := s.timers.Tick(roundInterval)
 	for due := true; ; {
-		errs := []error{s.proposePendingWork(life)}
+		errs := []error{s.proposePendingWork(ctx)}
 		for _, job := range s.jobs {
 			if due && job.isInRound() {
-				errs = append(errs, s.run(life, &job))
+				errs = append(errs, s.run(ctx, &job))
 			}
 		}
-		s.logFailure(life, "what follows from a change could not all be done; it is tried again", errors.Join(errs...))
+		s.logFailure(ctx, "what follows from a change could not all be done; it is tried again", errors.Join(errs...))
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-s.pending.added:
 			due = false
@@ -148,12 +149,12 @@ func (s *Scheduler) runRounds(life context.Context) {
 }
 
 // runOnTicks runs a job now and then at a fixed rate.
-func (s *Scheduler) runOnTicks(life context.Context, job *Job) {
+func (s *Scheduler) runOnTicks(ctx context.Context, job *Job) {
 	ticks := s.timers.Tick(job.Interval)
 	for {
-		s.logFailure(life, job.Failure, s.run(life, job))
+		s.logFailure(ctx, job.Failure, s.run(ctx, job))
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-ticks:
 		}
@@ -162,39 +163,39 @@ func (s *Scheduler) runOnTicks(life context.Context, job *Job) {
 
 // runOnChanges calls a job's OnChange after each change of the store, and its Run at a fixed rate. A run that falls due while this
 // node does not decide is made up for when it does.
-func (s *Scheduler) runOnChanges(life context.Context, job *Job) {
+func (s *Scheduler) runOnChanges(ctx context.Context, job *Job) {
 	changes := s.env.Store.Subscribe(1)
 	defer changes.Close()
 	ticks := s.timers.Tick(job.Interval)
 	for next := job.OnChange; ; {
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case <-changes.C():
 		case <-ticks:
 			next = job.Run
 		}
-		if !s.sleep(life, job.Debounce) {
+		if !s.sleep(ctx, job.Debounce) {
 			return
 		}
 		if s.isDeciding() {
-			s.logFailure(life, job.Failure, next(life, s.env))
+			s.logFailure(ctx, job.Failure, next(ctx, s.env))
 			next = job.OnChange
 		}
 	}
 }
 
-// runWithPauses waits for a job's interval before each run.
-func (s *Scheduler) runWithPauses(life context.Context, job *Job) {
-	for s.sleep(life, job.Interval) {
-		s.logFailure(life, job.Failure, job.Run(life, s.env))
+// runWithPauses runs a job repeatedly until ctx ends, waiting for its interval before each run. Errors are logged.
+func (s *Scheduler) runWithPauses(ctx context.Context, job *Job) {
+	for s.sleep(ctx, job.Interval) {
+		s.logFailure(ctx, job.Failure, job.Run(ctx, s.env))
 	}
 }
 
-// sleep waits for d. It returns false if life ended first.
-func (s *Scheduler) sleep(life context.Context, d time.Duration) bool {
+// sleep waits for d. It returns false if ctx ended first.
+func (s *Scheduler) sleep(ctx context.Context, d time.Duration) bool {
 	select {
-	case <-life.Done():
+	case <-ctx.Done():
 		return false
 	case <-s.timers.After(d):
 		return true

@@ -32,16 +32,17 @@ func Until(ctx context.Context, s *store.Store, condition func() (bool, error)) 
 	}
 }
 
-// OnEachChange calls do now and after each change of the store, until life ends. Errors are logged with the message failure.
-func OnEachChange(life context.Context, s *store.Store, log *slog.Logger, failure string, do func(context.Context) error) {
+// OnEachChange calls do now and after each change of the store, until ctx ends or the store closes. Errors are logged with the message
+// failure.
+func OnEachChange(ctx context.Context, s *store.Store, log *slog.Logger, failure string, do func(context.Context) error) {
 	changes := s.Subscribe(1)
 	defer changes.Close()
 	for {
-		if err := do(life); err != nil && life.Err() == nil {
+		if err := do(ctx); err != nil && ctx.Err() == nil {
 			log.Error(failure, "error", err)
 		}
 		select {
-		case <-life.Done():
+		case <-ctx.Done():
 			return
 		case _, open := <-changes.C():
 			if !open {

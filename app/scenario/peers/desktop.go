@@ -26,6 +26,7 @@ type desktop struct {
 // readyPoll is the interval at which a starting program is polled.
 const readyPoll = 2 * time.Millisecond
 
+// startDesktop starts "holdfast serve" on a data folder and waits until it has written its URL and token.
 func (r *benchmark) startDesktop(ctx context.Context, data string) (*desktop, error) {
 	ready := data + ".ready"
 	if err := os.RemoveAll(ready); err != nil {
@@ -67,30 +68,30 @@ func (d *desktop) close() error {
 
 // call sends a request to the API and decodes the response into result, unless that is nil.
 func (d *desktop) call(ctx context.Context, method, path string, body, result any) error {
-	var sent io.Reader
+	var payload io.Reader
 	if body != nil {
 		raw, err := json.Marshal(body)
 		if err != nil {
 			return err
 		}
-		sent = bytes.NewReader(raw)
+		payload = bytes.NewReader(raw)
 	}
-	request, err := http.NewRequestWithContext(ctx, method, d.url+"/api/v1"+path, sent)
+	request, err := http.NewRequestWithContext(ctx, method, d.url+"/api/v1"+path, payload)
 	if err != nil {
 		return err
 	}
 	request.Header.Set("Authorization", "Bearer "+d.token)
 	request.Header.Set("Content-Type", "application/json")
-	answer, err := d.client.Do(request)
+	response, err := d.client.Do(request)
 	if err != nil {
 		return err
 	}
-	raw, err := io.ReadAll(answer.Body)
-	if err = errors.Join(err, answer.Body.Close()); err != nil {
+	raw, err := io.ReadAll(response.Body)
+	if err = errors.Join(err, response.Body.Close()); err != nil {
 		return err
 	}
-	if answer.StatusCode >= http.StatusMultipleChoices {
-		return fmt.Errorf("%s %s: %s: %.300s", method, path, answer.Status, raw)
+	if response.StatusCode >= http.StatusMultipleChoices {
+		return fmt.Errorf("%s %s: %s: %.300s", method, path, response.Status, raw)
 	}
 	if result == nil {
 		return nil

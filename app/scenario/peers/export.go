@@ -17,7 +17,7 @@ const (
 	markedTitle = "Zyxwv marker"
 )
 
-// ticket returns the benchmark's n-th ticket.
+// ticket returns the benchmark's n-th ticket. The last one gets markedTitle.
 func (r *benchmark) ticket(n int) tickettest.Ticket {
 	t := tickettest.Make(n)
 	if n == r.tickets-1 {
@@ -53,6 +53,7 @@ var (
 	originPerson = "74d90744-deb1-5ea7-a28d-d1748dace99e"
 )
 
+// withOrigin adds the fixed author and device, and the given time, to more and returns it.
 func withOrigin(at time.Time, more fields) fields {
 	more["by"], more["at"], more["device"] = originPerson, at.UTC().Format("2006-01-02T15:04:05.000Z07:00"), originDevice
 	return more

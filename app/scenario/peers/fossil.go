@@ -27,21 +27,24 @@ type fossilHome struct {
 	folder string
 }
 
-func (h fossilHome) command(ctx context.Context, words ...string) *exec.Cmd {
-	c := exec.CommandContext(ctx, fossil, words...)
+// command returns a fossil command that runs as the user ana, with the benchmark's folder as its home. It is not started.
+func (h fossilHome) command(ctx context.Context, args ...string) *exec.Cmd {
+	c := exec.CommandContext(ctx, fossil, args...)
 	c.Dir = h.folder
 	c.Env = append(os.Environ(), "HOME="+h.folder, "FOSSIL_HOME="+h.folder, "FOSSIL_USER=ana", "USER=ana")
 	return c
 }
 
-func (h fossilHome) run(ctx context.Context, words ...string) error {
-	out, err := h.command(ctx, words...).CombinedOutput()
+// run runs a fossil command. An error includes the start of its output.
+func (h fossilHome) run(ctx context.Context, args ...string) error {
+	out, err := h.command(ctx, args...).CombinedOutput()
 	if err != nil {
-		return fmt.Errorf("fossil %s: %w: %.300s", words[0], err, out)
+		return fmt.Errorf("fossil %s: %w: %.300s", args[0], err, out)
 	}
 	return nil
 }
 
+// query runs a read-only SQL statement on a repository and returns its output, split at white space.
 func (h fossilHome) query(ctx context.Context, repository, statement string) ([]string, error) {
 	output, err := h.command(ctx, "sql", "-R", repository, "--readonly", ".mode list", statement).Output()
 	return strings.Fields(string(output)), err
@@ -56,12 +59,15 @@ func (h fossilHome) checkAllTickets(ctx context.Context, repository, condition s
 	return err
 }
 
+// recordExtrapolated records a duration that was measured on fossilTickets tickets, scaled linearly to the benchmark's ticket count.
 func (h fossilHome) recordExtrapolated(what string, took time.Duration) {
 	h.record(measurement{
 		fossil, what, took.Seconds() * float64(h.tickets) / fossilTickets, "s", fmt.Sprintf("reckoned from %d tickets", fossilTickets),
 	})
 }
 
+// runFossil measures Fossil's import, listing, clone and merge, the last two against a server on a loopback port. It returns
+// errNotInstalled without Fossil.
 func runFossil(ctx context.Context, r *benchmark) error {
 	if _, err := exec.LookPath(fossil); err != nil {
 		return errNotInstalled
@@ -70,7 +76,7 @@ func runFossil(ctx context.Context, r *benchmark) error {
 	if err := os.Mkdir(h.folder, 0o700); err != nil {
 		return err
 	}
-	if err := h.measureImport(ctx); err != nil {
+	if err := h.measureImportAndListing(ctx); err != nil {
 		return err
 	}
 	port, err := freePort()
@@ -86,14 +92,16 @@ func runFossil(ctx context.Context, r *benchmark) error {
 	return errors.Join(err, ended)
 }
 
-func (h fossilHome) measureImport(ctx context.Context) error {
+// measureImportAndListing creates the server's repository and adds fossilTickets tickets one by one. It records the extrapolated import
+// time and the latencies of creating a ticket and of listing a page.
+func (h fossilHome) measureImportAndListing(ctx context.Context) error {
 	if err := errors.Join(
 		h.run(ctx, "init", "--admin-user", "ana", serverRepository),
 		h.run(ctx, "user", "password", "ana", "for-this-run", "-R", serverRepository),
 	); err != nil {
 		return err
 	}
-	begun := time.Now()
+	started := time.Now()
 	took, err := timeRepeatedly(ctx, fossilTickets, func(n int) error {
 		t := h.ticket(n)
 		return h.run(
@@ -104,7 +112,7 @@ func (h fossilHome) measureImport(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	h.recordExtrapolated(importListed, time.Since(begun))
+	h.recordExtrapolated(importListed, time.Since(started))
 	h.recordLatencies(fossil, createTypical, createSlow, took, "a process for each")
 	took, err = timeRepeatedly(ctx, searches, func(int) error {
 		_, err := h.query(ctx, serverRepository, "SELECT title FROM ticket WHERE status='in_progress' ORDER BY tkt_mtime LIMIT 50")
@@ -125,11 +133,11 @@ func (h fossilHome) measureSync(ctx context.Context, address string) error {
 		}
 		return true, connection.Close()
 	})
-	url, begun := "http://ana:for-this-run@"+address+"/", time.Now()
+	url, started := "http://ana:for-this-run@"+address+"/", time.Now()
 	if err := errors.Join(err, h.run(ctx, "clone", "--no-open", url, cloneRepository)); err != nil {
 		return err
 	}
-	h.recordExtrapolated(syncListed, time.Since(begun))
+	h.recordExtrapolated(syncListed, time.Since(started))
 	ids, err := h.query(ctx, cloneRepository, "SELECT tkt_uuid FROM ticket")
 	if err := errors.Join(err, h.checkAllTickets(ctx, cloneRepository, "true")); err != nil {
 		return err
@@ -143,15 +151,18 @@ func (h fossilHome) measureSync(ctx context.Context, address string) error {
 			return err
 		}
 	}
-	begun = time.Now()
+	started = time.Now()
 	if err := h.run(ctx, "sync", url, "--once", "-R", cloneRepository); err != nil {
 		return err
 	}
-	h.record(measurement{fossil, mergeOffline, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, among no others", len(ids))})
+	h.record(measurement{
+		fossil, mergeOffline, milliseconds(time.Since(started)), "ms", fmt.Sprintf("%d tickets, among no others", len(ids)),
+	})
 	const both = "subsystem='Cellar' AND foundin='Eva'"
 	return errors.Join(h.checkAllTickets(ctx, serverRepository, both), h.checkAllTickets(ctx, cloneRepository, both))
 }
 
+// freePort returns a loopback TCP port that was free a moment ago.
 func freePort() (string, error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

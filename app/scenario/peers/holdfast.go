@@ -36,7 +36,7 @@ func runHoldfast(ctx context.Context, r *benchmark) error {
 	if err != nil {
 		return err
 	}
-	err = errors.Join(r.measureImport(ctx, d, first, file), r.measureDailyWork(ctx, d), d.close())
+	err = errors.Join(r.measureImportAndIdle(ctx, d, first, file), r.measureDailyWork(ctx, d), d.close())
 	if err != nil {
 		return err
 	}
@@ -49,25 +49,26 @@ func runHoldfast(ctx context.Context, r *benchmark) error {
 	r.record(measurement{holdfast, firstPage, milliseconds(time.Since(d.started)), "ms", "from the start of the process"})
 	time.Sleep(3 * time.Second) // Let the background work of the start finish.
 	r.record(measurement{holdfast, memoryIdle, memoryMB(d.process.Process.Pid, "VmRSS"), "MB", "of a start, resident"})
-	return errors.Join(r.measureFirstSync(ctx, d, first, second), d.close())
+	return errors.Join(r.measureFirstSyncAndMerge(ctx, d, first, second), d.close())
 }
 
 // command runs one of the program's commands.
-func (r *benchmark) command(ctx context.Context, words ...string) error {
-	out, err := exec.CommandContext(ctx, r.program, words...).CombinedOutput()
+func (r *benchmark) command(ctx context.Context, args ...string) error {
+	out, err := exec.CommandContext(ctx, r.program, args...).CombinedOutput()
 	if err != nil {
-		return fmt.Errorf("holdfast %s: %w: %.400s", words[0], err, out)
+		return fmt.Errorf("holdfast %s: %w: %.400s", args[0], err, out)
 	}
 	return nil
 }
 
-// measureImport imports the file with the command while a user keeps creating tickets.
-func (r *benchmark) measureImport(ctx context.Context, d *desktop, data, file string) error {
+// measureImportAndIdle imports the file with the command while a user keeps creating tickets. It records the time until the tickets are
+// listed and searchable, the slowest creation, the peak memory, and the idle processor use afterwards.
+func (r *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, file string) error {
 	person, err := d.person(ctx)
 	if err != nil {
 		return err
 	}
-	begun := time.Now()
+	started := time.Now()
 	imported := make(chan error, 1)
 	go func() { imported <- r.command(ctx, "import", "--data", data, file) }()
 	var took []time.Duration
@@ -93,7 +94,7 @@ func (r *benchmark) measureImport(ctx context.Context, d *desktop, data, file st
 	if err != nil {
 		return err
 	}
-	r.record(measurement{holdfast, importListed, time.Since(begun).Seconds(), "s", "checked, stored, agreed, with counts"})
+	r.record(measurement{holdfast, importListed, time.Since(started).Seconds(), "s", "checked, stored, agreed, with counts"})
 	if slices.Sort(took); len(took) > 0 {
 		r.record(
 			measurement{
@@ -108,7 +109,7 @@ func (r *benchmark) measureImport(ctx context.Context, d *desktop, data, file st
 	if err := await(ctx, func() (bool, error) { return d.findsLastTicket(ctx, marker) }); err != nil {
 		return err
 	}
-	r.record(measurement{holdfast, importFound, time.Since(begun).Seconds(), "s", "the last ticket is found"})
+	r.record(measurement{holdfast, importFound, time.Since(started).Seconds(), "s", "the last ticket is found"})
 	r.record(
 		measurement{
 			holdfast,
@@ -121,7 +122,7 @@ func (r *benchmark) measureImport(ctx context.Context, d *desktop, data, file st
 	return r.measureIdle(ctx, d)
 }
 
-// measureIdle measures the processor use of the idle program.
+// measureIdle records the idle program's processor use over 10 seconds, after letting it settle for 20.
 func (r *benchmark) measureIdle(ctx context.Context, d *desktop) error {
 	const settled, watched = 20 * time.Second, 10 * time.Second
 	time.Sleep(settled)
@@ -132,15 +133,17 @@ func (r *benchmark) measureIdle(ctx context.Context, d *desktop) error {
 	return ctx.Err()
 }
 
+// person returns the id of the desktop's user.
 func (d *desktop) person(ctx context.Context) (string, error) {
 	var me struct{ Person struct{ ID string } }
 	err := d.call(ctx, http.MethodGet, "/me", nil, &me)
 	return me.Person.ID, err
 }
 
-func (d *desktop) create(ctx context.Context, caller, title string) error {
+// create creates an incident that requester reported by phone.
+func (d *desktop) create(ctx context.Context, requester, title string) error {
 	return d.call(ctx, http.MethodPost, "/records/incident", fields{
-		"fields": fields{"title": title, "channel": "phone", "caller": caller, "impact": "2", "urgency": "2"},
+		"fields": fields{"title": title, "channel": "phone", "caller": requester, "impact": "2", "urgency": "2"},
 	}, nil)
 }
 
@@ -177,8 +180,9 @@ func (r *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
 
 var invitePattern = regexp.MustCompile(`HF1-[A-Za-z0-9-]+`)
 
-// measureFirstSync measures how long a new desktop takes to list and find everything.
-func (r *benchmark) measureFirstSync(ctx context.Context, d *desktop, first, second string) error {
+// measureFirstSyncAndMerge joins a second desktop and records how long it takes to list and find everything. It then measures the
+// merging of offline edits between the two.
+func (r *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, first, second string) error {
 	output, err := exec.CommandContext(ctx, r.program, "invite", "--data", first, "--role", "desktop", "--json").Output()
 	if err != nil {
 		return err
@@ -187,7 +191,7 @@ func (r *benchmark) measureFirstSync(ctx context.Context, d *desktop, first, sec
 	if err != nil {
 		return err
 	}
-	begun := time.Now()
+	started := time.Now()
 	if err := r.command(ctx, "join", "--data", second, invitePattern.FindString(string(output)), "--person", "Ben"); err != nil {
 		return err
 	}
@@ -200,11 +204,11 @@ func (r *benchmark) measureFirstSync(ctx context.Context, d *desktop, first, sec
 		return total >= all, err
 	})
 	if err == nil {
-		r.record(measurement{holdfast, syncListed, time.Since(begun).Seconds(), "s", "from the join"})
+		r.record(measurement{holdfast, syncListed, time.Since(started).Seconds(), "s", "from the join"})
 		err = await(ctx, func() (bool, error) { return other.findsLastTicket(ctx, marker) })
 	}
 	if err == nil {
-		r.record(measurement{holdfast, syncFound, time.Since(begun).Seconds(), "s", "from the join"})
+		r.record(measurement{holdfast, syncFound, time.Since(started).Seconds(), "s", "from the join"})
 	}
 	if err == nil {
 		err = r.measureMerge(ctx, d, other)

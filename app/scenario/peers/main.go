@@ -37,6 +37,7 @@ type measurement struct {
 	Note  string  `json:"note,omitempty"`
 }
 
+// record keeps a measurement for the final table and prints it as a JSON line.
 func (r *benchmark) record(m measurement) {
 	r.results = append(r.results, m)
 	if err := r.out.Encode(m); err != nil {
@@ -67,6 +68,8 @@ func main() {
 	}
 }
 
+// run runs all contestants, or those in the comma-separated list only, in a temporary folder, and prints the table. One that fails does
+// not stop the others; the errors are joined.
 func run(r *benchmark, only string) (err error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()

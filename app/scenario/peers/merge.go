@@ -11,7 +11,8 @@ import (
 	"holdfast/app/api"
 )
 
-// measureMerge measures the time from reconnecting two desktops until they converge, and then checks that the edits of both are there.
+// measureMerge disconnects two desktops, edits a different field of the same tickets on each, and records the time from reconnecting
+// until they converge. It then checks that the edits of both are there.
 func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) error {
 	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
@@ -50,6 +51,7 @@ func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) er
 	return nil
 }
 
+// set saves an edit that sets one text field of a record.
 func (d *desktop) set(ctx context.Context, id, field, text string) error {
 	return d.call(
 		ctx, http.MethodPost, "/records/"+id+"/changes", fields{"changes": []fields{{"op": "set", "field": field, "value": text}}}, nil,
@@ -58,7 +60,10 @@ func (d *desktop) set(ctx context.Context, id, field, text string) error {
 
 // haveConverged reports whether neither desktop has pending edits and both have the same commits.
 func haveConverged(ctx context.Context, first, second *desktop) (bool, error) {
-	var one, other api.SyncStatus
-	err := errors.Join(first.call(ctx, http.MethodGet, "/sync", nil, &one), second.call(ctx, http.MethodGet, "/sync", nil, &other))
-	return one.Waiting+other.Waiting == 0 && other.InitialSync == nil && slices.Equal(one.Spaces, other.Spaces), err
+	var firstStatus, secondStatus api.SyncStatus
+	err := errors.Join(
+		first.call(ctx, http.MethodGet, "/sync", nil, &firstStatus), second.call(ctx, http.MethodGet, "/sync", nil, &secondStatus),
+	)
+	return firstStatus.Waiting+secondStatus.Waiting == 0 && secondStatus.InitialSync == nil &&
+		slices.Equal(firstStatus.Spaces, secondStatus.Spaces), err
 }

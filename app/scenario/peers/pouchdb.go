@@ -14,7 +14,8 @@ import (
 //go:embed pouchdb.mjs
 var pouchdbScript string
 
-// runPouchDB takes its measurements in a script, because PouchDB runs in Node.js.
+// runPouchDB runs the embedded Node.js script on the exported tickets and records the measurements that it prints. It returns
+// errNotInstalled if no PouchDB folder was given.
 func runPouchDB(ctx context.Context, r *benchmark) error {
 	if r.modules == "" {
 		return errNotInstalled

@@ -23,6 +23,7 @@ type sqliteShell struct {
 	out     *bufio.Scanner
 }
 
+// openShell starts the sqlite3 shell on a database file. The caller closes it.
 func openShell(ctx context.Context, file string) (*sqliteShell, error) {
 	s := &sqliteShell{process: exec.CommandContext(ctx, "sqlite3", "-batch", file)}
 	in, err := s.process.StdinPipe()
@@ -79,6 +80,8 @@ func insertStatement(n int, t *tickettest.Ticket) string {
 	)
 }
 
+// runSQLite measures SQLite's import, inserts, listing, search and first page after a restart. It returns errNotInstalled without the
+// sqlite3 shell.
 func runSQLite(ctx context.Context, r *benchmark) error {
 	if _, err := exec.LookPath("sqlite3"); err != nil {
 		return errNotInstalled
@@ -88,7 +91,7 @@ func runSQLite(ctx context.Context, r *benchmark) error {
 	if err != nil {
 		return err
 	}
-	err = errors.Join(r.measureSQLiteImport(s), r.measureSQLiteQueries(ctx, s), s.close())
+	err = errors.Join(r.measureSQLiteImport(s), r.measureSQLiteDailyWork(ctx, s), s.close())
 	if err != nil {
 		return err
 	}
@@ -103,7 +106,8 @@ func runSQLite(ctx context.Context, r *benchmark) error {
 	return s.close()
 }
 
-// measureSQLiteImport imports in one transaction each for rows and text index.
+// measureSQLiteImport creates the schema and imports the tickets, in one transaction each for the rows and the text index. It records
+// the time until they are listed and searchable.
 func (r *benchmark) measureSQLiteImport(s *sqliteShell) error {
 	var rows, texts strings.Builder
 	for n := range r.tickets {
@@ -128,27 +132,28 @@ func (r *benchmark) measureSQLiteImport(s *sqliteShell) error {
 
 const sqlitePage = "SELECT body FROM t WHERE status='in_progress' ORDER BY due LIMIT 50;"
 
-func (r *benchmark) measureSQLiteQueries(ctx context.Context, s *sqliteShell) error {
-	ask := func(statement string) error {
+// measureSQLiteDailyWork records the latencies of inserting a ticket, listing a page and searching.
+func (r *benchmark) measureSQLiteDailyWork(ctx context.Context, s *sqliteShell) error {
+	execute := func(statement string) error {
 		_, err := s.execute(statement)
 		return err
 	}
 	took, err := timeRepeatedly(ctx, repetitions, func(i int) error {
 		t := tickettest.Make(r.tickets + i)
-		return ask(insertStatement(r.tickets+i, &t))
+		return execute(insertStatement(r.tickets+i, &t))
 	})
 	if err != nil {
 		return err
 	}
 	r.recordLatencies(sqlite, createTypical, createSlow, took, "durable, without the text index")
-	if took, err = timeRepeatedly(ctx, repetitions, func(int) error { return ask(sqlitePage) }); err != nil {
+	if took, err = timeRepeatedly(ctx, repetitions, func(int) error { return execute(sqlitePage) }); err != nil {
 		return err
 	}
 	r.recordLatencies(sqlite, pageTypical, pageSlow, took, "without counts")
 	queries := tickettest.Queries(r.tickets, searches)
 	took, err = timeRepeatedly(ctx, searches, func(i int) error {
 		words := `"` + strings.Join(queries[i].Words, `" AND "`) + `"`
-		return ask("SELECT rowid FROM f WHERE f MATCH " + quoteSQL(words) + " ORDER BY rank LIMIT 20;")
+		return execute("SELECT rowid FROM f WHERE f MATCH " + quoteSQL(words) + " ORDER BY rank LIMIT 20;")
 	})
 	if err != nil {
 		return err

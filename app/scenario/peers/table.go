@@ -43,7 +43,7 @@ var goals = []goal{
 	{processorIdle, 0.05, false},
 }
 
-// printTable prints Holdfast's results beside those of the others, with the ratio to each.
+// printTable prints Holdfast's results beside those of the others, with the ratio to each and whether the goal was reached.
 func printTable(to io.Writer, found []measurement) {
 	out := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(out, "\nmeasured\tHoldfast\tothers (Holdfast / other)\tto reach\t")
@@ -68,6 +68,7 @@ func printTable(to io.Writer, found []measurement) {
 	}
 }
 
+// text describes the goal for the table, such as "5 s, ahead of all".
 func (g goal) text(unit string) string {
 	var wanted []string
 	if g.limit > 0 {

@@ -1,0 +1,142 @@
+package configsync
+
+import (
+	"maps"
+	"slices"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
+	"holdfast/backend/service/task"
+)
+
+// publishedConfig presents a loaded configuration to the API.
+type publishedConfig struct{ loaded *config.Configuration }
+
+// Configuration returns the configuration itself.
+func (w publishedConfig) Configuration() *config.Configuration { return w.loaded }
+
+// Choices returns the values that a field can take.
+func (w publishedConfig) Choices(kind, field string) []api.Choice {
+	var choices []api.Choice
+	for _, choice := range w.loaded.Choices(kind, field) {
+		choices = append(choices, api.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means, Icon: choice.Icon})
+	}
+	return choices
+}
+
+// Templates returns the templates for new records of a kind.
+func (w publishedConfig) Templates(kind string) []api.FormTemplate {
+	var templates []api.FormTemplate
+	defined, known := w.loaded.Kinds().Kind(kind)
+	for _, template := range w.loaded.Templates {
+		if template.Kind != kind || !known {
+			continue
+		}
+		fields := map[string]any{}
+		for name, value := range template.Fields {
+			fields[name] = value
+			if definition, found := defined.Field(name); found && definition.Type == record.TypeFlag {
+				fields[name] = value == query.Yes
+			}
+		}
+		if len(template.Tags) > 0 {
+			fields["tags"] = template.Tags
+		}
+		view := api.FormTemplate{File: template.File, Key: template.Key, Label: template.Label, Fields: fields}
+		for _, planned := range template.Tasks {
+			view.Tasks = append(view.Tasks, planned.Title)
+		}
+		templates = append(templates, view)
+	}
+	return templates
+}
+
+// Tasks returns the tasks that a template plans for a new record.
+func (w publishedConfig) Tasks(kind, template string) []task.Planned {
+	for _, candidate := range w.loaded.Templates {
+		if candidate.Kind == kind && candidate.Key == template {
+			return candidate.Tasks
+		}
+	}
+	return nil
+}
+
+// CannedResponses returns the canned responses for records of a kind.
+func (w publishedConfig) CannedResponses(kind string) []api.CannedResponse {
+	var replies []api.CannedResponse
+	for _, reply := range w.loaded.Replies {
+		if reply.Kind != "" && reply.Kind != kind {
+			continue
+		}
+		view := api.CannedResponse{
+			File: reply.File, Key: reply.Key, Label: reply.Label, Text: reply.Text, Note: reply.Note, Changes: []api.MutationRequest{},
+		}
+		fields := map[string]any{}
+		for name, value := range reply.Fields {
+			fields[name] = value
+		}
+		if reply.Status != "" {
+			view.Changes = append(view.Changes, api.MutationRequest{Op: string(record.OpTransition), To: reply.Status, With: fields})
+		} else {
+			for _, name := range slices.Sorted(maps.Keys(reply.Fields)) {
+				view.Changes = append(view.Changes, api.MutationRequest{Op: string(record.OpSet), Field: name, Value: reply.Fields[name]})
+			}
+		}
+		for _, tag := range reply.Tags {
+			view.Changes = append(view.Changes, api.MutationRequest{Op: string(record.OpAdd), Field: trait.FieldTags, Value: tag})
+		}
+		replies = append(replies, view)
+	}
+	return replies
+}
+
+// Macros returns the configured macros.
+func (w publishedConfig) Macros() []automation.Macro { return w.loaded.Macros }
+
+// Forms returns the request forms.
+func (w publishedConfig) Forms() []form.Form { return w.loaded.Forms }
+
+// Calendar returns the calendar with the given key, or nil.
+func (w publishedConfig) Calendar(key string) *sla.Calendar { return w.loaded.Calendars[key] }
+
+// Letterhead returns the organisation's name and address lines for PDFs.
+func (w publishedConfig) Letterhead() (organisation string, lines []string) {
+	return w.loaded.Letterhead.Organisation, w.loaded.Letterhead.Lines
+}
+
+// Agreements returns the OLA and supplier targets of the parties that isTeam selects, each with its SLA and priorities.
+func (w publishedConfig) Agreements(isTeam func(file, name string) bool) []api.AgreementTarget {
+	var targets []api.AgreementTarget
+	for _, level := range w.loaded.SLA {
+		for _, targetSet := range level.TargetSets {
+			for _, agreement := range targetSet.Agreements {
+				if !isTeam(agreement.File, agreement.Party) {
+					continue
+				}
+				target := api.AgreementTarget{Level: level.Label, Within: agreement.Target.String(), Calendar: agreement.Calendar.Label()}
+				at := slices.IndexFunc(targets, func(a api.AgreementTarget) bool {
+					return a.Level == target.Level && a.Within == target.Within && a.Calendar == target.Calendar
+				})
+				if at < 0 {
+					targets = append(targets, target)
+					at = len(targets) - 1
+				}
+				targets[at].Priorities = append(targets[at].Priorities, w.loaded.Priorities.Label(targetSet.Priority))
+			}
+		}
+	}
+	return targets
+}
+
+// Dashboards returns the configured dashboards.
+func (w publishedConfig) Dashboards() []metrics.Dashboard { return w.loaded.Dashboards }
+
+// SLAFingerprint returns a fingerprint of the workflows and SLAs.
+func (w publishedConfig) SLAFingerprint() string { return w.loaded.SLAFingerprint }
