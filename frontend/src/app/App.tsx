@@ -38,6 +38,9 @@ export function App() {
   );
 }
 
+/**
+ * Applies this device's theme, density and language to the document and the native window, and renders the app and its toasts with them.
+ */
 function ThemedApp() {
   const [router] = useState(newRouter);
   const prefs = usePrefs();
@@ -83,7 +86,10 @@ const deviceStateQuery = queryOptions({
   refetchOnWindowFocus: 'always',
 });
 
-/** Shows the unlock or first-run screen until the device is set up, then the app. */
+/**
+ * Shows the unlock, first-run or recovery secrets screen until the device is ready, then the app. It also loads the drafts and subscribes
+ * to the change events that refetch queries.
+ */
 function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
   const client = useQueryClient();
   const { data, error, refetch } = useQuery(queries.setup());

@@ -14,16 +14,16 @@ export function ConnectionBanner() {
   const canManage = mayCreate(useKind('mailbox'));
   const [first] = (useQuery(connectionQueries.all()).data?.connections ?? [])
     .filter(({ paused, connection }) => !paused && (canManage || connection.kind === 'mailbox'))
-    .flatMap((one) => one.jobs.filter(({ trouble }) => trouble !== undefined).map((job) => ({ ...one, ...job })));
+    .flatMap((view) => view.jobs.filter(({ trouble }) => trouble !== undefined).map((job) => ({ ...view, ...job })));
   if (first === undefined || pathname.startsWith('/connections')) return null;
-  const words = t.connections;
+  const messages = t.connections;
   return (
-    <section className={classes.outage} aria-label={words.title}>
+    <section className={classes.outage} aria-label={messages.title}>
       <IconPlugConnectedX size={16} stroke={1.5} aria-hidden />
       <RecordLink record={first.connection} />
       <span>
-        {words.directions[first.direction]}: {t.errors.said('', first.trouble ?? '')}{' '}
-        {first.waiting > 0 && words.waiting(first.waiting)}
+        {messages.directions[first.direction]}: {t.errors.said('', first.trouble ?? '')}{' '}
+        {first.waiting > 0 && messages.waiting(first.waiting)}
       </span>
     </section>
   );

@@ -15,15 +15,19 @@ import classes from './frame.module.css';
 const reminderMinutes = 5;
 const linesMax = 3;
 
-/** Shows active continuity plans, the user's steps in them, and the user's overdue major incident updates on every screen. */
+/**
+ * Shows active continuity plans, the user's steps in them, and the user's overdue major incident updates on every screen. Steps and overdue
+ * updates also raise system notifications.
+ */
 export function EmergencyBanner() {
   const t = useText();
   const now = useNow();
   const pathname = useLocation({ select: (location) => location.pathname });
   const { events = [], majors = [] } = useQuery(continuityQueries.active()).data ?? {};
-  const overdueUpdates = majors.flatMap((one) => {
-    const over = one.yours && one.updateDue !== undefined ? minutesPast(new Date(one.updateDue), now) : -1;
-    return over >= 0 ? [{ ...one, over: over - (over % reminderMinutes) }] : [];
+  const overdueUpdates = majors.flatMap((openMajor) => {
+    const over =
+      openMajor.yours && openMajor.updateDue !== undefined ? minutesPast(new Date(openMajor.updateDue), now) : -1;
+    return over >= 0 ? [{ ...openMajor, over: over - (over % reminderMinutes) }] : [];
   });
   const notified = useRef(new Set<string>());
   useEffect(() => {
@@ -37,7 +41,11 @@ export function EmergencyBanner() {
       for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep(step));
   });
   const lines = [
-    ...overdueUpdates.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorIncidentDue of={one} /> })),
+    ...overdueUpdates.map((openMajor) => ({
+      record: openMajor.major,
+      what: t.majors.one,
+      more: <MajorIncidentDue of={openMajor} />,
+    })),
     ...events
       .filter(({ real, yours }) => real || yours.length > 0)
       .sort((a, b) => Number(b.real) - Number(a.real))

@@ -27,6 +27,7 @@ export function ErrorScreen({ error, reset }: ErrorComponentProps) {
   );
 }
 
+/** Shown for an unknown address, with a button to My work. */
 export function NotFound() {
   const t = useText();
   const navigate = useNavigate();

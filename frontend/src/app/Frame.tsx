@@ -97,6 +97,7 @@ export function Frame() {
   );
 }
 
+/** Installs the window's key handler and registers the app-wide shortcuts, with the lowest precedence. */
 function useGlobalKeys(open: (overlay: Overlay) => void): void {
   const t = useText();
   const language = useLanguage();
@@ -111,15 +112,15 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   });
   useShortcuts(
     [
-      ...navEntries.flatMap((place): Shortcut[] =>
-        place.key === undefined
+      ...navEntries.flatMap((entry): Shortcut[] =>
+        entry.key === undefined
           ? []
           : [
               {
-                keys: `g ${place.key}`,
-                label: place.label[language],
+                keys: `g ${entry.key}`,
+                label: entry.label[language],
                 group: 'go',
-                run: () => void navigate({ to: place.to, search: place.search ?? {} }),
+                run: () => void navigate({ to: entry.to, search: entry.search ?? {} }),
               },
             ],
       ),
@@ -171,7 +172,7 @@ function useNativeMenu(open: (overlay: Overlay) => void): void {
           about: '/settings',
         };
         if (typeof action !== 'string') return;
-        const to = targets[action] ?? navEntries.find((place) => action === `go-${place.to.slice(1)}`)?.to;
+        const to = targets[action] ?? navEntries.find((entry) => action === `go-${entry.to.slice(1)}`)?.to;
         if (to !== undefined) void navigate({ to });
         else if (action === 'palette') open('palette');
         else if (action === 'keyboard-map') open('shortcuts');
@@ -184,6 +185,7 @@ function useNativeMenu(open: (overlay: Overlay) => void): void {
   );
 }
 
+/** The main navigation: feature entries, other kinds and administrative entries. Without `toggle` it has no collapse button. */
 function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | undefined }) {
   const t = useText();
   const Fold = folded ? IconLayoutSidebarLeftExpand : IconLayoutSidebarLeftCollapse;
@@ -195,10 +197,10 @@ function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | u
       </Link>
       <ul>
         {navEntries
-          .filter((place) => place.lower !== true)
-          .map((place) => (
-            <li key={place.to}>
-              <NavItem place={place} folded={folded} />
+          .filter((entry) => entry.lower !== true)
+          .map((entry) => (
+            <li key={entry.to}>
+              <NavItem place={entry} folded={folded} />
             </li>
           ))}
         <li>
@@ -207,10 +209,10 @@ function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | u
       </ul>
       <ul className={classes.lower}>
         {navEntries
-          .filter((place) => place.lower === true)
-          .map((place) => (
-            <li key={place.to}>
-              <NavItem place={place} folded={folded} />
+          .filter((entry) => entry.lower === true)
+          .map((entry) => (
+            <li key={entry.to}>
+              <NavItem place={entry} folded={folded} />
             </li>
           ))}
       </ul>
@@ -223,6 +225,7 @@ function Sidebar({ folded, toggle }: { folded: boolean; toggle: (() => void) | u
   );
 }
 
+/** The top bar: the button for the command palette, the time zone, the New menu, the sync status and the profile menu. */
 function TopBar({ open }: { open: (overlay: Overlay) => void }) {
   const t = useText();
   return (
@@ -250,6 +253,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
   );
 }
 
+/** A menu of the creation forms of those kinds that are marked `inNewMenu` and that the user may create. */
 function NewMenu() {
   const t = useText();
   const navigate = useNavigate();
@@ -276,6 +280,7 @@ function NewMenu() {
   );
 }
 
+/** A menu that names the current user and device, and opens the settings or the shortcut overview. */
 function ProfileMenu({ open }: { open: (overlay: Overlay) => void }) {
   const t = useText();
   const me = useMyself();

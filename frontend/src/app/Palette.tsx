@@ -86,19 +86,19 @@ const navigationKeys = ['Escape', 'j', 'k'];
 /** Returns the actions of the record that is open behind the palette. */
 function usePageActions(typed: string): Item[] {
   const t = useText();
-  const own = useStore(activeShortcuts)
+  const recordShortcuts = useStore(activeShortcuts)
     .flatMap((layer) => layer.current)
-    .filter((one) => one.group === 'ticket' && !navigationKeys.includes(one.keys));
+    .filter((shortcut) => shortcut.group === 'ticket' && !navigationKeys.includes(shortcut.keys));
   const words = typed.trim().toLowerCase();
-  return own
-    .filter((one) => ` ${one.label.toLowerCase()}`.includes(` ${words}`))
-    .map((one) => ({
-      id: `here-${one.label}`,
+  return recordShortcuts
+    .filter((shortcut) => ` ${shortcut.label.toLowerCase()}`.includes(` ${words}`))
+    .map((shortcut) => ({
+      id: `here-${shortcut.label}`,
       group: t.palette.here,
       icon: IconPointer,
-      title: one.label,
-      ...(one.keys === '' ? {} : { shortcut: one.keys }),
-      run: one.run,
+      title: shortcut.label,
+      ...(shortcut.keys === '' ? {} : { shortcut: shortcut.keys }),
+      run: shortcut.run,
     }));
 }
 
@@ -106,6 +106,7 @@ const pagesMax = 3;
 /** Shorter queries would match every page of the manual. */
 const minManualQueryLength = 3;
 
+/** Returns palette items for up to three manual pages that match the query; none for a query below three characters. */
 function useManualPages(q: string): Item[] {
   const t = useText();
   const navigate = useNavigate();
@@ -157,7 +158,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
 
   const hits = q === '' || typed.trim() === '' ? [] : (data?.hits ?? []);
   const openHit = (hit: SearchHit) => () => {
-    rememberNeighbours(fixedNeighbours(hits.filter((one) => isTicketKind(one.kind)).map((one) => one.id)));
+    rememberNeighbours(fixedNeighbours(hits.filter((result) => isTicketKind(result.kind)).map((result) => result.id)));
     go(pathOf(hit))();
   };
   const dated = (at: string) => {
@@ -167,7 +168,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const found = hits.map((hit): Item => ({
     id: hit.id,
     group: t.palette.records,
-    icon: (kinds.find((one) => one.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
+    icon: (kinds.find((config) => config.kind === hit.kind) ?? genericKindConfig(hit.kind, hit.kind)).icon,
     title: hit.title,
     snippet: hit.snippet,
     side: [t.common.word(hit.status ?? ''), dated(hit.changedAt), numberOf(hit)]
@@ -178,17 +179,17 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const opened =
     typed.trim() !== ''
       ? []
-      : recent.map((one): Item => ({
-          id: one.id,
+      : recent.map((record): Item => ({
+          id: record.id,
           group: t.palette.recent,
           icon: IconHistory,
-          title: one.title,
-          side: one.number,
-          run: go(pathOf(one)),
+          title: record.title,
+          side: record.number,
+          run: go(pathOf(record)),
         }));
   // Without a query, show only the everyday commands. The first kind is skipped because "New ticket" is listed separately.
   const idle = typed.trim() === '';
-  const newOnes = kinds
+  const creatableKinds = kinds
     .filter(mayCreate)
     .filter((kind) => !idle || (kind.inNewMenu !== undefined && kind !== kinds[0]));
   const lists = idle
@@ -213,7 +214,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       shortcut: 'c',
       run: openNewTicket(),
     },
-    ...newOnes.map(createItem),
+    ...creatableKinds.map(createItem),
     {
       id: 'offline',
       group: t.palette.commands,
@@ -276,7 +277,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
       run: go(kind.list.to, kind.list.search),
     })),
     ...(saved ?? []).map((view): Item => {
-      const kind = kinds.find((one) => one.kind === view.kinds[0]);
+      const kind = kinds.find((config) => config.kind === view.kinds[0]);
       return {
         id: view.id,
         group: t.palette.places,
@@ -319,6 +320,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   return { items: [...pageActions, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
 }
 
+/**
+ * The palette's input and results, with keyboard navigation. Choosing an item closes the palette and runs it; an early Enter waits for the
+ * search.
+ */
 function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcuts: () => void }) {
   const t = useText();
   const [typed, setTyped] = useState('');
@@ -406,6 +411,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
   );
 }
 
+/** One result of the palette, with its icon, title, snippet and shortcut. */
 function ItemLine({
   item,
   index,

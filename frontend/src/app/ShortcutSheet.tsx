@@ -21,20 +21,22 @@ export function ShortcutSheet({ opened, close }: { opened: boolean; close: () =>
     <Dialog opened={opened} onClose={close} title={t.shortcuts.title} size="xl">
       <div className={classes.groups}>
         {order.map((group) => {
-          const own = all.filter(
-            (one, i) =>
-              one.keys !== '' && one.group === group && all.findLastIndex((other) => other.keys === one.keys) === i,
+          const groupShortcuts = all.filter(
+            (shortcut, i) =>
+              shortcut.keys !== '' &&
+              shortcut.group === group &&
+              all.findLastIndex((other) => other.keys === shortcut.keys) === i,
           );
-          if (own.length === 0) return null;
+          if (groupShortcuts.length === 0) return null;
           return (
             <section key={group} aria-label={t.shortcuts[group]}>
               <h3>{t.shortcuts[group]}</h3>
               <dl className={classes.keys}>
-                {own.map((one) => (
-                  <div key={one.keys}>
-                    <dt>{one.label}</dt>
+                {groupShortcuts.map((shortcut) => (
+                  <div key={shortcut.keys}>
+                    <dt>{shortcut.label}</dt>
                     <dd>
-                      {one.keys.split(' ').map((key, i) => (
+                      {shortcut.keys.split(' ').map((key, i) => (
                         <span key={key}>
                           {i > 0 && <span className="faint"> {t.shortcuts.then} </span>}
                           <Kbd>{keyName(key, t.common.controlKey)}</Kbd>

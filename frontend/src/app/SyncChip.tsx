@@ -134,6 +134,7 @@ export function SyncChip() {
   );
 }
 
+/** The sync chip's popover: the status, the counts of tentative edits and conflicts, the reachable peers and the "work offline" switch. */
 function SyncSummary({ status, close }: { status: SyncStatus; close: () => void }) {
   const t = useText();
   const navigate = useNavigate();

@@ -60,6 +60,7 @@ function remedyAction(t: Catalogue, entry: Toast, go: (path: string) => void): T
   return { label: t.remedies.understood, run: () => {} };
 }
 
+/** One toast with its message, error code and action buttons. An error without an action gets the remedy for its code. */
 function ToastMessage({ entry, go }: { entry: Toast; go: (path: string) => void }) {
   const t = useText();
   const ToneIcon = icons[entry.tone];

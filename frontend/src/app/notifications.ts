@@ -15,7 +15,7 @@ const dayMs = 86_400_000;
  * hours end.
  */
 export function useNotifications(): void {
-  const words = useText().notifications;
+  const messages = useText().notifications;
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const { data } = useQuery(connectionQueries.notifications());
@@ -31,7 +31,11 @@ export function useNotifications(): void {
         ({ occasion }) => data.wishes.off?.includes(`${channel}:${occasion}`) !== true,
       );
       if (first === undefined) continue;
-      const title = [words.occasions[first.occasion], first.by, others.length > 0 && words.several(others.length + 1)]
+      const title = [
+        messages.occasions[first.occasion],
+        first.by,
+        others.length > 0 && messages.several(others.length + 1),
+      ]
         .filter(Boolean)
         .join(' · ');
       const to = pathOf(first.record);
@@ -40,8 +44,8 @@ export function useNotifications(): void {
         toast({
           tone: 'idle',
           sentence: `${title}: ${first.record.number ?? first.record.title}`,
-          action: { label: words.open, run: () => void navigate({ to }) },
+          action: { label: messages.open, run: () => void navigate({ to }) },
         });
     }
-  }, [data, words, navigate, pathOf]);
+  }, [data, messages, navigate, pathOf]);
 }

@@ -14,7 +14,7 @@ const maxDelivered = 500;
 const maxAgeMs = 60 * 60_000;
 
 const isList = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((one) => typeof one === 'string');
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
 
 /** Returns the recent notifications that no tab on this computer has delivered yet, and marks them as delivered. */
 export function takeUndelivered<T extends Pick<SLANotice, 'id' | 'at'>>(
@@ -33,10 +33,10 @@ export function takeUndelivered<T extends Pick<SLANotice, 'id' | 'at'>>(
 export function useSlaNotifications(): void {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data;
-  const { data: wanted, isPending } = useQuery(connectionQueries.notifications());
+  const { data: settings, isPending } = useQuery(connectionQueries.notifications());
   useEffect(() => {
-    if (isPending || wanted?.quiet === true) return;
-    const off = wanted?.wishes.off ?? [];
+    if (isPending || settings?.quiet === true) return;
+    const off = settings?.wishes.off ?? [];
     const [first, ...others] = takeUndelivered(notices ?? [], Date.now());
     if (first === undefined) return;
     const { record } = first;
@@ -49,5 +49,5 @@ export function useSlaNotifications(): void {
         : [t.levels.ticketsRunOut(others.length + 1), record.title];
     if (!off.includes('window:clock')) toast({ tone: 'idle', sentence: `${title}: ${body}` });
     if (!off.includes('system:clock')) notify(first.id, title, body);
-  }, [notices, t, wanted, isPending]);
+  }, [notices, t, settings, isPending]);
 }

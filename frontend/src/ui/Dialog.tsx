@@ -11,6 +11,7 @@ export function Dialog({ children, ...props }: Omit<ModalProps, 'transitionProps
   );
 }
 
+/** Wraps a dialog's content and moves the focus into the dialog when it mounts. */
 function Content({ children }: { children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -17,7 +17,7 @@ export function useShowMore<T>(list: readonly T[], step: number): ShowMoreState<
     all: list.length,
     step,
     more: () => {
-      setLimit((now) => now + step);
+      setLimit((current) => current + step);
     },
   };
 }

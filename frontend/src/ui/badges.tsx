@@ -106,6 +106,7 @@ const priorityStyles: [RegExp, Tone, Icon][] = [
   [/^(p?5|very_low|planning|lowest)/i, 'idle', IconChevronsDown],
 ];
 
+/** Shows a priority with the colour and icon that its key suggests. An unrecognised key is neutral. */
 export function PriorityBadge({
   priority,
   label,
@@ -144,6 +145,7 @@ export function initialsOf(name: string): string {
   return letters.join('').toUpperCase() || '?';
 }
 
+/** A decorative avatar with a name's initials; `size` is in pixels. */
 export function Initials({ name, size = 20 }: { name: string; size?: number }) {
   return (
     <span
@@ -156,6 +158,7 @@ export function Initials({ name, size = 20 }: { name: string; size?: number }) {
   );
 }
 
+/** Shows a name after an avatar with its initials. */
 export function PersonName({ name }: { name: string }) {
   return (
     <span className={classes.person}>

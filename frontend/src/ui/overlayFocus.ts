@@ -8,11 +8,13 @@ const fields = 'input, select, textarea';
 
 /** The element marked with `data-autofocus`, or else the first enabled control that `prefer` matches, or else the first of any sort. */
 function initialTarget(overlay: HTMLElement, prefer: string): HTMLElement {
-  const enabled = [...overlay.querySelectorAll<HTMLElement>(controls)].filter((one) => !one.matches(':disabled'));
+  const enabled = [...overlay.querySelectorAll<HTMLElement>(controls)].filter(
+    (control) => !control.matches(':disabled'),
+  );
   return (
     overlay.querySelector<HTMLElement>('[data-autofocus]') ??
-    enabled.find((one) => one.matches(prefer)) ??
-    enabled.find((one) => one.tabIndex >= 0) ??
+    enabled.find((control) => control.matches(prefer)) ??
+    enabled.find((control) => control.tabIndex >= 0) ??
     overlay
   );
 }
@@ -26,6 +28,7 @@ function mark(overlay: HTMLElement, target: EventTarget | null): void {
 
 const handled = new WeakSet<HTMLElement>();
 
+/** Moves the focus into an overlay, once for each element, preferring a control that matches the selector `prefer`. */
 function focusOverlay(overlay: HTMLElement, prefer: string): void {
   if (handled.has(overlay)) return;
   handled.add(overlay);

@@ -99,6 +99,7 @@ export function localisedTheme(words: { close: string; clear: string }): Mantine
   });
 }
 
+/** Returns the CSS variables of one colour scheme: the `--hf-` colours and shadow, and the overrides of Mantine's own. */
 function variablesOf(scheme: 'light' | 'dark'): Record<string, string> {
   const own = Object.entries(colors).map(([name, value]) => [`--hf-${name}`, value[scheme]]);
   return {

@@ -20,21 +20,21 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 export function MessageLog({ record }: { record: { id: string } }) {
   const t = useText();
   const language = useLanguage();
-  const words = t.connections;
+  const messages = t.connections;
   const paging = useShowMore(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
   if (paging.all === 0) return null;
   return (
-    <Section title={words.mails}>
+    <Section title={messages.mails}>
       <ul className={shared.lines}>
         {paging.shown.map((line) => (
           <li key={line.record.id}>
             <div className={shared.wide}>
               {line.record.kind === 'mail' ? (
-                <RecordLink record={line.record}>{words.from(line.who || '?')}</RecordLink>
+                <RecordLink record={line.record}>{messages.from(line.who || '?')}</RecordLink>
               ) : line.who === '' ? (
                 'Webhook'
               ) : (
-                words.to(line.who)
+                messages.to(line.who)
               )}
               {line.about !== undefined && line.about.id !== record.id && (
                 <>
@@ -45,7 +45,7 @@ export function MessageLog({ record }: { record: { id: string } }) {
               <div className="muted">
                 {[
                   t.errors.said('', line.answer ?? ''),
-                  line.nextTry !== undefined && words.nextTry(formatDateTime(new Date(line.nextTry), language)),
+                  line.nextTry !== undefined && messages.nextTry(formatDateTime(new Date(line.nextTry), language)),
                 ]
                   .filter(Boolean)
                   .join(' · ')}

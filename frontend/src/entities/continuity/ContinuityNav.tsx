@@ -13,6 +13,7 @@ const links = [
   ['cutOff', '/continuity/cut-off'],
 ] as const;
 
+/** Navigates between the continuity screens. */
 export function ContinuityNav() {
   const t = useText();
   return (

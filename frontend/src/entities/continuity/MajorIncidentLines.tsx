@@ -38,18 +38,22 @@ export function MajorIncidentDue({ of: { updateDue, reviewDue } }: { of: OpenMaj
 /** Returns the minutes since a due time. It rounds because the UI's clock lags by up to 20 seconds. */
 export const minutesPast = (due: Date, now: Date): number => Math.round((now.getTime() - due.getTime()) / 60_000);
 
+/** Renders a list item for each major incident, with its status and when its next update or review is due. */
 export function MajorIncidentLines({ majors }: { majors: readonly OpenMajor[] }) {
   const t = useText();
-  return majors.map((one) => (
-    <li key={one.major.id}>
-      <span className="num muted">{numberOf(one.major)}</span>
-      <RecordLink record={one.major} className={classes.wide ?? ''} />
-      {one.reviewDue === undefined && <span className="muted">{t.common.word(one.major.statusLabel ?? '')}</span>}
-      <MajorIncidentDue of={one} />
+  return majors.map((openMajor) => (
+    <li key={openMajor.major.id}>
+      <span className="num muted">{numberOf(openMajor.major)}</span>
+      <RecordLink record={openMajor.major} className={classes.wide ?? ''} />
+      {openMajor.reviewDue === undefined && (
+        <span className="muted">{t.common.word(openMajor.major.statusLabel ?? '')}</span>
+      )}
+      <MajorIncidentDue of={openMajor} />
     </li>
   ));
 }
 
+/** A button that proposes an incident as a major incident and opens the result. Hidden without permission. */
 export function ProposeMajorIncidentButton({ incident }: { incident: string }) {
   const t = useText();
   const propose = useCreateAndOpen(() => continuityApi.proposeMajor(incident));

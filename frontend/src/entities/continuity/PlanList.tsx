@@ -22,7 +22,7 @@ export function PlanList({
 }) {
   const t = useText();
   const query = useQuery(continuityQueries.readiness());
-  const plans = (query.data?.plans ?? []).filter((one) => one.here || !here);
+  const plans = (query.data?.plans ?? []).filter((readiness) => readiness.here || !here);
   return (
     <Loaded query={query} lines={2}>
       {() =>
@@ -30,13 +30,13 @@ export function PlanList({
           <Empty compact title={t.continuity.noPlans} hint={t.continuity.noPlansHint} />
         ) : (
           <ul className={classes.lines}>
-            {plans.map((one) => (
-              <li key={one.plan.id}>
+            {plans.map((readiness) => (
+              <li key={readiness.plan.id}>
                 <div className={classes.wide}>
-                  <RecordLink record={one.plan} />
-                  <ReadinessSummary one={one} />
+                  <RecordLink record={readiness.plan} />
+                  <ReadinessSummary one={readiness} />
                 </div>
-                {one.steps > 0 && <ActivatePlanButtons plan={one.plan.id} major={major} />}
+                {readiness.steps > 0 && <ActivatePlanButtons plan={readiness.plan.id} major={major} />}
               </li>
             ))}
           </ul>
@@ -46,25 +46,33 @@ export function PlanList({
   );
 }
 
-function ReadinessSummary({ one }: { one: PlanReadiness }) {
+/**
+ * Shows a plan's status, recovery time and exercise dates. It warns if the plan was never exercised, is overdue, misses its RTO or has
+ * findings.
+ */
+function ReadinessSummary({ one: readiness }: { one: PlanReadiness }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const due =
-    one.due !== undefined && one.exercised !== undefined && t.continuity.due(formatDate(new Date(one.due), language));
-  const overdue = one.due !== undefined && new Date(one.due) < now;
+    readiness.due !== undefined &&
+    readiness.exercised !== undefined &&
+    t.continuity.due(formatDate(new Date(readiness.due), language));
+  const overdue = readiness.due !== undefined && new Date(readiness.due) < now;
   const facts = [
-    t.common.word(one.plan.statusLabel ?? ''),
-    one.site?.title,
-    t.continuity.takes(formatDurationMinutes(one.recovery)),
-    one.exercised !== undefined && t.continuity.exercised(formatDate(new Date(one.exercised), language)),
+    t.common.word(readiness.plan.statusLabel ?? ''),
+    readiness.site?.title,
+    t.continuity.takes(formatDurationMinutes(readiness.recovery)),
+    readiness.exercised !== undefined && t.continuity.exercised(formatDate(new Date(readiness.exercised), language)),
     !overdue && due,
   ];
   const warnings = [
-    one.exercised === undefined && t.continuity.never,
+    readiness.exercised === undefined && t.continuity.never,
     overdue && due,
-    one.rto > 0 && one.recovery > one.rto && t.continuity.over(formatDurationMinutes(one.recovery - one.rto)),
-    one.findings > 0 && t.continuity.findings(one.findings),
+    readiness.rto > 0 &&
+      readiness.recovery > readiness.rto &&
+      t.continuity.over(formatDurationMinutes(readiness.recovery - readiness.rto)),
+    readiness.findings > 0 && t.continuity.findings(readiness.findings),
   ].filter(Boolean);
   return (
     <Group gap="0 12px">

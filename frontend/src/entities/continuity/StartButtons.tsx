@@ -22,9 +22,9 @@ interface ActivatePlanButtonsProps {
 export function ActivatePlanButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {
   const t = useText();
   const start = useCreateAndOpen((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));
-  const may = useKind('continuity_event').detail?.may.create === true;
+  const mayStart = useKind('continuity_event').detail?.may.create === true;
   const offered = occasions
-    .filter(({ occasion }) => may && (major === undefined || occasion === 'real'))
+    .filter(({ occasion }) => mayStart && (major === undefined || occasion === 'real'))
     .map(({ occasion, key }) => ({
       occasion,
       keys: key,
@@ -37,14 +37,14 @@ export function ActivatePlanButtons({ plan, major, keyboard = false }: ActivateP
   useShortcuts(keyboard ? offered : []);
   return (
     <Group gap="xs">
-      {offered.map((one) => (
+      {offered.map((action) => (
         <Button
-          key={one.occasion}
-          variant={one.occasion === 'real' ? 'filled' : 'default'}
-          rightSection={keyboard && <Kbd aria-hidden>{one.keys}</Kbd>}
-          onClick={one.run}
+          key={action.occasion}
+          variant={action.occasion === 'real' ? 'filled' : 'default'}
+          rightSection={keyboard && <Kbd aria-hidden>{action.keys}</Kbd>}
+          onClick={action.run}
         >
-          {one.label}
+          {action.label}
         </Button>
       ))}
     </Group>

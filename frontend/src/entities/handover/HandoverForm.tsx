@@ -27,28 +27,28 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
   const saveReceipt = useReceiptPdf();
   const pad = useRef<SignaturePadHandle>(null);
   const [id] = useState(newId);
-  const [who, setWho] = useState(person);
+  const [signer, setSigner] = useState(person);
   const [until, setUntil] = useState('');
   const [location, setLocation] = useState('');
   const [busy, setBusy] = useState(false);
   const out = direction === 'out';
 
   const submit = async () => {
-    if (who === null) return;
+    if (signer === null) return;
     setBusy(true);
     try {
       const receipt = await api.handOver({
         id,
         direction,
-        person: who.id,
+        person: signer.id,
         devices: devices.map((device) => device.id),
         ...(until === '' ? {} : { until: dayToStoredDate(until) }),
         ...(location.trim() === '' ? {} : { location: location.trim() }),
       });
       const signature = await pad.current?.picture();
       if (signature !== undefined) {
-        const file = new File([signature], `${t.stock.signedAs} ${who.title}.png`, { type: 'image/png' });
-        await attachFile(client, id, file, file.name, { signer: who.title, signed: receipt.title });
+        const file = new File([signature], `${t.stock.signedAs} ${signer.title}.png`, { type: 'image/png' });
+        await attachFile(client, id, file, file.name, { signer: signer.title, signed: receipt.title });
       }
       await client.invalidateQueries();
       toast({
@@ -82,10 +82,10 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
         label={out ? t.stock.to : t.stock.from}
         target="person"
         required
-        value={who?.id ?? null}
-        display={who?.title ?? ''}
+        value={signer?.id ?? null}
+        display={signer?.title ?? ''}
         onChange={(chosen, title) => {
-          setWho(chosen === null ? null : { id: chosen, title: title ?? '' });
+          setSigner(chosen === null ? null : { id: chosen, title: title ?? '' });
         }}
       />
       {out ? (
@@ -106,7 +106,7 @@ export function HandoverForm({ direction, devices, person, close }: HandoverDeta
         <Button variant="default" onClick={() => pad.current?.clear()}>
           {t.stock.clear}
         </Button>
-        <Button type="submit" loading={busy} disabled={who === null}>
+        <Button type="submit" loading={busy} disabled={signer === null}>
           {out ? t.stock.handOut.replace(/\s?…$/, '') : t.stock.takeBack.replace(/\s?…$/, '')}
         </Button>
       </Group>

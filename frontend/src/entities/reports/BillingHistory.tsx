@@ -11,13 +11,13 @@ import { MetricTable } from './MetricTable';
 /** Shows a record's prices or cost shares over time, with a button that turns the latest edit into a correction. */
 export function BillingHistory({ record, edits }: SectionProps) {
   const t = useText();
-  const words = t.figures.billing;
+  const messages = t.figures.billing;
   const language = useLanguage();
   const inputs = useQuery(reportQueries.billingHistory(record.id, language)).data?.inputs ?? [];
   const dated = inputs.filter(({ versions }) => versions.some(({ from }) => from !== ''));
   if (dated.length === 0) return null;
   return (
-    <Section title={words.title}>
+    <Section title={messages.title}>
       {dated.map(({ field, versions }) => {
         const date = record.fields.find(({ name }) => name === field);
         const label = fieldLabel(t, field, field);
@@ -31,13 +31,13 @@ export function BillingHistory({ record, edits }: SectionProps) {
               columns={[{ label }, { label: t.figures.value }]}
               rows={versions.map(({ from, text }) => ({
                 key: from,
-                cells: [from === '' ? words.beginning : formatIsoDay(from, language), text],
+                cells: [from === '' ? messages.beginning : formatIsoDay(from, language), text],
               }))}
             />
-            <p className="muted">{words.hint(label)}</p>
+            <p className="muted">{messages.hint(label)}</p>
             {previous !== undefined && date?.readOnly !== true && (
               <Button size="compact-sm" variant="default" w="fit-content" onClick={() => void correct()}>
-                {words.correct}
+                {messages.correct}
               </Button>
             )}
           </Stack>

@@ -15,8 +15,8 @@ export function ExportReport({ title, address }: { title: string; address: (form
     saveDownloads({ title: t.records.saveTable, name, kind: t.records.tableFormats[format], extensions: [format] }, [
       address(format),
     ])
-      .then((where) => {
-        if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+      .then((path) => {
+        if (path !== null) toast({ tone: 'good', sentence: t.exchange.exported(path) });
       })
       .catch(toastError);
   };

@@ -10,7 +10,7 @@ import shared from '@/ui/area.module.css';
 import { mayCreate, useKind, useRecordPath } from '@/records/kinds';
 import classes from './reports.module.css';
 
-/** Lists records that the server suggests creating, each with its reason. */
+/** Lists records that the server suggests, each with its reason and a button that creates and opens it. Hidden without permission. */
 export function SuggestedRecords({
   kind,
   route,
@@ -34,18 +34,18 @@ export function SuggestedRecords({
     <details className={classes.proposed} open>
       <summary>{t.figures.proposals(proposals.length)}</summary>
       <ul className={shared.lines}>
-        {proposals.map((one) => (
-          <li key={one.id}>
+        {proposals.map((proposal) => (
+          <li key={proposal.id}>
             <div className={shared.wide}>
-              {one.title}
-              <div className="muted">{one.reason}</div>
+              {proposal.title}
+              <div className="muted">{proposal.reason}</div>
             </div>
             <Button
               size="compact-sm"
               variant="default"
-              aria-label={`${t.figures.takeUp}: ${one.title}`}
+              aria-label={`${t.figures.takeUp}: ${proposal.title}`}
               onClick={() => {
-                creation.mutate(one);
+                creation.mutate(proposal);
               }}
             >
               {t.figures.takeUp}

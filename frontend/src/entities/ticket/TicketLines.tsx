@@ -28,7 +28,7 @@ export function TicketLines({
   const [cursor, setCursor] = useState(-1);
   const navigate = useNavigate();
   const move = (by: number) => {
-    setCursor((now) => Math.max(0, Math.min(rows.length - 1, now + by)));
+    setCursor((current) => Math.max(0, Math.min(rows.length - 1, current + by)));
   };
   useShortcuts(
     keyboard
@@ -76,6 +76,7 @@ export function TicketLines({
 
 const riskMs = 4 * 3_600_000;
 
+/** One ticket as a link. Its due time is highlighted once it is less than four hours away or has passed. */
 function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen: () => void }) {
   const t = useText();
   const now = useNow();

@@ -70,6 +70,10 @@ function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
 }
 
+/**
+ * Asks a request form's applicable questions and shows the price and approvers. Submitting validates the answers, creates the request and
+ * opens it; until then they are kept as a draft.
+ */
 function RequestFormPage({ service, form }: { service: string; form: RequestForm }) {
   const t = useText();
   const me = useMyself();
@@ -204,6 +208,7 @@ const narrowInput = { input: { width: 180 } };
 const labelWithPrice = (label: string, price: string | undefined) =>
   price === undefined || price === '' ? label : `${label} (${price})`;
 
+/** Renders the input for one question of a request form, according to its type, with any price in the label. */
 function Question({ question, answer, onAnswer, error }: QuestionProps) {
   const common = {
     label: labelWithPrice(question.label, question.price),

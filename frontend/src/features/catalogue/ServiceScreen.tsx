@@ -37,6 +37,7 @@ const properties = [
   'effort_hours',
 ];
 
+/** Loads a catalogue service and shows its page. */
 export function ServiceScreen({ id }: { id: string }) {
   const query = useQuery(queries.service(id));
   return (
@@ -46,6 +47,10 @@ export function ServiceScreen({ id }: { id: string }) {
   );
 }
 
+/**
+ * Lays out a service with its texts, open tickets and dependencies. The sidebar links to its request forms if it is live, or else shows the
+ * go-live checklist.
+ */
 function ServicePage({ service }: { service: ServiceView }) {
   const t = useText();
   const edits = useRecordEdits(service.id);
@@ -139,6 +144,7 @@ const createFields = [
   'provider',
 ];
 
+/** The form for a new catalogue service, which opens the service after creating it. */
 export function NewServiceScreen() {
   const t = useText();
   const title = newRecordLabel(t, useLanguage(), useKind('service'));

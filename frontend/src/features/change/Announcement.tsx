@@ -40,6 +40,10 @@ export function Announcement({ record }: SectionProps) {
 
 const maxNamesShown = 12;
 
+/**
+ * Edits a change notice and sends it to the affected users, with buttons to copy the text and their addresses. Unsent text is kept as a
+ * draft.
+ */
 function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNotice; done: () => void }) {
   const t = useText();
   const draft = useDraftText(`${id}/notice-${notice.when}`, notice.text);
@@ -85,6 +89,7 @@ function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNoti
   );
 }
 
+/** A button that copies `value` to the clipboard and briefly confirms it. */
 function CopyTextButton({ label, value }: { label: string; value: string }) {
   const t = useText();
   return (

@@ -44,7 +44,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     queryKey: keys.changeSchedule(first, end, by),
     queryFn: ({ signal }) => api.changeSchedule({ from: from.toISOString(), to: to.toISOString(), by }, signal),
   });
-  const [sought, setSought] = useState('');
+  const [searchText, setSearchText] = useState('');
   const updateSearch = (next: Record<string, string>) => {
     setSearch({ span, by, at, ...next });
   };
@@ -115,9 +115,9 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
           mr="auto"
           aria-label={t.changes.find}
           placeholder={t.changes.find}
-          value={sought}
+          value={searchText}
           onChange={(event) => {
-            setSought(event.currentTarget.value);
+            setSearchText(event.currentTarget.value);
           }}
         />
       </Legend>
@@ -126,7 +126,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
         <Tracks
           key={first + end + by}
           schedule={data}
-          sought={sought}
+          sought={searchText}
           span={span}
           from={from.getTime()}
           to={to.getTime()}
@@ -155,15 +155,15 @@ interface TracksProps {
 }
 
 /** Renders the rows of the schedule. While a change is dragged, a status line shows the conflicts at the new time. */
-function Tracks({ schedule, sought, span, from, to }: TracksProps) {
+function Tracks({ schedule, sought: searchText, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
-  const rows = useMemo(() => filterRows(schedule.rows, sought), [schedule.rows, sought]);
-  const part = useShowMore(rows, rowsPerPage);
+  const rows = useMemo(() => filterRows(schedule.rows, searchText), [schedule.rows, searchText]);
+  const paging = useShowMore(rows, rowsPerPage);
   const isFirstPaintDone = useDeferredValue(true, false);
-  const renderedRows = isFirstPaintDone ? part.shown : rowsInViewport(part.shown, from, to);
+  const renderedRows = isFirstPaintDone ? paging.shown : rowsInViewport(paging.shown, from, to);
   const { dragged, landing, handlers, changeAt, forget } = useReschedule(schedule.rows, to - from, snapStepMs(span));
   const [hovered, setHovered] = useState<ScheduledChange>();
   const onHover = (event: SyntheticEvent) => {
@@ -226,7 +226,7 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
         {...handlers}
         {...linkHandlers}
       >
-        {(part.all === 0 ? [emptyRow] : renderedRows).map((row) => {
+        {(paging.all === 0 ? [emptyRow] : renderedRows).map((row) => {
           const draggedInRow = row.changes.some((change) => change.id === dragged?.id) ? dragged : null;
           return (
             <Track
@@ -241,8 +241,8 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
           );
         })}
       </div>
-      <ShowMore part={part} />
-      {part.all === 0 && <Empty title={t.changes.nothingScheduled} hint={t.changes.nothingHint} />}
+      <ShowMore part={paging} />
+      {paging.all === 0 && <Empty title={t.changes.nothingScheduled} hint={t.changes.nothingHint} />}
     </div>
   );
 }

@@ -62,27 +62,27 @@ export const Track = memo(function Track({ row, periods, from, to, dragged, clas
               />
             )),
         )}
-        {bars.map(({ one, left, width, lane, title }) => (
+        {bars.map(({ one: change, left, width, lane, title }) => (
           <a
-            key={one.id}
-            href={pathOf(one)}
+            key={change.id}
+            href={pathOf(change)}
             draggable={false}
             className={classes.bar}
-            aria-label={one.title}
+            aria-label={change.title}
             data-row-link
-            data-change={one.id}
+            data-change={change.id}
             data-title={title}
-            data-phase={one.statusPhase}
-            data-outage={one.outage}
-            data-clashing={dragged?.id === one.id ? clashing : one.clashes > 0}
-            data-free={isMovable(one)}
+            data-phase={change.statusPhase}
+            data-outage={change.outage}
+            data-clashing={dragged?.id === change.id ? clashing : change.clashes > 0}
+            data-free={isMovable(change)}
             style={{
-              left: percent(left + (dragged?.id === one.id ? dragged.by / (to - from) : 0)),
+              left: percent(left + (dragged?.id === change.id ? dragged.by / (to - from) : 0)),
               width: percent(width),
               top: lane * laneHeight + 3,
             }}
           >
-            {title !== 'none' && <span>{one.title}</span>}
+            {title !== 'none' && <span>{change.title}</span>}
           </a>
         ))}
       </div>

@@ -26,16 +26,16 @@ interface TimeRange {
 export function layOutBars<T extends TimeRange>(changes: readonly T[], from: Date, to: Date): Bar<T>[] {
   const length = to.getTime() - from.getTime();
   const laneEnds: number[] = [];
-  return changes.map((one) => {
-    const left = Math.max(0, Date.parse(one.start) - from.getTime()) / length;
-    const right = Math.min(length, Date.parse(one.end) - from.getTime()) / length;
+  return changes.map((change) => {
+    const left = Math.max(0, Date.parse(change.start) - from.getTime()) / length;
+    const right = Math.min(length, Date.parse(change.end) - from.getTime()) / length;
     const beside = right + titleFraction <= 1 ? 'after' : 'before';
     const title = right - left >= titleFraction ? 'within' : changes.length > maxTitledChanges ? 'none' : beside;
     const begins = title === 'before' ? left - titleFraction : left;
     let lane = laneEnds.findIndex((free) => free <= begins);
     if (lane < 0) lane = laneEnds.length;
     laneEnds[lane] = title === 'after' ? right + titleFraction : Math.max(right, left + minBarFraction);
-    return { one, left, width: right - left, lane, title };
+    return { one: change, left, width: right - left, lane, title };
   });
 }
 

@@ -22,6 +22,7 @@ interface DropTarget {
   clashes: readonly ScheduleConflict[];
 }
 
+/** Reports whether a change may be rescheduled: it is open and has not reached implementation or review. */
 export const isMovable = (candidate: ScheduledChange): boolean =>
   candidate.statusPhase === 'open' && candidate.status !== 'implement' && candidate.status !== 'review';
 

@@ -48,6 +48,7 @@ export function ConnectionJobs({ of }: { of: ConnectionView }) {
   );
 }
 
+/** Shows whether a connection works, with a button that makes the leader retry it now. That also resumes a paused connection. */
 export function ConnectionStatus({ record, edits }: SectionProps) {
   const t = useText();
   const connection = useConnection(record.id);

@@ -11,6 +11,7 @@ import { NewButton } from '@/records/page/NewButton';
 import { Loaded } from '@/ui/states';
 import { ConnectionJobs } from './ConnectionStatus';
 
+/** Navigates between the connections overview, received mail and script tokens. */
 export function ConnectionNav() {
   const t = useText();
   const language = useLanguage();
@@ -25,6 +26,7 @@ export function ConnectionNav() {
 
 const connectionKinds = ['mailbox', 'portal', 'directory', 'webhook'] as const;
 
+/** Lists the mailboxes, portal, directories and webhooks with their status. */
 export function ConnectionsScreen() {
   const t = useText();
   const query = useQuery(connectionQueries.all());
@@ -45,6 +47,7 @@ export function ConnectionsScreen() {
   );
 }
 
+/** Lists the connections of one kind with their status and a button to add one. A second portal is not offered. */
 function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[number]; all: readonly ConnectionView[] }) {
   const t = useText();
   const language = useLanguage();

@@ -12,6 +12,9 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
 import { useConnection } from './ConnectionStatus';
 
+/**
+ * Returns the mutation that sets a connection's secret (an empty one is generated), whether it has one, and whether the user may set it.
+ */
 function useSecret({ record }: SectionProps) {
   return {
     setting: useMutation({

@@ -19,6 +19,7 @@ import { Feedback } from './Feedback';
 import { ReviewDue } from './ReviewDue';
 import { nextReviewDate } from './reviews';
 
+/** Loads a knowledge article and shows its page. */
 export function ArticleScreen({ id }: { id: string }) {
   const query = useQuery(queries.article(id));
   return (
@@ -30,6 +31,7 @@ export function ArticleScreen({ id }: { id: string }) {
 
 const properties = ['owner', 'review_on', 'category', 'services', 'tags', 'in_portal', 'helpful', 'not_helpful'];
 
+/** Lays out an article: its editable body, review notice, open approval, version comparison, attachments and feedback. */
 function ArticlePage({ article }: { article: ArticleView }) {
   const t = useText();
   const edits = useRecordEdits(article.id);
@@ -80,6 +82,7 @@ function ArticlePage({ article }: { article: ArticleView }) {
 /** The default number of months until a new article's first review. */
 const firstReviewMonths = 12;
 
+/** The form for a new article. The owner defaults to the user, and the review date to a year from now. */
 export function NewArticleScreen() {
   const t = useText();
   const title = newRecordLabel(t, useLanguage(), useKind('article'));

@@ -61,6 +61,7 @@ export function Feedback({ article }: { article: ArticleView }) {
   );
 }
 
+/** Asks for an optional comment after a rating, and appends it to the article's feedback. */
 function CommentForm({
   article,
   edits,
@@ -111,6 +112,7 @@ function CommentForm({
   );
 }
 
+/** Lists the readers' comments with their replies. Editors get a reply form under each unanswered one. */
 function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedback[]; edits: RecordEdits }) {
   const t = useText();
   const canEdit = useMay('article.edit');
@@ -147,6 +149,7 @@ function FeedbackComments({ remarks, edits }: { remarks: readonly ArticleFeedbac
   );
 }
 
+/** Marks a reader's comment as answered, with an optional reply. */
 function ReplyToComment({ remark, edits }: { remark: ArticleFeedback; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');

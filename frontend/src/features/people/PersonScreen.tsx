@@ -27,6 +27,7 @@ const fieldsShownElsewhere = ['title', 'description', 'roles', 'number', 'source
 /** Fields that Holdfast sets and users only clear. They are hidden while empty. */
 const systemFields = ['email_bounced', 'directory_id', 'sign_in_id'];
 
+/** Loads a person, team or site and shows its page. */
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   const query = useQuery(queries.basicRecord(id));
   return (
@@ -36,6 +37,10 @@ export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   );
 }
 
+/**
+ * Lays out a person, team or site with its possible duplicates. People and teams list their tickets, and people also their assets and
+ * roles.
+ */
 function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) {
   const t = useText();
   const properties = record.fields
@@ -119,6 +124,7 @@ const proposeSiteCode = ({ title }: Values): Values => ({
   code: suggestSiteCode(typeof title === 'string' ? title : ''),
 });
 
+/** The form for a new person, team or site. A site's code is suggested from its name. */
 export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
   const t = useText();
   const navigate = useNavigate();

@@ -61,6 +61,7 @@ export function CandidatesScreen() {
   );
 }
 
+/** Lists one group of similar incidents, with a button that creates a problem from them and opens it. */
 function CandidateGroup({ group }: { group: ProblemCandidate }) {
   const t = useText();
   const client = useQueryClient();

@@ -29,16 +29,16 @@ function moveFocus(event: KeyboardEvent<HTMLElement>) {
 /** Draws a report as a zero-based bar chart or a table. Each bar is labelled and links to its records. */
 export function Chart({ report, question, table = false, wide = false }: ChartProps) {
   const t = useText();
-  const part = useShowMore(report.rows, wide ? 20 : 6);
-  const rows = report.ordered ? report.rows : part.shown;
+  const paging = useShowMore(report.rows, wide ? 20 : 6);
+  const rows = report.ordered ? report.rows : paging.shown;
   const more =
     !report.ordered &&
     (wide ? (
-      <ShowMore part={part} />
+      <ShowMore part={paging} />
     ) : (
-      part.all > rows.length && (
+      paging.all > rows.length && (
         <Link to={explorerPath} search={question} className={classes.more}>
-          {t.figures.more(part.all - rows.length)}
+          {t.figures.more(paging.all - rows.length)}
         </Link>
       )
     ));

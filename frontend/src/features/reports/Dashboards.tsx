@@ -17,6 +17,10 @@ import { withSupportedOptions } from './options';
 import { Tile } from './Tile';
 import { ReportsNav } from './ReportsNav';
 
+/**
+ * Shows the selected dashboard's tiles for the period and filters in the URL. It can switch to the editor or the wallboard, and exports the
+ * service report.
+ */
 export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();

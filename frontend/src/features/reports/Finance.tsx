@@ -18,6 +18,7 @@ import { ListButton } from '@/records/page/ListButton';
 
 const amounts = ['amount', 'due', 'actual', 'paid', 'forecast'] as const;
 
+/** Shows all budgets against actual spending, and the costs and customer charges of the last 12 months. */
 export function FinanceScreen() {
   const t = useText();
   return (

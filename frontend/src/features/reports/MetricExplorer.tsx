@@ -151,6 +151,7 @@ export function MetricExplorer({ search, setSearch }: ScreenProps) {
   );
 }
 
+/** Lists the records from which a report was computed, each with its time and its contribution to the metric. */
 function SourceRecords({ report: { records = [], period } }: { report: Report }) {
   const t = useText();
   const language = useLanguage();
@@ -179,6 +180,7 @@ function SourceRecords({ report: { records = [], period } }: { report: Report })
   );
 }
 
+/** Saves the current metric and filters as a report record and opens it. Hidden for fixed dates and without permission. */
 function SaveReportButton({
   question: { figure, by, period, from, where, statistic },
   title,

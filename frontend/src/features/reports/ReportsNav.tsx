@@ -4,6 +4,7 @@ import { useKind } from '@/records/kinds';
 
 export const explorerPath = '/figures/explore';
 
+/** Navigates between the reporting screens, from dashboards to finance and the portfolio. */
 export function ReportsNav() {
   const t = useText();
   const language = useLanguage();

@@ -16,6 +16,7 @@ interface SelectorProps<T> {
   onChange: (value: T) => void;
 }
 
+/** Selects a predefined period or a custom date range, which initially starts on 1 January of this year. */
 export function PeriodSelector({
   value: { period = '', from = '', to = '' },
   onChange,
@@ -54,6 +55,7 @@ export function PeriodSelector({
   );
 }
 
+/** Selects a metric and its grouping. A grouping that the new metric lacks falls back to time. */
 export function MetricSelector({
   value: { figure, by = '' },
   onChange,
@@ -94,6 +96,7 @@ export const scopes = ['service', 'team', 'customer'] as const;
 export const findScopeId = (where: readonly string[], kind: string): string | undefined =>
   where.find((filter) => new RegExp(`^${kind}=[0-9a-f-]{36}$`).test(filter))?.slice(kind.length + 1);
 
+/** Picks the service, team or customer to restrict reports to, replacing that kind's entry among the filters. */
 export function ScopeSelector({
   kind,
   value: where,
@@ -128,6 +131,7 @@ export function ScopeSelector({
   );
 }
 
+/** A button (shortcut t) that switches between charts and tables. */
 export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
   const t = useText();
   const run = () => {
@@ -146,6 +150,7 @@ export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
   );
 }
 
+/** Buttons that save a report as PDF, XLSX or CSV. */
 export function ReportExportButtons({ question, title }: { question: ReportQuery; title: string }) {
   const t = useText();
   const language = useLanguage();

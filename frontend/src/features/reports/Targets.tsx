@@ -30,6 +30,7 @@ const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQ
   statistic,
 });
 
+/** Shows whether a target is met, missed or not measured yet, or the error in its definition. */
 function TargetStatus({ of: { reached, mistake } }: { of: Gauge }) {
   const messages = useText().figures;
   if (mistake !== undefined) return <span role="alert">{mistake}</span>;
@@ -37,6 +38,7 @@ function TargetStatus({ of: { reached, mistake } }: { of: Gauge }) {
   return <StatusLight is={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
 }
 
+/** Lists targets with their current value, which links to the metric explorer, and whether each is met. */
 function TargetList({ targets }: { targets: readonly Gauge[] }) {
   const t = useText();
   return (
@@ -64,6 +66,7 @@ function TargetList({ targets }: { targets: readonly Gauge[] }) {
   );
 }
 
+/** Lists all service targets and whether they are met. */
 export function TargetsScreen() {
   const t = useText();
   const language = useLanguage();

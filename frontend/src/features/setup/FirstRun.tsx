@@ -70,6 +70,7 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
 /** Returns the computer's time zone. UTC usually indicates a server or container, so the browser's zone is used instead. */
 const detectedZone = ({ zone = 'UTC' }: Setup): string => (zone === 'UTC' ? browserZone() : zone);
 
+/** Two buttons: start a new site, or join one with an invite. */
 function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
   const t = useText();
   return (
@@ -95,6 +96,7 @@ function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
   );
 }
 
+/** A large button with an icon, title and hint. The `first` one takes the focus. */
 function ModeButton({
   icon: Picture,
   title,
@@ -151,6 +153,10 @@ interface FormProps {
 /** Roughly the number of tickets that 120 people raise in three years. */
 const sampleTickets = 3000;
 
+/**
+ * Creates a new site from its name, code, time zone and first user, with optional starter configuration, sample data and encryption.
+ * Choosing sample data also starts the tour.
+ */
 function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: string }) {
   const t = useText();
   const language = useLanguage();
@@ -317,6 +323,9 @@ function isJoinDraft(value: unknown): value is JoinDraft {
   );
 }
 
+/**
+ * Joins an existing site with an invite. If the user's name is already known there, it lets them state that they are a different person.
+ */
 function JoinForm({ onReady, back }: FormProps) {
   const t = useText();
   const [form, setForm, discardDraft] = useDraft<JoinDraft>(

@@ -16,6 +16,7 @@ export interface NewPassphrase {
   setAgain: (text: string) => void;
 }
 
+/** Holds a new passphrase and its confirmation, and reports whether they are valid. */
 export function useNewPassphrase(): NewPassphrase {
   const [first, setFirst] = useState('');
   const [again, setAgain] = useState('');
@@ -78,6 +79,7 @@ export interface UnlockMethod {
   given: { passphrase?: string };
 }
 
+/** Holds the choice between the keyring and a passphrase. It switches to a passphrase when setup fails for lack of a keyring. */
 export function useUnlockMethod(encrypt: boolean, problem: Problem | null): UnlockMethod {
   const passphrase = useNewPassphrase();
   const [own, setOwn] = useState(false);

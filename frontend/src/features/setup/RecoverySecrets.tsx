@@ -46,6 +46,7 @@ interface SecretsProps {
   busy: boolean;
 }
 
+/** Shows the recovery key, the recovery code or both. The user can continue only after confirming that they are written down. */
 function Secrets({ code, siteKey, go, busy }: SecretsProps) {
   const t = useText();
   const [written, setWritten] = useState(false);
@@ -88,6 +89,7 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
   );
 }
 
+/** Shows one secret with its purpose, a copy button and optionally a heading. */
 function SecretBlock({ name, why, value, heading }: { name: string; why: string; value: string; heading: boolean }) {
   return (
     <div>

@@ -49,6 +49,9 @@ interface CameraScannerProps {
   onFailed: () => void;
 }
 
+/**
+ * Shows the rear camera's picture and reports each label that it reads, once while the label stays in view. Unmounting releases the camera.
+ */
 function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
   const t = useText();
   const video = useRef<HTMLVideoElement>(null);

@@ -34,6 +34,7 @@ export function StockScreen() {
   );
 }
 
+/** Lists the first eight stock-takes and all open ones, with a button that shows the rest. */
 function StocktakeList() {
   const t = useText();
   const query = useQuery(queries.stocktakes());

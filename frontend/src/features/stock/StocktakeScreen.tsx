@@ -38,7 +38,11 @@ const groups: readonly (Outcome | 'unknown')[] = ['elsewhere', 'retired', 'unkno
 /** On a phone, focusing the input would open the on-screen keyboard over the results. */
 const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 
-function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
+/**
+ * Records scans from the input or camera, lists the discrepancies by outcome and saves their fixes. Finishing closes all open rounds of the
+ * stock-take.
+ */
+function StocktakePage({ id, take: stocktake }: { id: string; take: Stocktake }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
@@ -47,8 +51,8 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
   const [last, setLast] = useState<ScanResult | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
-  const discrepancies = listDiscrepancies(take);
-  const openRounds = take.rounds.filter((round) => round.open);
+  const discrepancies = listDiscrepancies(stocktake);
+  const openRounds = stocktake.rounds.filter((round) => round.open);
   const isOpen = openRounds.length > 0;
 
   const focusScanInput = () => {
@@ -69,7 +73,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
     try {
       const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
       if (changed > 0) toastWithUndo(t, successMessage, undo);
-      for (const { code: why, sentence } of reasons) toast({ tone: 'bad', sentence, code: why });
+      for (const { code: reasonCode, sentence } of reasons) toast({ tone: 'bad', sentence, code: reasonCode });
     } catch (error) {
       toastError(error);
     }
@@ -84,7 +88,7 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
     else
       await editRecords(
         [line.asset.id],
-        fixMutations(line.outcome, take.place),
+        fixMutations(line.outcome, stocktake.place),
         `${t.stock.done}: ${line.asset.title}`,
       );
     setLast(null);
@@ -99,7 +103,10 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
         t.stock.done,
       );
     } else {
-      const reason = t.stock.lostReason(take.place, new Date().toLocaleDateString(undefined, { timeZone: siteZone() }));
+      const reason = t.stock.lostReason(
+        stocktake.place,
+        new Date().toLocaleDateString(undefined, { timeZone: siteZone() }),
+      );
       await editRecords([line.asset.id], retireAsLost(reason), `${t.stock.lost}: ${line.asset.title}`);
     }
     setLast(null);
@@ -125,12 +132,12 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
 
   return (
     <Page
-      title={take.place}
-      count={t.stock.seenOf(take.expected - take.missing.total, take.expected)}
+      title={stocktake.place}
+      count={t.stock.seenOf(stocktake.expected - stocktake.missing.total, stocktake.expected)}
       narrow
       actions={
         <>
-          <ExportStocktake id={id} place={take.place} />
+          <ExportStocktake id={id} place={stocktake.place} />
           <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
             {isOpen ? t.stock.finish : t.stock.goOn}
           </Button>
@@ -168,15 +175,15 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
         <p className="muted">{t.stock.isFinished}</p>
       )}
       <LastScan scanned={last} />
-      {take.rounds.length > 1 && (
+      {stocktake.rounds.length > 1 && (
         <p className="muted">
-          {take.rounds.map((round) => t.stock.round(round.by?.title ?? t.common.system, round.seen)).join(' · ')}
+          {stocktake.rounds.map((round) => t.stock.round(round.by?.title ?? t.common.system, round.seen)).join(' · ')}
         </p>
       )}
       {discrepancies.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.allRight} compact />}
       {groups.map((group) => {
         const inGroup = discrepancies.filter((line) => line.outcome === group);
-        const total = group === 'unknown' ? inGroup.length : take[group].total;
+        const total = group === 'unknown' ? inGroup.length : stocktake[group].total;
         if (inGroup.length === 0) return null;
         return (
           <section key={group} aria-label={t.stock[group]} className={classes.group}>
@@ -198,13 +205,13 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
           </section>
         );
       })}
-      {take.lent.total > 0 && (
+      {stocktake.lent.total > 0 && (
         <section aria-label={t.stock.onLoan} className={classes.group}>
           <h2>
-            {t.stock.onLoan} <span className="muted num">{take.lent.total}</span>
+            {t.stock.onLoan} <span className="muted num">{stocktake.lent.total}</span>
           </h2>
           <ul className={classes.lines}>
-            {take.lent.assets.map((asset) => (
+            {stocktake.lent.assets.map((asset) => (
               <li key={asset.id}>
                 <AssetSummary asset={asset} />
               </li>
@@ -212,11 +219,11 @@ function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
           </ul>
         </section>
       )}
-      <ConfirmedAssets found={take.found} />
+      <ConfirmedAssets found={stocktake.found} />
       {adding !== null && (
         <NewDevice
           code={adding}
-          place={take.place}
+          place={stocktake.place}
           close={() => {
             setAdding(null);
             setLast(null);

@@ -65,6 +65,7 @@ export function SupplyStock({ record }: SectionProps) {
   );
 }
 
+/** Shows a supply's quantity and low-stock warning, with buttons to book items in or out. */
 function SupplyRow({ supply }: { supply: SupplyView }) {
   const [sign, setSign] = useState<Booking['sign'] | null>(null);
   const t = useText();
@@ -112,6 +113,7 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
   );
 }
 
+/** Asks for a quantity and books it in or out. Items taken out can be attributed to a ticket, task or problem. */
 function BookingDialog({ supply, sign, close }: Booking & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();

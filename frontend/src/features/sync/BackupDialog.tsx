@@ -46,11 +46,12 @@ export function BackupDialog({ opened, file, keyMissing, close, makeKey }: Backu
   );
 }
 
-function BackupForm({ first, close }: { first: string; close: () => void }) {
+/** Asks for a file path, has the program write a backup there, then shows its size and path. */
+function BackupForm({ first: suggestedPath, close }: { first: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
-  const [file, setFile] = useState(first);
+  const [file, setFile] = useState(suggestedPath);
   const [busy, setBusy] = useState(false);
   const [result, setResult] = useState<Backup | null>(null);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {

@@ -62,6 +62,7 @@ export function Bundles({ own }: { own: string }) {
   );
 }
 
+/** Shows a partly imported bundle and its missing parts, with a button that discards it. */
 function IncompleteBundle({ info }: { info: BundleInfo }) {
   const t = useText();
   const client = useQueryClient();

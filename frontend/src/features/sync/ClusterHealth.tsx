@@ -146,6 +146,7 @@ export function ClusterHealth({ go, children }: ClusterHealthProps) {
   );
 }
 
+/** One row of a definition list: a name, its value and an optional button. */
 function Fact({ name, action, children }: { name: string; action?: ReactNode; children: ReactNode }) {
   return (
     <div className={classes.fact}>
@@ -168,6 +169,7 @@ function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   return <>{problemCount === 0 ? t.care.fine : t.care.troubles(problemCount)}</>;
 }
 
+/** Says how many nodes respond and which is the leader. Nodes whose health is unknown count as responding. */
 function NodeSummary({ members }: { members: Members | undefined }) {
   const t = useText();
   const all = members?.members ?? [];
@@ -186,6 +188,7 @@ function NodeSummary({ members }: { members: Members | undefined }) {
   );
 }
 
+/** Says how often the cluster has been recovered, and when and from which device it last was. */
 function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }) {
   const t = useText();
   const last = recoveries.at(-1);
@@ -198,6 +201,7 @@ function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }
   );
 }
 
+/** Shows the time and file of the last backup, or a notice that there is none. */
 function LastBackup({ facts }: { facts: CareFacts }) {
   const t = useText();
   if (facts.backup === undefined || facts.backup === null)

@@ -26,11 +26,11 @@ export function Conflicts() {
   const t = useText();
   const [mine, setMine] = useState(false);
   const query = useQuery(queries.conflicts(mine));
-  const part = useShowMore<ConflictView | ParkedEdit>(
+  const paging = useShowMore<ConflictView | ParkedEdit>(
     [...(query.data?.conflicts ?? []), ...(query.data?.parked ?? [])],
     cardsPerPage,
   );
-  const isEmpty = part.all === 0;
+  const isEmpty = paging.all === 0;
   return (
     <>
       {!isEmpty && <p className={classes.intro}>{t.sync.decisionsIntro}</p>}
@@ -51,7 +51,7 @@ export function Conflicts() {
           ) : (
             <>
               <div className={classes.cards}>
-                {part.shown.map((item) =>
+                {paging.shown.map((item) =>
                   'reason' in item ? (
                     <ParkedItem key={item.edit} item={item} />
                   ) : (
@@ -59,7 +59,7 @@ export function Conflicts() {
                   ),
                 )}
               </div>
-              <ShowMore part={part} />
+              <ShowMore part={paging} />
             </>
           )
         }
@@ -73,6 +73,7 @@ function RecordHeading({ record }: { record: Ref }) {
   return <RecordLink record={record}>{`${record.number ?? ''} ${record.title}`.trim()}</RecordLink>;
 }
 
+/** Shows a field conflict under a link to its record. Choosing a value saves an edit that cannot be undone. */
 function Conflict({ item }: { item: ConflictView }) {
   const t = useText();
   const edits = useRecordEdits(item.record.id);
@@ -95,6 +96,7 @@ function Conflict({ item }: { item: ConflictView }) {
   );
 }
 
+/** Shows a parked edit under a link to its record. If the record does not exist, dismissing discards the edit. */
 function ParkedItem({ item }: { item: ParkedEdit }) {
   const client = useQueryClient();
   // A record that does not exist cannot be edited to dismiss the parked edit, so the edit is discarded instead.

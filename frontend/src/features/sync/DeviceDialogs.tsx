@@ -20,6 +20,7 @@ export function DeviceSitesDialog({ device, close }: { device: Device | null; cl
   );
 }
 
+/** Edits a device's name and sites. They are saved in separate requests, so the name stays saved if the sites are refused. */
 function SitesForm({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -103,6 +104,7 @@ export function MemberAddressDialog({ member, close }: { member: Member | null; 
   );
 }
 
+/** Asks for a cluster member's new address and saves it. */
 function AddressForm({ member, close }: { member: Member; close: () => void }) {
   const t = useText();
   const client = useQueryClient();

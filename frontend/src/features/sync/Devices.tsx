@@ -36,7 +36,7 @@ export function Devices({ own }: { own: string }) {
   const [search, setSearch] = useState('');
   const all = query.data?.devices ?? [];
   const found = all.filter((device) => matches(device, search.trim().toLowerCase()));
-  const part = useShowMore(found, pageSize);
+  const paging = useShowMore(found, pageSize);
   const ambiguousIds = new Set(
     all.filter((device, i) => all.some((other, j) => i !== j && other.name === device.name)).map((device) => device.id),
   );
@@ -83,7 +83,7 @@ export function Devices({ own }: { own: string }) {
                     </tr>
                   </thead>
                   <tbody>
-                    {part.shown.map((device) => (
+                    {paging.shown.map((device) => (
                       <tr key={device.id}>
                         <td>
                           <b>{displayName(device)}</b>
@@ -175,7 +175,7 @@ export function Devices({ own }: { own: string }) {
                   </tbody>
                 </table>
               )}
-              <ShowMore part={part} />
+              <ShowMore part={paging} />
             </>
           )
         }
@@ -202,6 +202,7 @@ export function Devices({ own }: { own: string }) {
   );
 }
 
+/** Reports whether a device's name, user, version or one of its sites contains the text, which must be lowercase. */
 function matches(device: Device, searchText: string): boolean {
   return [device.name, device.person?.title, device.version, device.site, ...(device.sites ?? [])].some(
     (text) => text?.toLowerCase().includes(searchText) === true,
@@ -211,7 +212,7 @@ function matches(device: Device, searchText: string): boolean {
 const isRevoked = (device: Device) => device.revoked !== undefined && device.revoked !== '';
 
 /** Warns that a device was cloned. A user who may revoke devices can confirm that only one copy remains. */
-function CopiedBadge({ device, may }: { device: Device; may: boolean }) {
+function CopiedBadge({ device, may: mayRevoke }: { device: Device; may: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const settle = () => {
@@ -230,7 +231,7 @@ function CopiedBadge({ device, may }: { device: Device; may: boolean }) {
   return (
     <>
       <ToneBadge tone="bad" icon={IconAlertTriangle} label={t.shutOut.copied} />
-      {may && (
+      {mayRevoke && (
         <div>
           <Button
             mt={4}
@@ -271,7 +272,7 @@ function LeftBehindBadge({ device, takeBack }: { device: Device; takeBack: (() =
 }
 
 /** Shows why a device was revoked and offers to reinstate it. A revoked node can only rejoin with an empty data folder. */
-function RevokedBadge({ device, may }: { device: Device; may: boolean }) {
+function RevokedBadge({ device, may: mayRevoke }: { device: Device; may: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const reinstate = () => {
@@ -288,7 +289,7 @@ function RevokedBadge({ device, may }: { device: Device; may: boolean }) {
         {device.revoked}
         {device.wipe === true && ` · ${t.shutOut.wiping}`}
       </div>
-      {may && device.role !== 'node' && (
+      {mayRevoke && device.role !== 'node' && (
         <Button
           mt={4}
           size="compact-xs"
@@ -403,9 +404,13 @@ export function ClusterMembers() {
   );
 }
 
+/**
+ * One cluster member with its address, role, health and lag. Unless `readOnly`, a non-voter can be promoted, and any member but the leader
+ * readdressed or removed.
+ */
 function MemberRow({
   member,
-  fixed,
+  fixed: readOnly,
   promote,
   move,
   remove,
@@ -444,7 +449,7 @@ function MemberRow({
       <td className={classes.number}>{member.lag === '' ? t.common.unset : member.lag}</td>
       <td>
         <Group gap={6} wrap="nowrap">
-          {!fixed && !member.voter && (
+          {!readOnly && !member.voter && (
             <Button
               size="compact-xs"
               variant="default"
@@ -454,7 +459,7 @@ function MemberRow({
               {t.sync.promote}
             </Button>
           )}
-          {!fixed && !member.leader && (
+          {!readOnly && !member.leader && (
             <Button
               size="compact-xs"
               variant="subtle"
@@ -465,7 +470,7 @@ function MemberRow({
               {t.standing.addressOpen}
             </Button>
           )}
-          {!fixed && !member.leader && (
+          {!readOnly && !member.leader && (
             <Button
               size="compact-xs"
               variant="subtle"

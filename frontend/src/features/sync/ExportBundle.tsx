@@ -21,16 +21,17 @@ const commitChoices: readonly BundleCommits[] = ['lacking', 'all', 'none'];
 const sizes = ['0', '32000000', '700000000', '4000000000'] as const;
 
 /** A dialog that asks what to include in an offline bundle, writes it and saves it where the user chooses. */
-export function ExportBundle({ opened, own, close }: { opened: boolean; own: string; close: () => void }) {
+export function ExportBundle({ opened, own: ownDeviceId, close }: { opened: boolean; own: string; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.writeTitle}>
-      {opened && <ExportSteps own={own} close={close} />}
+      {opened && <ExportSteps own={ownDeviceId} close={close} />}
     </Dialog>
   );
 }
 
-function ExportSteps({ own, close }: { own: string; close: () => void }) {
+/** Shows the export form, then the progress of writing the bundle, then the step that saves it. Unmounting cancels the job. */
+function ExportSteps({ own: ownDeviceId, close }: { own: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [job, setJob] = useState<BundleJob | null>(null);
@@ -60,7 +61,7 @@ function ExportSteps({ own, close }: { own: string; close: () => void }) {
         toastError(error);
       });
   };
-  if (job === null) return <ExportForm own={own} start={start} close={close} />;
+  if (job === null) return <ExportForm own={ownDeviceId} start={start} close={close} />;
   if (job.written !== undefined && job.written !== null)
     return <SaveBundle id={job.id} written={job.written} close={close} />;
   return (
@@ -76,8 +77,9 @@ function ExportSteps({ own, close }: { own: string; close: () => void }) {
   );
 }
 
+/** Asks for a bundle's recipient, which committed edits to include, whether to include attachments, and the size of its parts. */
 function ExportForm({
-  own,
+  own: ownDeviceId,
   start,
   close,
 }: {
@@ -100,7 +102,9 @@ function ExportForm({
       ...(size === '0' ? {} : { partBytes: Number(size) }),
     });
   };
-  const others = (devices.data?.devices ?? []).filter((device) => device.id !== own && (device.revoked ?? '') === '');
+  const others = (devices.data?.devices ?? []).filter(
+    (device) => device.id !== ownDeviceId && (device.revoked ?? '') === '',
+  );
   return (
     <form onSubmit={submit}>
       <Select
@@ -164,6 +168,7 @@ function ExportForm({
   );
 }
 
+/** Summarises a written bundle's size and contents, with a button that saves its parts and closes the dialog. */
 function SaveBundle({ id, written, close }: { id: string; written: BundleWriteResult; close: () => void }) {
   const t = useText();
   const language = useLanguage();

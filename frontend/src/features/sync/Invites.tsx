@@ -165,6 +165,7 @@ export function Invites() {
   );
 }
 
+/** Shows a new invite as text to copy and as a QR code, with its expiry and addresses. */
 function CreatedInvite({ invite, close }: { invite: Invite; close: () => void }) {
   const t = useText();
   const text = invite.text ?? '';

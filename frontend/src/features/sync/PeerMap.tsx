@@ -39,6 +39,7 @@ export function comparePeers(a: Peer, b: Peer): number {
   return a.name.localeCompare(b.name, undefined, { numeric: true });
 }
 
+/** One peer in the diagram, with its connection state and the time of the last sync. */
 function PeerBranch({ peer }: { peer: Peer }) {
   const t = useText();
   const DeviceIcon = peer.role === 'node' ? IconServer : IconDeviceLaptop;

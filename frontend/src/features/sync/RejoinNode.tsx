@@ -17,6 +17,7 @@ export function RejoinNode({ device, close }: { device: Device | null; close: ()
   );
 }
 
+/** Creates a node invite on request and shows the `holdfast rejoin` command to run on that node. */
 function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const [command, setCommand] = useState('');

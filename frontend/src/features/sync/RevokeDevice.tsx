@@ -18,15 +18,16 @@ export function RevokeDevice({ device, close }: { device: Device | null; close: 
   );
 }
 
+/** Revokes a device as no longer in use or as compromised, with a required reason and an optional wipe of its data. */
 function RevokeForm({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [as, setAs] = useState<'left' | 'compromised'>('left');
-  const [why, setWhy] = useState('');
+  const [reason, setReason] = useState('');
   const [wipe, setWipe] = useState(false);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    api.revokeDevice(device.id, { as, why: why.trim(), wipe }).then(() => {
+    api.revokeDevice(device.id, { as, why: reason.trim(), wipe }).then(() => {
       close();
       return client.invalidateQueries({ queryKey: keys.syncAll });
     }, toastError);
@@ -49,12 +50,12 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
         mt="md"
         label={t.shutOut.why}
         description={t.shutOut.whyHint}
-        value={why}
+        value={reason}
         maxLength={500}
         required
         data-autofocus
         onChange={(event) => {
-          setWhy(event.currentTarget.value);
+          setReason(event.currentTarget.value);
         }}
       />
       <Checkbox
@@ -67,7 +68,7 @@ function RevokeForm({ device, close }: { device: Device; close: () => void }) {
         }}
       />
       <Group mt="lg">
-        <Button type="submit" color="red" disabled={why.trim() === ''}>
+        <Button type="submit" color="red" disabled={reason.trim() === ''}>
           {t.shutOut.act}
         </Button>
         <Button variant="default" onClick={close}>

@@ -31,7 +31,7 @@ export function SyncOverview({
 }) {
   const t = useText();
   const peers = [...(status.peers ?? [])].sort(comparePeers);
-  const part = useShowMore(peers, peersPerPage);
+  const paging = useShowMore(peers, peersPerPage);
   return (
     <div className={classes.overview}>
       <ClusterHealth go={go}>
@@ -61,12 +61,12 @@ export function SyncOverview({
                   </tr>
                 </thead>
                 <tbody>
-                  {part.shown.map((peer) => (
+                  {paging.shown.map((peer) => (
                     <PeerRow key={peer.device} peer={peer} paused={status.state === 'paused'} />
                   ))}
                 </tbody>
               </table>
-              <ShowMore part={part} />
+              <ShowMore part={paging} />
             </>
           )}
         </Section>
@@ -109,6 +109,10 @@ export function SyncOverview({
   );
 }
 
+/**
+ * One peer with its connection state, error, last sync and whether it has all of this device's edits. A disconnected peer gets a button to
+ * retry or to open the health check.
+ */
 function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
   const t = useText();
   const client = useQueryClient();

@@ -50,6 +50,7 @@ function ConflictCount() {
   return <NavCount of={useQuery(queries.sync()).data?.decisions} />;
 }
 
+/** Connects the sync screen's tab to the URL. */
 function SyncRoute({ search, setSearch }: ScreenProps) {
   return (
     <SyncScreen

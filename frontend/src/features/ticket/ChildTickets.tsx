@@ -85,6 +85,10 @@ function isDraft(value: unknown): value is Draft {
 const emptyDraft: Draft = { text: '', resolve: '', itself: false };
 const debounceMs = 300;
 
+/**
+ * Sends one reply to all open child tickets, optionally resolving them and including the parent. A dry run previews the effect while the
+ * user types.
+ */
 function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => void }) {
   const t = useText();
   const client = useQueryClient();

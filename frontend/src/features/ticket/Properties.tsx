@@ -165,6 +165,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   );
 }
 
+/** Reports whether a field is null, empty text, zero or an empty set. */
 function isEmpty(field: FieldView): boolean {
   return (
     field.value === null ||
@@ -204,6 +205,7 @@ function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field
   );
 }
 
+/** One editable field of the ticket's sidebar. The watchers also get a Watch button, and the assignee a button to take the ticket. */
 function TicketProperty({
   ticket,
   field,

@@ -48,6 +48,10 @@ export function RelatedProblem({ ticket, answer }: RelatedProblemProps) {
   return <ProblemSuggestions ticket={ticket} answer={answer} />;
 }
 
+/**
+ * Suggests known errors and similar incidents for an incident, and offers to create a problem from them. Using a workaround also links the
+ * incident to its problem.
+ */
 function ProblemSuggestions({ ticket, answer }: RelatedProblemProps) {
   const t = useText();
   const canCreate = useKind('problem').detail?.may.create === true;

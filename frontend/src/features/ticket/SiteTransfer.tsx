@@ -67,6 +67,7 @@ export function TransferButton({ ticket }: { ticket: TicketView }) {
   );
 }
 
+/** Asks for the target site, preselected if there is only one, and transfers the ticket there. */
 function TransferForm({
   ticket,
   places,

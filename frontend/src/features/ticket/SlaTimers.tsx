@@ -67,6 +67,10 @@ function SlaTarget({ clocks, start }: { clocks: readonly SlaClock[]; start: stri
   );
 }
 
+/**
+ * One SLA timer with its state, due time, progress bar and expandable explanation. A running timer is at risk from four hours before it is
+ * due.
+ */
 function SlaTimer({ clock, start }: { clock: SlaClock; start: string }) {
   const t = useText();
   const now = useNow();

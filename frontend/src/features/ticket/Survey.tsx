@@ -53,6 +53,7 @@ export function Survey({ id, may }: { id: string; may: boolean }) {
 const scale = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 const isText = (value: unknown) => typeof value === 'string';
 
+/** Records a satisfaction rating from 1 to 5, with an optional recommendation score from 0 to 10 and a comment. */
 function SurveyDialog({ id, onClose }: { id: string; onClose: () => void }) {
   const t = useText();
   const messages = t.figures;

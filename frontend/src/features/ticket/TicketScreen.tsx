@@ -56,6 +56,7 @@ import { connectionQueries } from '@/bridge/connections';
 /** The control to activate when a ticket is opened from a list. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
 
+/** Loads a ticket and shows its page. The conflicts of a ticket that was transferred to another site are hidden. */
 export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) {
   const query = useQuery(queries.ticket(id));
   return (
@@ -72,6 +73,10 @@ function hideConflictsIfTransferred(ticket: TicketView): TicketView {
     : ticket;
 }
 
+/**
+ * Lays out a loaded ticket with its conversation, composer and sidebar, and registers its shortcuts. It also sets the window title, adds
+ * the ticket to the recent list and marks the user's mention as read.
+ */
 function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus }) {
   const t = useText();
   const edits = useRecordEdits(ticket.id);
@@ -239,6 +244,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   );
 }
 
+/** The bar above a ticket: back (Escape), its number and conflict count, and the macro, merge, transfer, PDF and paging buttons. */
 function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; number: string; conflicts: number }) {
   const t = useText();
   const navigate = useNavigate();

@@ -16,6 +16,7 @@ interface TicketsScreenProps {
   only?: TicketKind;
 }
 
+/** Returns the columns of the ticket list: the built-in ones, and one that tells incidents from requests. */
 function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   const kindLabel = (row: RecordRow) => (row.kind === 'request' ? t.tickets.request : t.tickets.incident);
   const kind: RecordColumn = {

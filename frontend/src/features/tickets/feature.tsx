@@ -53,6 +53,7 @@ export const tickets: Feature = {
   ],
 };
 
+/** The list of incidents and requests, with its query kept in the URL. */
 function TicketsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen
@@ -65,6 +66,7 @@ function TicketsRoute({ search, setSearch }: ScreenProps) {
   );
 }
 
+/** The list of requests only, with its query kept in the URL. */
 function RequestsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen

@@ -184,7 +184,7 @@ export function Picker(props: SearchedPickerProps) {
     <Combobox
       store={combobox}
       onOptionSubmit={(key) => {
-        const option = offered.find((one) => one.value === key);
+        const option = offered.find((candidate) => candidate.value === key);
         if (option !== undefined) choose(option);
       }}
       width="target"

@@ -19,7 +19,13 @@ const penWidth = 2.4;
 /** The exported width in pixels, enough for a sharp print about 80 mm wide. */
 const pictureWidth = 1000;
 
-function prepare(canvas: HTMLCanvasElement, width: number, height: number, scale: number): CanvasRenderingContext2D {
+/** Resizes and scales a canvas, fills it with white, and returns its context set up for drawing strokes. Throws without a 2D context. */
+function prepareCanvas(
+  canvas: HTMLCanvasElement,
+  width: number,
+  height: number,
+  scale: number,
+): CanvasRenderingContext2D {
   canvas.width = Math.round(width * scale);
   canvas.height = Math.round(height * scale);
   const pen = canvas.getContext('2d');
@@ -59,7 +65,7 @@ const blobOf = (canvas: HTMLCanvasElement): Promise<Blob> =>
 export function renderTypedSignature(name: string): Promise<Blob> {
   const canvas = document.createElement('canvas');
   const [width, height] = [500, 120];
-  const pen = prepare(canvas, width, height, pictureWidth / width);
+  const pen = prepareCanvas(canvas, width, height, pictureWidth / width);
   pen.font = 'italic 44px "Segoe Script", "Snell Roundhand", cursive';
   pen.textBaseline = 'middle';
   pen.fillText(name, 12, height / 2, width - 24);
@@ -71,10 +77,11 @@ function sizeOf(canvas: HTMLCanvasElement): { width: number; height: number } {
   return { width: Math.max(width, 1), height: Math.max(height, 1) };
 }
 
+/** Clears a canvas and redraws all strokes at the screen's pixel density. */
 function paintStrokes(canvas: HTMLCanvasElement | null, strokes: readonly Point[][]): void {
   if (canvas === null) return;
   const { width, height } = sizeOf(canvas);
-  const pen = prepare(canvas, width, height, window.devicePixelRatio);
+  const pen = prepareCanvas(canvas, width, height, window.devicePixelRatio);
   for (const stroke of strokes) draw(pen, stroke);
 }
 
@@ -99,7 +106,7 @@ export function SignaturePad({ label, ref }: { label: string; ref: Ref<Signature
       if (canvas.current === null || strokes.current.length === 0) return undefined;
       const { width, height } = sizeOf(canvas.current);
       const sharp = document.createElement('canvas');
-      const pen = prepare(sharp, width, height, pictureWidth / width);
+      const pen = prepareCanvas(sharp, width, height, pictureWidth / width);
       for (const stroke of strokes.current) draw(pen, stroke);
       return blobOf(sharp);
     },

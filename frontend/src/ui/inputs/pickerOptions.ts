@@ -36,9 +36,9 @@ const splitWords = (text: string) => text.split(/[\s,;.]+/).filter((word) => wor
 /** Reports whether each typed word is a prefix of a word in the label: "web jo" matches "Jonas Weber", and "weiss" matches "Jörg Weiß". */
 function matchesWordPrefixes(option: Option, typed: string): boolean {
   const begun = (spell: (text: string) => string) => {
-    const own = splitWords(spell(normalise(option.label).normalize('NFC')));
+    const labelWords = splitWords(spell(normalise(option.label).normalize('NFC')));
     return splitWords(spell(normalise(typed).normalize('NFC'))).every((word) =>
-      own.some((one) => one.startsWith(word)),
+      labelWords.some((labelWord) => labelWord.startsWith(word)),
     );
   };
   return begun(stripAccents) || begun(expandUmlauts);
@@ -71,7 +71,7 @@ export function findSoleOptionMatch(typed: string, options: readonly Option[]): 
 
 /** Prepends the selected options that are missing from the list. */
 export function withSelectedOptions(options: readonly Option[], chosen: readonly Option[]): Option[] {
-  return [...chosen.filter((one) => !options.some((option) => option.value === one.value)), ...options];
+  return [...chosen.filter((selected) => !options.some((option) => option.value === selected.value)), ...options];
 }
 
 /** Ranks search results: exact labels, then label matches, then records that matched by other text. Inactive people come last. */
