@@ -44,7 +44,7 @@ export function ImpactAnalysis({ record, edits }: SectionProps) {
   );
 }
 
-/** Lists the impact analyses whose RTO or RPO conflicts with a dependency or with their impact over time. Renders nothing if there are none. */
+/** Lists the impact analyses whose RTO or RPO conflicts with a dependency or with their impact over time. Hidden if there are none. */
 export function Contradictions({ found }: { found: readonly ObjectiveConflict[] }) {
   const t = useText();
   const paging = useShowMore(found, 10);
