@@ -27,6 +27,8 @@ type authGuard struct {
 	readTimeout time.Duration
 }
 
+// ServeHTTP refuses requests with a foreign host or origin or without the token, and passes the others on. A request for "/?token=…"
+// gets the cookie and a redirect instead.
 func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !g.isLocalHost(r.Host) || !g.isAuthenticated(r) {
 		// An unauthenticated client must not hold a connection by sending slowly, and the server reads the rest of a refused request.
@@ -63,6 +65,7 @@ func (g *authGuard) isLocalHost(host string) bool {
 	return err == nil && port == g.port && (name == "127.0.0.1" || name == "localhost")
 }
 
+// isSameOrigin reports whether a request comes from Holdfast's own pages, from the address bar, or from a client that is not a browser.
 func (g *authGuard) isSameOrigin(r *http.Request) bool {
 	origin := r.Header.Get("Origin")
 	if origin == "" {
@@ -73,20 +76,21 @@ func (g *authGuard) isSameOrigin(r *http.Request) bool {
 	return err == nil && from.Scheme == "http" && g.isLocalHost(from.Host)
 }
 
+// isAuthenticated reports whether the request has the token as a bearer token or, without such a header, in a cookie.
 func (g *authGuard) isAuthenticated(r *http.Request) bool {
-	if given, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
-		return g.isValidToken(given)
+	if token, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
+		return g.isValidToken(token)
 	}
 	for _, name := range []string{g.cookieName(), cookiePrefix} {
-		if held, err := r.Cookie(name); err == nil && g.isValidToken(held.Value) {
+		if cookie, err := r.Cookie(name); err == nil && g.isValidToken(cookie.Value) {
 			return true
 		}
 	}
 	return false
 }
 
-func (g *authGuard) isValidToken(given string) bool {
-	return subtle.ConstantTimeCompare([]byte(given), []byte(g.token)) == 1
+func (g *authGuard) isValidToken(token string) bool {
+	return subtle.ConstantTimeCompare([]byte(token), []byte(g.token)) == 1
 }
 
 // exchangeTokenForCookie moves the token from the URL into a cookie and redirects to the start page.
@@ -103,6 +107,7 @@ func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Reques
 	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 
+// refuse writes an error response: an HTML page for a browser that is opening a page, and problem JSON otherwise.
 func refuse(w http.ResponseWriter, r *http.Request, status int, code, sentence string) {
 	if wantsHTML(r) {
 		writeRefusalPage(w, r, status, code, sentence)

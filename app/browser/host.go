@@ -43,7 +43,8 @@ type Host struct {
 	stop     context.CancelFunc
 }
 
-// Serve starts serving, until Close is called.
+// Serve listens on a loopback address with a new random token, and serves in the background until Close is called. It refuses any other
+// address, and fails with fault.PortInUse if the port is taken.
 func Serve(c HostConfig) (*Host, error) {
 	const op = "browser.Serve"
 	host, _, err := net.SplitHostPort(c.Address)
@@ -79,6 +80,7 @@ func Serve(c HostConfig) (*Host, error) {
 	return h, nil
 }
 
+// newToken returns 24 random bytes in URL-safe base64. A nil reader means crypto/rand.
 func newToken(random io.Reader) (string, error) {
 	if random == nil {
 		random = rand.Reader
@@ -129,6 +131,7 @@ func (h *Host) Close() error {
 	return err
 }
 
+// shutdown cancels all requests and waits up to shutdownTimeout for them to end.
 func shutdown(server *http.Server, stop context.CancelFunc) error {
 	stop()
 	ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)

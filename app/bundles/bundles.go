@@ -73,7 +73,7 @@ const (
 	inboxDir  = "inbox"
 )
 
-// New prepares the working folders.
+// New creates the working folders, deletes the uploads and exports of an earlier run, and opens the inbox of incomplete bundles.
 func New(c Config) (*Bundles, error) {
 	b := &Bundles{config: c, jobs: map[string]*job{}, files: map[string]*upload{}}
 	if err := b.removeTemporaryFiles(); err != nil {
@@ -106,7 +106,7 @@ func folderFault(err error, op string) error {
 	)
 }
 
-// Close cancels running jobs and waits for them. Data that was already imported stays.
+// Close cancels running jobs, waits for them, and deletes uploads and exported parts. Data that was already imported stays.
 func (b *Bundles) Close() error {
 	b.stop()
 	b.running.Wait()
@@ -161,6 +161,7 @@ func (b *Bundles) pruneJobs() {
 	}
 }
 
+// setFinalState marks a job as done, cancelled or failed according to err.
 func setFinalState(view *api.BundleJob, err error) {
 	switch {
 	case err == nil:
@@ -175,12 +176,14 @@ func setFinalState(view *api.BundleJob, err error) {
 	}
 }
 
+// update changes a job's view under the lock.
 func (b *Bundles) update(j *job, change func(*api.BundleJob)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	change(&j.view)
 }
 
+// find returns the job with the id, or fault.NotFound.
 func (b *Bundles) find(id string) (*job, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -217,7 +220,8 @@ func (b *Bundles) Cancel(id string) error {
 	return nil
 }
 
-// Write starts a job that exports a bundle.
+// Write starts a job that exports a bundle and deletes the parts of the previous export. It fails for an unknown target device or a
+// part size below the minimum.
 func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.BundleJob, error) {
 	const op = "bundles.Write"
 	options := bundle.ExportRequest{Commits: bundle.CommitSelection(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
@@ -237,6 +241,8 @@ func (b *Bundles) Write(_ context.Context, request api.WriteBundleRequest) (api.
 	return b.start(func(ctx context.Context, j *job) error { return b.write(ctx, j, options) })
 }
 
+// write runs an export job: it replaces the previous export, writes the parts into the job's folder and reports progress. The folder is
+// removed on failure.
 func (b *Bundles) write(ctx context.Context, j *job, request bundle.ExportRequest) error {
 	if err := b.replaceLastExport(j); err != nil {
 		return err
@@ -291,13 +297,13 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 
 // Incomplete returns the bundles that still lack parts.
 func (b *Bundles) Incomplete() ([]api.BundleInfo, error) {
-	waiting, err := b.inbox.Pending()
+	pending, err := b.inbox.Pending()
 	if err != nil {
 		return nil, err
 	}
-	infos := make([]api.BundleInfo, 0, len(waiting))
-	for i := range waiting {
-		infos = append(infos, b.info(&waiting[i]))
+	infos := make([]api.BundleInfo, 0, len(pending))
+	for i := range pending {
+		infos = append(infos, b.info(&pending[i]))
 	}
 	return infos, nil
 }

@@ -104,6 +104,7 @@ func (b *Bundles) Read(_ context.Context, request api.ReadBundleRequest) (api.Bu
 	return job, err
 }
 
+// claim reserves uploads for one import job. If any is unknown or already claimed, it claims none and returns fault.NotFound.
 func (b *Bundles) claim(ids []string) ([]*upload, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -121,6 +122,7 @@ func (b *Bundles) claim(ids []string) ([]*upload, error) {
 	return files, nil
 }
 
+// release forgets the uploads and deletes their files.
 func (b *Bundles) release(files []*upload) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -139,7 +141,8 @@ type importer struct {
 	found   []bundle.ID
 }
 
-// addToInbox checks a file and moves it into the inbox.
+// addToInbox checks a file, moves it into the inbox and notes its bundle for importAll. An invalid file is recorded as refused and does
+// not end the job.
 func (r *importer) addToInbox(ctx context.Context, a *upload) error {
 	part, fresh, err := bundle.Part{}, false, a.checkComplete()
 	if err == nil {
@@ -148,17 +151,18 @@ func (r *importer) addToInbox(ctx context.Context, a *upload) error {
 	if err != nil {
 		return r.recordRefusal(ctx, a, err)
 	}
-	one := fileView(a, &part)
+	fileResult := fileView(a, &part)
 	if !fresh {
-		one.State = "known"
+		fileResult.State = "known"
 	}
-	r.result.Files = append(r.result.Files, one)
+	r.result.Files = append(r.result.Files, fileResult)
 	if !slices.Contains(r.found, part.Bundle) {
 		r.found = append(r.found, part.Bundle)
 	}
 	return nil
 }
 
+// checkComplete returns an error if the upload is truncated or empty.
 func (a *upload) checkComplete() error {
 	if a.bytes != a.file.Size {
 		return fault.New(bundle.Truncated, "bundles.Read", "The file did not arrive whole. Choose it again.")
@@ -190,14 +194,14 @@ func fileView(a *upload, part *bundle.Part) api.BundleFileResult {
 func (r *importer) importAll(ctx context.Context) error {
 	done := int64(0)
 	for _, id := range r.found {
-		reading, err := bundle.Read(ctx, r.bundles.config.Bundle, r.bundles.inbox, id, func(int) {
+		result, err := bundle.Read(ctx, r.bundles.config.Bundle, r.bundles.inbox, id, func(int) {
 			done++
 			r.bundles.update(r.job, func(view *api.BundleJob) { view.Done = done })
 		})
 		if err != nil && (ctx.Err() != nil || fault.CodeOf(err) == fault.Internal) {
 			return err
 		}
-		info := r.bundles.importView(&reading)
+		info := r.bundles.importView(&result)
 		if err != nil {
 			info.Trouble = errorView(err)
 		}

@@ -11,6 +11,7 @@ import (
 	"holdfast/sync/generation"
 )
 
+// formatCommitNumber returns the number in decimal, or "" for zero.
 func formatCommitNumber(n uint64) string {
 	if n == 0 {
 		return ""
@@ -29,6 +30,7 @@ func exportView(w *bundle.ExportResult) *api.BundleWriteResult {
 	}
 }
 
+// spaceViews converts what a bundle holds of each space to its API form.
 func spaceViews(spaces []bundle.SpaceContent) []api.BundleSpace {
 	views := make([]api.BundleSpace, 0, len(spaces))
 	for i := range spaces {
@@ -89,6 +91,8 @@ func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inspection) 
 	}
 }
 
+// importView converts the result of importing a bundle to its API form: its author, its content, and what was new, known, parked or
+// skipped in each space.
 func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
 	info := b.info(&r.PendingBundle)
 	b.addAuthor(&info, &r.Author)
@@ -101,8 +105,8 @@ func (b *Bundles) importView(r *bundle.ImportResult) api.BundleInfo {
 			CommittedNew: t.NewCommits, CommittedKnown: t.KnownCommits, CommittedSkipped: t.SkippedCommits, Snapshot: t.Snapshot,
 			Why: []api.SyncError{},
 		}
-		for _, why := range t.Reasons {
-			view.Why = append(view.Why, api.SyncError{Code: string(why.Code), Sentence: why.Sentence})
+		for _, reason := range t.Reasons {
+			view.Why = append(view.Why, api.SyncError{Code: string(reason.Code), Sentence: reason.Sentence})
 		}
 		info.Taken = append(info.Taken, view)
 	}

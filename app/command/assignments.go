@@ -26,39 +26,43 @@ import (
 	"holdfast/backend/service/sla"
 )
 
+// newCommand builds "holdfast new", which creates a record from field=value arguments, adds its links and prints it once it is
+// committed.
 func (e *environment) newCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "new KIND FIELD=VALUE…", Short: "Make a record", Args: atLeastOneArg("a kind of records"),
 		Example: `  holdfast new incident title="Printer jams" caller="Ana Lima" impact=3 urgency=2 channel=phone`,
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
-				kind, err := findKind(c.Context(), to, args[0])
+			return e.withClient(c.Context(), func(conn *client) error {
+				kind, err := findKind(c.Context(), conn, args[0])
 				if err != nil {
 					return err
 				}
-				links, typed, err := extractLinkEdits(c.Context(), to, kind, "", args[1:])
+				links, typed, err := extractLinkEdits(c.Context(), conn, kind, "", args[1:])
 				if err != nil {
 					return err
 				}
-				fields, err := parseInitialFields(c.Context(), to, kind, typed)
+				fields, err := parseInitialFields(c.Context(), conn, kind, typed)
 				if err != nil {
 					return err
 				}
-				var made api.RecordView
-				if err := to.call(
-					c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &made,
+				var created api.RecordView
+				if err := conn.call(
+					c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &created,
 				); err != nil {
 					return withRequiredFieldsHint(err, kind, fields)
 				}
-				if err := applyLinkEdits(c.Context(), to, made.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), conn, created.ID, links); err != nil {
 					return err
 				}
-				return e.printWhenCommitted(c.Context(), to, made.ID)
+				return e.printWhenCommitted(c.Context(), conn, created.ID)
 			})
 		},
 	}
 }
 
+// changeCommand builds "holdfast change", which edits the fields, state and links of a record of any kind and prints it once that is
+// committed.
 func (e *environment) changeCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "change NUMBER FIELD=VALUE…", Short: "Change a record: its fields, its state, or what its lists hold",
@@ -66,65 +70,65 @@ func (e *environment) changeCommand() *cobra.Command {
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
-				found, err := findRecord(c.Context(), to, args[0], "")
+			return e.withClient(c.Context(), func(conn *client) error {
+				found, err := findRecord(c.Context(), conn, args[0], "")
 				if err != nil {
 					return err
 				}
-				kind, err := findKind(c.Context(), to, found.Kind)
+				kind, err := findKind(c.Context(), conn, found.Kind)
 				if err != nil {
 					return err
 				}
 				if len(args) == 1 {
 					return usageError{fmt.Errorf("say what to change, as field=value")}
 				}
-				links, typed, err := extractLinkEdits(c.Context(), to, kind, found.ID, args[1:])
+				links, typed, err := extractLinkEdits(c.Context(), conn, kind, found.ID, args[1:])
 				if err != nil {
 					return err
 				}
-				if err := editRecord(c.Context(), to, kind, found, typed); err != nil {
+				if err := editRecord(c.Context(), conn, kind, found, typed); err != nil {
 					return err
 				}
-				if err := applyLinkEdits(c.Context(), to, found.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), conn, found.ID, links); err != nil {
 					return err
 				}
-				return e.printWhenCommitted(c.Context(), to, found.ID)
+				return e.printWhenCommitted(c.Context(), conn, found.ID)
 			})
 		},
 	}
 }
 
 // editRecord saves the field assignments as one edit.
-func editRecord(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) error {
+func editRecord(ctx context.Context, conn *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) error {
 	if len(typed) == 0 {
 		return nil
 	}
-	changes, err := buildOperations(ctx, to, kind, found, typed)
+	changes, err := buildOperations(ctx, conn, kind, found, typed)
 	if err != nil {
 		return err
 	}
-	if err := checkReachable(ctx, to, found, changes[len(changes)-1]); err != nil {
+	if err := checkReachable(ctx, conn, found, changes[len(changes)-1]); err != nil {
 		return err
 	}
-	err = to.call(ctx, http.MethodPost, "/records/"+found.ID+"/changes", map[string]any{"changes": changes}, nil)
+	err = conn.call(ctx, http.MethodPost, "/records/"+found.ID+"/changes", map[string]any{"changes": changes}, nil)
 	return withTransitionFieldsHint(err, found, changes)
 }
 
 // printWhenCommitted prints a record after the Raft cluster has decided the edit, so that it has its number.
-func (e *environment) printWhenCommitted(ctx context.Context, to *client, id string) error {
-	to.records = append(to.records, id)
-	if err := e.awaitCommit(ctx, to); err != nil {
+func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id string) error {
+	conn.records = append(conn.records, id)
+	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
 	var now api.RecordDetail
-	if err := to.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
 		return err
 	}
-	links, err := fetchLinks(ctx, to, id)
+	links, err := fetchLinks(ctx, conn, id)
 	if err != nil {
 		return err
 	}
-	labels, err := fetchLocalizer(ctx, to)
+	labels, err := fetchLocalizer(ctx, conn)
 	if err != nil {
 		return err
 	}
@@ -138,6 +142,7 @@ type assignment struct {
 	value string
 }
 
+// parseAssignment parses field=value, field+=value or field-=value. It fails if there is no "=" or the kind has no such field.
 func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 	name, word, separated := strings.Cut(typed, "=")
 	a := assignment{value: word}
@@ -154,10 +159,10 @@ func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 
 // findField returns the index of the field with a name or label, or -1. "title" and "name" both find the kind's title field.
 func findField(kind *api.KindDetail, word string) int {
-	called := func(f api.FieldMeta) bool {
+	isNamed := func(f api.FieldMeta) bool {
 		return f.Name == word || f.Name == record.CustomFieldPrefix+word || strings.EqualFold(f.Label, word)
 	}
-	at := slices.IndexFunc(kind.Fields, called)
+	at := slices.IndexFunc(kind.Fields, isNamed)
 	if at < 0 && record.IsTitleAlias(strings.ToLower(word)) {
 		at = slices.IndexFunc(kind.Fields, func(f api.FieldMeta) bool { return f.Name == kind.Title })
 	}
@@ -189,14 +194,14 @@ func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated 
 }
 
 // parseInitialFields converts assignments into the field values of a new record.
-func parseInitialFields(ctx context.Context, to *client, kind *api.KindDetail, typed []string) (map[string]any, error) {
+func parseInitialFields(ctx context.Context, conn *client, kind *api.KindDetail, typed []string) (map[string]any, error) {
 	fields := map[string]any{}
-	for _, one := range typed {
-		a, err := parseAssignment(kind, one)
+	for _, argument := range typed {
+		a, err := parseAssignment(kind, argument)
 		if err != nil {
 			return nil, err
 		}
-		value, err := parseValue(ctx, to, &a.field, a.value)
+		value, err := parseValue(ctx, conn, &a.field, a.value)
 		if err != nil {
 			return nil, err
 		}
@@ -212,16 +217,16 @@ func parseInitialFields(ctx context.Context, to *client, kind *api.KindDetail, t
 // buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
 // requires.
 func buildOperations(
-	ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string,
+	ctx context.Context, conn *client, kind *api.KindDetail, found *api.RecordDetail, typed []string,
 ) ([]api.MutationRequest, error) {
 	var operations []api.MutationRequest
 	var step *api.MutationRequest
-	for _, one := range typed {
-		a, err := parseAssignment(kind, one)
+	for _, argument := range typed {
+		a, err := parseAssignment(kind, argument)
 		if err != nil {
 			return nil, err
 		}
-		value, err := parseValue(ctx, to, &a.field, a.value)
+		value, err := parseValue(ctx, conn, &a.field, a.value)
 		if err != nil {
 			return nil, err
 		}
@@ -238,11 +243,11 @@ func buildOperations(
 	step.With = map[string]any{}
 	operations = slices.DeleteFunc(operations, func(w api.MutationRequest) bool {
 		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a transition carries only one value per field
-		along := !ofSet && isRequiredByTransition(kind, found, step.To, w.Field)
-		if along {
+		required := !ofSet && isRequiredByTransition(kind, found, step.To, w.Field)
+		if required {
 			step.With[w.Field] = w.Value
 		}
-		return along
+		return required
 	})
 	return append(operations, *step), nil
 }
@@ -265,16 +270,16 @@ func findTransition(found *api.RecordDetail, state string) int {
 
 // checkReachable refuses a transition to a state that cannot be reached from the current one. The leader would only park such an edit
 // for review.
-func checkReachable(ctx context.Context, to *client, found *api.RecordDetail, step api.MutationRequest) error {
+func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, step api.MutationRequest) error {
 	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
-	var tried api.BulkEditResult
+	var dryRun api.BulkEditResult
 	asked := map[string]any{"records": []string{found.ID}, "changes": []api.MutationRequest{step}, "dry": true}
-	if err := to.call(ctx, http.MethodPost, "/records/changes", asked, &tried); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/records/changes", asked, &dryRun); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(tried.Reasons, func(r api.BulkRejection) bool { return r.Code == string(workflow.NotAllowed) }) {
+	if slices.ContainsFunc(dryRun.Reasons, func(r api.BulkRejection) bool { return r.Code == string(workflow.NotAllowed) }) {
 		return unreachableStateError(found, step)
 	}
 	return nil
@@ -288,14 +293,15 @@ func unreachableStateError(found *api.RecordDetail, step api.MutationRequest) er
 			now = field.Display
 		}
 	}
-	ways := make([]string, 0, len(found.Next))
+	allowed := make([]string, 0, len(found.Next))
 	for _, next := range found.Next {
 		if next.Allowed {
-			ways = append(ways, next.To+" ("+next.Label+")")
+			allowed = append(allowed, next.To+" ("+next.Label+")")
 		}
 	}
 	return fault.Newf(
-		fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To, strings.Join(ways, ", "),
+		fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To,
+		strings.Join(allowed, ", "),
 	)
 }
 
@@ -326,16 +332,16 @@ func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.
 }
 
 // withRequiredFieldsHint adds example arguments for the missing fields to the error of a refused new record.
-func withRequiredFieldsHint(err error, kind *api.KindDetail, given map[string]any) error {
+func withRequiredFieldsHint(err error, kind *api.KindDetail, fields map[string]any) error {
 	if !fault.Is(err, workflow.FieldMissing) {
 		return err
 	}
-	holds := func(when api.ShownWhen) bool { return slices.Contains(when.Values, fmt.Sprint(given[when.Field])) }
+	matches := func(when api.ShownWhen) bool { return slices.Contains(when.Values, fmt.Sprint(fields[when.Field])) }
 	var typed []string
 	for _, field := range kind.Fields {
-		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, holds)
+		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, matches)
 		asked := field.Required && shown || slices.Contains(kind.Asked, field.Name)
-		if asked && given[field.Name] == nil && given[trait.SubstituteField(field.Name)] == nil {
+		if asked && fields[field.Name] == nil && fields[trait.SubstituteField(field.Name)] == nil {
 			typed = append(typed, field.Name+"="+exampleValues(field.Choices))
 		}
 	}
@@ -345,6 +351,7 @@ func withRequiredFieldsHint(err error, kind *api.KindDetail, given map[string]an
 	return fault.New(workflow.FieldMissing, "command.new", fault.SentenceOf(err)+" Add to the command: "+strings.Join(typed, " "))
 }
 
+// exampleValues joins up to twelve choice keys with "|". It ends in an ellipsis if there are more, or none.
 func exampleValues(choices []api.Choice) string {
 	keys := make([]string, 0, len(choices))
 	for _, choice := range choices {
@@ -383,8 +390,9 @@ func operationFor(a *assignment, value any, found *api.RecordDetail) api.Mutatio
 	return operation
 }
 
-// parseValue converts an argument into a value of the field's type. An empty argument clears the field.
-func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word string) (any, error) {
+// parseValue converts an argument into a value of the field's type, looking up a referenced record or "me" through the API. An empty
+// argument clears the field, and a read-only field is refused.
+func parseValue(ctx context.Context, conn *client, field *api.FieldMeta, word string) (any, error) {
 	const op = "command.value"
 	if field.ReadOnly {
 		return nil, fault.Newf(fault.Invalid, op, "%s follows from other fields. Change those.", field.Label)
@@ -395,9 +403,9 @@ func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word stri
 	switch record.Type(field.Type) {
 	case record.TypeRef:
 		if word == "me" {
-			return currentPersonID(ctx, to)
+			return currentPersonID(ctx, conn)
 		}
-		id, err := resolveRecordID(ctx, to, word, field.Target)
+		id, err := resolveRecordID(ctx, conn, word, field.Target)
 		if fault.Is(err, fault.NotFound) {
 			return nil, unknownReferenceError(field, word)
 		}
@@ -425,7 +433,7 @@ func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word stri
 		}
 		return nil, fault.Newf(fault.Invalid, op, "%s takes yes or no, not %q.", field.Label, word)
 	case record.TypeInstant:
-		zone, err := to.zone(ctx)
+		zone, err := conn.zone(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -436,23 +444,23 @@ func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word stri
 
 // unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
 func unknownReferenceError(field *api.FieldMeta, word string) error {
-	who, more := "nothing", ""
+	subject, more := "nothing", ""
 	if field.Target == identity.Person {
-		who = "nobody"
+		subject = "nobody"
 	}
 	if field.Name == trait.FieldCaller {
 		more = fmt.Sprintf(", or note the name alone with %s=%q", trait.FieldCallerName, word)
 	}
 	sentence := fmt.Sprintf(
-		"%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, who, word, field.Target, word, more,
+		"%s: %s here is called %q. First type holdfast new %s title=%q%s.", field.Label, subject, word, field.Target, word, more,
 	)
 	return fault.New(fault.NotFound, "command.value", sentence)
 }
 
 // currentPersonID returns the id of the person who uses this device.
-func currentPersonID(ctx context.Context, to *client) (any, error) {
+func currentPersonID(ctx context.Context, conn *client) (any, error) {
 	var me api.Me
-	if err := to.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
 		return nil, err
 	}
 	if me.Person == nil {
@@ -497,7 +505,7 @@ func parseChoice(field *api.FieldMeta, word string) (any, error) {
 }
 
 // resolveRecordID finds exactly one record by id, by current or former number, with or without leading zeros, or by its full title.
-func resolveRecordID(ctx context.Context, to *client, word, kind string) (string, error) {
+func resolveRecordID(ctx context.Context, conn *client, word, kind string) (string, error) {
 	if id, err := uuid.Parse(word); err == nil {
 		return id.String(), nil
 	}
@@ -506,7 +514,7 @@ func resolveRecordID(ctx context.Context, to *client, word, kind string) (string
 		query.Set("kind", kind)
 	}
 	var result api.SearchResult
-	if err := to.call(ctx, http.MethodGet, "/search?"+query.Encode(), nil, &result); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/search?"+query.Encode(), nil, &result); err != nil {
 		return "", err
 	}
 	hits := bestMatches(result.Hits, word)
@@ -529,6 +537,7 @@ func resolveRecordID(ctx context.Context, to *client, word, kind string) (string
 	)
 }
 
+// displayNumber returns the hit's number, or its provisional number if it has none yet.
 func displayNumber(hit api.SearchHit) string {
 	if hit.Number != nil {
 		return *hit.Number
@@ -547,7 +556,7 @@ func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 			return slices.ContainsFunc(hit.Formerly, func(number string) bool { return same(number, word) })
 		}
 	}
-	for _, means := range []func(api.SearchHit) bool{
+	for _, matches := range []func(api.SearchHit) bool{
 		func(hit api.SearchHit) bool { return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word) },
 		former(strings.EqualFold),
 		// a bare number usually means a ticket
@@ -555,8 +564,8 @@ func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 		own(matchesShortNumber),
 		former(matchesShortNumber),
 	} {
-		if slices.ContainsFunc(hits, means) {
-			return slices.DeleteFunc(slices.Clone(hits), func(hit api.SearchHit) bool { return !means(hit) })
+		if slices.ContainsFunc(hits, matches) {
+			return slices.DeleteFunc(slices.Clone(hits), func(hit api.SearchHit) bool { return !matches(hit) })
 		}
 	}
 	if _, digits := splitNumber(word); digits == word {
@@ -568,8 +577,8 @@ func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 // matchesShortNumber reports whether a word abbreviates a number: 42 and INC42 match both INC-LYO-00042 and INC0000042.
 func matchesShortNumber(number, word string) bool {
 	begin, own := splitNumber(number)
-	prefix, given := splitNumber(word)
-	return own != "" && strings.TrimLeft(own, "0") == strings.TrimLeft(given, "0") &&
+	prefix, wordDigits := splitNumber(word)
+	return own != "" && strings.TrimLeft(own, "0") == strings.TrimLeft(wordDigits, "0") &&
 		strings.Contains(strings.ToUpper(begin), strings.ToUpper(strings.TrimRight(prefix, "- #")))
 }
 

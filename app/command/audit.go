@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/audit"
 )
 
+// auditCommand builds "holdfast audit", whose subcommands export the committed history and verify an exported history or audit pack.
 func (e *environment) auditCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "audit", Short: "Export the agreed history, and verify an exported one", Args: noArgs,
@@ -22,7 +23,7 @@ func (e *environment) auditCommand() *cobra.Command {
 			Use: "export FILE", Short: "Write the agreed history with every hash and signature; - is standard output",
 			Args: oneArg("a file"),
 			RunE: func(c *cobra.Command, args []string) error {
-				return e.withClient(c.Context(), func(to *client) error { return e.saveResponse(c.Context(), to, "/audits", args[0]) })
+				return e.withClient(c.Context(), func(conn *client) error { return e.saveResponse(c.Context(), conn, "/audits", args[0]) })
 			},
 		},
 		&cobra.Command{
@@ -70,6 +71,7 @@ func (e *environment) verifyAuditFile(path string) error {
 	})
 }
 
+// verifyHistoryOrPack detects whether a file is an audit pack or an exported history, and verifies its hashes and signatures.
 func verifyHistoryOrPack(file *bufio.Reader) (*audit.Report, error) {
 	if beginning, _ := file.Peek(64); !audit.IsPack(beginning) { // a shorter file is rejected as a history
 		return audit.Verify(file)

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
+// backupCommand builds "holdfast backup", which writes an encrypted backup of this device and verifies it with a trial restore.
 func (e *environment) backupCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "backup FILE", Short: "Write everything that this device holds into an encrypted file, and prove it", Args: oneArg("a file"),
@@ -24,22 +25,22 @@ func (e *environment) backupCommand() *cobra.Command {
 			if err != nil {
 				return fault.Wrap(err, fault.Invalid, "command.backup", "The path "+args[0]+" cannot be used.")
 			}
-			return e.withClient(c.Context(), func(to *client) error {
-				var made api.Backup
-				if err := to.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &made); err != nil {
+			return e.withClient(c.Context(), func(conn *client) error {
+				var backup api.Backup
+				if err := conn.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &backup); err != nil {
 					return err
 				}
-				return e.print(made, func(w io.Writer) {
+				return e.print(backup, func(w io.Writer) {
 					fmt.Fprintf(
 						w,
 						"%s holds everything that this device has, with %s and %s, in %.1f MB. It was restored once to prove it.\n",
-						made.File,
-						pluralise(made.Files, "attached file", "attached files"),
-						pluralise(made.Waiting, "change that waits", "changes that wait"),
-						float64(made.Bytes)/1e6,
+						backup.File,
+						pluralise(backup.Files, "attached file", "attached files"),
+						pluralise(backup.Waiting, "change that waits", "changes that wait"),
+						float64(backup.Bytes)/1e6,
 					)
-					if made.DamagedFiles > 0 {
-						damaged := pluralise(made.DamagedFiles, "damaged attachment", "damaged attachments")
+					if backup.DamagedFiles > 0 {
+						damaged := pluralise(backup.DamagedFiles, "damaged attachment", "damaged attachments")
 						fmt.Fprintf(
 							w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged,
 						)
@@ -50,6 +51,7 @@ func (e *environment) backupCommand() *cobra.Command {
 	}
 }
 
+// restoreCommand builds "holdfast restore", which restores a backup into an empty data folder as the first node of a new generation.
 func (e *environment) restoreCommand() *cobra.Command {
 	var key, device string
 	var encrypt, anyway bool

@@ -22,6 +22,7 @@ import (
 	"holdfast/sync/bundle"
 )
 
+// bundleCommand builds "holdfast bundle", which groups the commands for offline bundles.
 func (e *environment) bundleCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "bundle", Short: "Carry work in files to devices that cannot be reached", Args: noArgs,
@@ -39,6 +40,7 @@ type bundleFlags struct {
 	partSize string
 }
 
+// bundleExportCommand builds "holdfast bundle export", which writes pending and committed edits into a bundle of one or more parts.
 func (e *environment) bundleExportCommand() *cobra.Command {
 	var flags bundleFlags
 	c := &cobra.Command{
@@ -57,7 +59,7 @@ func (e *environment) bundleExportCommand() *cobra.Command {
 				return usageError{fmt.Errorf("--commits is lacking, all or none, not %q", flags.request.Commits)}
 			}
 			flags.request.PartBytes = size
-			return e.withClient(c.Context(), func(to *client) error { return e.exportBundle(c.Context(), to, args[0], flags) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.exportBundle(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().StringVar(
@@ -106,16 +108,18 @@ type exportResult struct {
 	Paths []string `json:"paths"`
 }
 
-func (e *environment) exportBundle(ctx context.Context, to *client, path string, flags bundleFlags) error {
-	if err := e.resolveDevice(ctx, to, &flags); err != nil {
+// exportBundle runs an export job and saves its parts at path, or under a generated name if path is a folder. It never overwrites a
+// file.
+func (e *environment) exportBundle(ctx context.Context, conn *client, path string, flags bundleFlags) error {
+	if err := e.resolveDevice(ctx, conn, &flags); err != nil {
 		return err
 	}
 	var j api.BundleJob
-	if err := to.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
 		return err
 	}
-	defer e.cancelBundleJob(to, j.ID)
-	j, err := e.waitForBundleJob(ctx, to, j.ID)
+	defer e.cancelBundleJob(conn, j.ID)
+	j, err := e.waitForBundleJob(ctx, conn, j.ID)
 	if err != nil {
 		return err
 	}
@@ -130,7 +134,7 @@ func (e *environment) exportBundle(ctx context.Context, to *client, path string,
 		}
 	}
 	for i, target := range paths {
-		if err := savePart(ctx, to, j.ID, i+1, target); err != nil {
+		if err := savePart(ctx, conn, j.ID, i+1, target); err != nil {
 			return err
 		}
 	}
@@ -138,29 +142,29 @@ func (e *environment) exportBundle(ctx context.Context, to *client, path string,
 }
 
 // resolveDevice puts the id of the device that --for names into the request.
-func (e *environment) resolveDevice(ctx context.Context, to *client, flags *bundleFlags) error {
+func (e *environment) resolveDevice(ctx context.Context, conn *client, flags *bundleFlags) error {
 	if flags.device == "" {
 		return nil
 	}
-	id, err := to.deviceID(ctx, flags.device, false)
+	id, err := conn.deviceID(ctx, flags.device, false)
 	flags.request.For = id
 	return err
 }
 
 // cancelBundleJob cancels a job, so that Holdfast deletes its copy of the parts. If the request fails, Holdfast deletes them later.
-func (e *environment) cancelBundleJob(to *client, id string) {
+func (e *environment) cancelBundleJob(conn *client, id string) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	_ = to.call(ctx, http.MethodPost, "/bundles/jobs/"+id+"/cancel", nil, nil)
+	_ = conn.call(ctx, http.MethodPost, "/bundles/jobs/"+id+"/cancel", nil, nil)
 }
 
 // waitForBundleJob polls a job until it has ended. It returns an error if the job failed or was cancelled.
-func (e *environment) waitForBundleJob(ctx context.Context, to *client, id string) (api.BundleJob, error) {
+func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (api.BundleJob, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
 		var j api.BundleJob
-		if err := to.call(ctx, http.MethodGet, "/bundles/jobs/"+id, nil, &j); err != nil {
+		if err := conn.call(ctx, http.MethodGet, "/bundles/jobs/"+id, nil, &j); err != nil {
 			return j, err
 		}
 		switch j.State {
@@ -175,7 +179,7 @@ func (e *environment) waitForBundleJob(ctx context.Context, to *client, id strin
 		}
 		select {
 		case <-ctx.Done():
-			e.cancelBundleJob(to, id)
+			e.cancelBundleJob(conn, id)
 			return j, ctx.Err()
 		case <-ticker.C:
 		}
@@ -183,8 +187,8 @@ func (e *environment) waitForBundleJob(ctx context.Context, to *client, id strin
 }
 
 // savePart downloads one part into a new file and syncs it, because people unplug USB drives early.
-func savePart(ctx context.Context, to *client, id string, number int, path string) error {
-	response, err := to.send(ctx, http.MethodGet, fmt.Sprintf("/bundles/jobs/%s/parts/%d", id, number), nil)
+func savePart(ctx context.Context, conn *client, id string, number int, path string) error {
+	response, err := conn.send(ctx, http.MethodGet, fmt.Sprintf("/bundles/jobs/%s/parts/%d", id, number), nil)
 	if err != nil {
 		return err
 	}
@@ -207,17 +211,20 @@ func savePart(ctx context.Context, to *client, id string, number int, path strin
 	)
 }
 
+// bundleImportCommand builds "holdfast bundle import", which imports bundles or their parts in any order.
 func (e *environment) bundleImportCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "import FILE…", Short: "Read bundles, or parts of them in any order", Args: atLeastOneFile,
 		Long: "Read bundles, or parts of them in any order. FILE also stands for FILE.001, FILE.002 and so on, and a folder for the bundles that were written into it.\n" +
 			"Parts that come before others are missing are kept until those are read too. A damaged part is refused as a whole; the others are kept.",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, false) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.readBundles(c.Context(), conn, args, false) })
 		},
 	}
 }
 
+// bundleInspectCommand builds "holdfast bundle inspect", which describes bundles without importing them. A device without a site prints
+// only their unencrypted headers.
 func (e *environment) bundleInspectCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "inspect FILE…", Short: "Say what is in a bundle, and change nothing", Args: atLeastOneFile,
@@ -227,23 +234,24 @@ func (e *environment) bundleInspectCommand() *cobra.Command {
 			if _, err := os.Stat(filepath.Join(e.data, "device", "membership.json")); errors.Is(err, fs.ErrNotExist) {
 				return e.inspectHeaders(c.Context(), args)
 			}
-			return e.withClient(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, true) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.readBundles(c.Context(), conn, args, true) })
 		},
 	}
 }
 
+// bundleWaitingCommand builds "holdfast bundle waiting", which lists the bundles that lack parts, or discards one with --forget.
 func (e *environment) bundleWaitingCommand() *cobra.Command {
 	var forget string
 	c := &cobra.Command{
 		Use: "waiting", Short: "Show or forget bundles of which parts are missing", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(conn *client) error {
 				method, path := http.MethodGet, "/bundles/waiting"
 				if forget != "" {
 					method, path = http.MethodPost, "/bundles/waiting/"+forget+"/forget"
 				}
 				var waiting api.IncompleteBundles
-				if err := to.call(c.Context(), method, path, nil, &waiting); err != nil {
+				if err := conn.call(c.Context(), method, path, nil, &waiting); err != nil {
 					return err
 				}
 				return e.print(waiting, func(w io.Writer) {

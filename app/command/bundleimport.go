@@ -59,24 +59,24 @@ func escapeGlob(path string) string {
 }
 
 // readBundles uploads bundle files and imports them, or only describes them if inspect is true.
-func (e *environment) readBundles(ctx context.Context, to *client, args []string, inspect bool) error {
+func (e *environment) readBundles(ctx context.Context, conn *client, args []string, inspect bool) error {
 	files, err := expandPartFiles(args)
 	if err != nil {
 		return err
 	}
 	request := api.ReadBundleRequest{InspectOnly: inspect}
 	for _, file := range files {
-		id, err := uploadBundleFile(ctx, to, file)
+		id, err := uploadBundleFile(ctx, conn, file)
 		if err != nil {
 			return err
 		}
 		request.Files = append(request.Files, id)
 	}
 	var j api.BundleJob
-	if err := to.call(ctx, http.MethodPost, "/bundles/read", request, &j); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/bundles/read", request, &j); err != nil {
 		return err
 	}
-	if j, err = e.waitForBundleJob(ctx, to, j.ID); err != nil {
+	if j, err = e.waitForBundleJob(ctx, conn, j.ID); err != nil {
 		return err
 	}
 	if err := e.print(j.Read, func(w io.Writer) { printReadResult(w, j.Read, inspect) }); err != nil {
@@ -101,7 +101,7 @@ func firstReadError(read *api.BundleReadResult, inspect bool) error {
 }
 
 // uploadBundleFile uploads a file in chunks and returns its id.
-func uploadBundleFile(ctx context.Context, to *client, path string) (string, error) {
+func uploadBundleFile(ctx context.Context, conn *client, path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return "", fault.Wrap(err, fault.NotFound, "command.bundle", "The file "+path+" cannot be read.")
@@ -112,15 +112,15 @@ func uploadBundleFile(ctx context.Context, to *client, path string) (string, err
 		return "", err
 	}
 	announced := api.BundleFile{Name: filepath.Base(path), Size: info.Size()}
-	if err := to.call(ctx, http.MethodPost, "/bundles/files", announced, &announced); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/bundles/files", announced, &announced); err != nil {
 		return "", err
 	}
 	chunk := make([]byte, chunkBytes)
 	for number := 0; ; number++ {
 		n, err := io.ReadFull(file, chunk)
 		if n > 0 {
-			place := fmt.Sprintf("/bundles/files/%s/chunks/%d", announced.ID, number)
-			if err := to.call(ctx, http.MethodPut, place, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
+			chunkPath := fmt.Sprintf("/bundles/files/%s/chunks/%d", announced.ID, number)
+			if err := conn.call(ctx, http.MethodPut, chunkPath, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
 				return "", err
 			}
 		}
@@ -161,7 +161,7 @@ func (e *environment) inspectHeaders(ctx context.Context, args []string) error {
 		views = append(views, view)
 		failure = errors.Join(failure, err)
 	}
-	printing := e.print(map[string]any{"files": views}, func(w io.Writer) {
+	printErr := e.print(map[string]any{"files": views}, func(w io.Writer) {
 		for _, v := range views {
 			if v.Trouble == nil {
 				fmt.Fprintf(
@@ -178,9 +178,11 @@ func (e *environment) inspectHeaders(ctx context.Context, args []string) error {
 		}
 		fmt.Fprintln(w, "What is inside only a device that it is encrypted for can tell; this one belongs to no organisation.")
 	})
-	return errors.Join(failure, printing)
+	return errors.Join(failure, printErr)
 }
 
+// readPartHeader verifies a bundle part and returns its unencrypted header. For a damaged part the header's Trouble is set as well as
+// the error.
 func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 	view := partHeader{Name: filepath.Base(path)}
 	file, err := os.Open(path)
@@ -200,6 +202,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
+// printExportResult prints the files that were written, their size and content, and how many devices can read them.
 func printExportResult(w io.Writer, written *api.BundleWriteResult, paths []string) {
 	size := int64(0)
 	for _, part := range written.Parts {
@@ -217,6 +220,7 @@ func printExportResult(w io.Writer, written *api.BundleWriteResult, paths []stri
 	fmt.Fprintf(w, "%s can read it; nobody else can.\n", pluralise(written.Readers, "other device", "other devices"))
 }
 
+// printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
 func printSpaces(w io.Writer, spaces []api.BundleSpace, files int) {
 	for _, s := range spaces {
 		fmt.Fprintf(w, "  %-12s %s", s.Space, pluralise(s.Tentative, "change that waits", "changes that wait"))
@@ -256,6 +260,7 @@ func describeOrigin(info *api.BundleInfo) string {
 	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04 MST"))
 }
 
+// printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
 func printReadResult(w io.Writer, read *api.BundleReadResult, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
@@ -273,6 +278,7 @@ func printReadResult(w io.Writer, read *api.BundleReadResult, inspect bool) {
 	}
 }
 
+// printInspection prints a bundle's content or why it cannot be read, the sections encrypted for others, and the missing parts.
 func printInspection(w io.Writer, info *api.BundleInfo) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
@@ -285,19 +291,21 @@ func printInspection(w io.Writer, info *api.BundleInfo) {
 	printMissingParts(w, info)
 }
 
+// printMissingParts lists the missing and the present parts of an incomplete bundle. It prints nothing for a complete one.
 func printMissingParts(w io.Writer, info *api.BundleInfo) {
 	if len(info.Missing) > 0 {
 		fmt.Fprintf(
 			w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1],
 			bundle.FormatPartNumbers(info.Missing),
 		)
-		if waits := slices.Clone(info.Here); len(waits) > 0 {
-			fmt.Fprintf(w, " Here: %s.", bundle.FormatPartNumbers(waits))
+		if present := slices.Clone(info.Here); len(present) > 0 {
+			fmt.Fprintf(w, " Here: %s.", bundle.FormatPartNumbers(present))
 		}
 		fmt.Fprintln(w)
 	}
 }
 
+// printImported prints what a bundle added, parked or skipped in each space, its new attachments and its missing parts.
 func printImported(w io.Writer, info *api.BundleInfo) {
 	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedEdits(info) {
 		fmt.Fprintln(w, "Everything in it was here already. Nothing was changed.")

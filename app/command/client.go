@@ -49,6 +49,7 @@ func (e *environment) connect(ctx context.Context, allowNew bool) (*client, erro
 	return &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}, close: p.Close}, nil
 }
 
+// noSiteError returns the error for a data folder that holds no site, with advice on what to do.
 func (e *environment) noSiteError() error {
 	return fault.New(
 		api.CodeNotSetUp,
@@ -71,42 +72,42 @@ func hasSite(folder string) bool {
 
 // awaitCommit waits until the Raft cluster has decided the command's edits, so that the next command sees them committed and numbered.
 // After the --wait time it only prints a notice, because nothing is lost. It fails if the leader refused an edit.
-func (e *environment) awaitCommit(ctx context.Context, to *client) error {
+func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	seconds := int(e.wait.Seconds())
 	if seconds == 0 {
 		return nil
 	}
 	request := map[string]any{"seconds": seconds}
-	if to.mark != nil {
-		request["mark"] = to.mark
+	if conn.mark != nil {
+		request["mark"] = conn.mark
 	}
-	var settled api.CommitWaitResult
-	if err := to.call(ctx, http.MethodPost, "/sync/settle", request, &settled); err != nil {
+	var result api.CommitWaitResult
+	if err := conn.call(ctx, http.MethodPost, "/sync/settle", request, &result); err != nil {
 		return err
 	}
-	if err := to.refusedEditsError(settled.Refused); err != nil {
+	if err := conn.refusedEditsError(result.Refused); err != nil {
 		return err
 	}
-	if settled.Inactive && !settled.Committed {
-		return fault.New(desk.PersonInactive, "command.settled", settled.Sentence)
+	if result.Inactive && !result.Committed {
+		return fault.New(desk.PersonInactive, "command.settled", result.Sentence)
 	}
-	if !settled.Committed {
+	if !result.Committed {
 		fmt.Fprintf(e.Stderr, "All is saved on this device. %s to be agreed still; new records have their numbers then. %s\n",
-			pluralise(settled.Waiting, "change waits", "changes wait"), settled.Sentence)
+			pluralise(result.Waiting, "change waits", "changes wait"), result.Sentence)
 	}
 	return nil
 }
 
 // withWritingClient is withClient for commands that change records. It returns once the edits are committed or the --wait time is over.
 func (e *environment) withWritingClient(ctx context.Context, act func(*client) error) error {
-	return e.withClient(ctx, func(to *client) error {
-		if err := act(to); err != nil {
+	return e.withClient(ctx, func(conn *client) error {
+		if err := act(conn); err != nil {
 			return err
 		}
-		if !to.wrote {
+		if !conn.wrote {
 			return nil
 		}
-		return e.awaitCommit(ctx, to)
+		return e.awaitCommit(ctx, conn)
 	})
 }
 
@@ -126,7 +127,8 @@ func (c *client) call(ctx context.Context, method, path string, in, out any) err
 	return nil
 }
 
-// send returns a successful response, whose body the caller closes. It turns an error response into a fault.
+// send makes an API request and returns a successful response, whose body the caller closes. It turns an error response into a fault.
+// Before the first request other than a GET, it takes the edit mark for awaitCommit.
 func (c *client) send(ctx context.Context, method, path string, in any) (*http.Response, error) {
 	var content io.Reader
 	if in != nil {

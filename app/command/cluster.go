@@ -22,21 +22,22 @@ import (
 	"holdfast/backend/engine/identity"
 )
 
+// inviteCommand builds "holdfast invite", which creates an invite for a desktop or node and prints it with its expiry time.
 func (e *environment) inviteCommand() *cobra.Command {
 	request := api.InviteRequest{}
 	c := &cobra.Command{
 		Use: "invite", Short: "Invite a device or a node", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withWritingClient(c.Context(), func(to *client) error {
+			return e.withWritingClient(c.Context(), func(conn *client) error {
 				var invite api.Invite
 				var err error
-				if request.Person, err = to.personID(c.Context(), request.Person); err == nil {
-					err = to.call(c.Context(), http.MethodPost, "/sync/invites", request, &invite)
+				if request.Person, err = conn.personID(c.Context(), request.Person); err == nil {
+					err = conn.call(c.Context(), http.MethodPost, "/sync/invites", request, &invite)
 				}
 				if err != nil {
 					return err
 				}
-				zone, err := to.zone(c.Context())
+				zone, err := conn.zone(c.Context())
 				if err != nil {
 					return err
 				}
@@ -57,22 +58,22 @@ func (e *environment) inviteCommand() *cobra.Command {
 }
 
 // personID resolves a person's name or id. It fails with fault.NotFound, or with fault.Conflict if several people have the name.
-func (c *client) personID(ctx context.Context, named string) (string, error) {
+func (c *client) personID(ctx context.Context, nameOrID string) (string, error) {
 	const op = "command.person"
-	if named == "" || uuid.Validate(named) == nil {
-		return named, nil
+	if nameOrID == "" || uuid.Validate(nameOrID) == nil {
+		return nameOrID, nil
 	}
-	var found, alike []string
+	var found, similar []string
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		var page api.Page
 		if err := c.call(ctx, http.MethodGet, "/people?limit=200&cursor="+url.QueryEscape(cursor), nil, &page); err != nil {
 			return "", err
 		}
 		for i := range page.Rows {
-			if strings.EqualFold(page.Rows[i].Title, named) {
+			if strings.EqualFold(page.Rows[i].Title, nameOrID) {
 				found = append(found, page.Rows[i].ID)
-			} else if identity.SimilarNames(page.Rows[i].Title, named) {
-				alike = append(alike, page.Rows[i].Title)
+			} else if identity.SimilarNames(page.Rows[i].Title, nameOrID) {
+				similar = append(similar, page.Rows[i].Title)
 			}
 		}
 		cursor = ""
@@ -81,22 +82,24 @@ func (c *client) personID(ctx context.Context, named string) (string, error) {
 		}
 	}
 	switch {
-	case len(found) == 0 && len(alike) > 0:
+	case len(found) == 0 && len(similar) > 0:
 		return "", fault.Newf(
 			fault.NotFound,
 			op,
 			"Nobody here is called %q. Did you mean %s? Leave --person out for somebody new.",
-			named,
-			strings.Join(alike, " or "),
+			nameOrID,
+			strings.Join(similar, " or "),
 		)
 	case len(found) == 0:
-		return "", fault.Newf(fault.NotFound, op, "Nobody here is called %q. Leave --person out for somebody new.", named)
+		return "", fault.Newf(fault.NotFound, op, "Nobody here is called %q. Leave --person out for somebody new.", nameOrID)
 	case len(found) == 1:
 		return found[0], nil
 	}
-	return "", fault.Newf(fault.Conflict, op, "Several people are called %q. Name one by id: %s.", named, strings.Join(found, ", "))
+	return "", fault.Newf(fault.Conflict, op, "Several people are called %q. Name one by id: %s.", nameOrID, strings.Join(found, ", "))
 }
 
+// membersCommand builds "holdfast members", which lists the nodes of the Raft cluster, after promoting, removing or readdressing one if
+// a flag says so.
 func (e *environment) membersCommand() *cobra.Command {
 	var promote, remove, move, address string
 	c := &cobra.Command{
@@ -105,8 +108,8 @@ func (e *environment) membersCommand() *cobra.Command {
 			if (move == "") != (address == "") {
 				return usageError{errors.New("--node and --address go together")}
 			}
-			return e.withWritingClient(c.Context(), func(to *client) error {
-				if err := to.resolveDevices(c.Context(), &move, &promote, &remove); err != nil {
+			return e.withWritingClient(c.Context(), func(conn *client) error {
+				if err := conn.resolveDevices(c.Context(), &move, &promote, &remove); err != nil {
 					return err
 				}
 				method, path, in := http.MethodGet, "/sync/members", any(nil)
@@ -119,7 +122,7 @@ func (e *environment) membersCommand() *cobra.Command {
 					method, path = http.MethodPost, "/sync/members/"+remove+"/remove"
 				}
 				var members api.Members
-				if err := to.call(c.Context(), method, path, in, &members); err != nil {
+				if err := conn.call(c.Context(), method, path, in, &members); err != nil {
 					return err
 				}
 				return e.print(members, func(w io.Writer) { printMembers(w, members) })
@@ -133,6 +136,7 @@ func (e *environment) membersCommand() *cobra.Command {
 	return c
 }
 
+// printMembers prints the nodes as a table, followed by any notice, such as that there is no leader.
 func printMembers(w io.Writer, members api.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tADDRESS\tVOTE\tLEADER\tREACHED")
@@ -157,6 +161,7 @@ func printMembers(w io.Writer, members api.Members) {
 	}
 }
 
+// leaderCell returns the text of the LEADER column. A desktop does not know which node leads.
 func leaderCell(m *api.Member, fromDesktop bool) string {
 	if fromDesktop {
 		return "ask a node"
@@ -164,6 +169,7 @@ func leaderCell(m *api.Member, fromDesktop bool) string {
 	return yesNo(m.Leader)
 }
 
+// reachedCell returns the text of the REACHED column: yes or no, or whom to ask if this device does not know.
 func reachedCell(m *api.Member, fromDesktop bool) string {
 	switch {
 	case m.Unknown && fromDesktop:
@@ -181,16 +187,17 @@ func yesNo(is bool) string {
 	return "no"
 }
 
+// statusCommand builds "holdfast status", which prints this device's sync state, spaces, peers and record counts.
 func (e *environment) statusCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "status", Short: "Show how this device is doing", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(conn *client) error {
 				var status api.Status
-				if err := to.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
+				if err := conn.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
 					return err
 				}
-				zone, err := to.zone(c.Context())
+				zone, err := conn.zone(c.Context())
 				if err != nil {
 					return err
 				}
@@ -200,6 +207,7 @@ func (e *environment) statusCommand() *cobra.Command {
 	}
 }
 
+// printStatus prints the sync summary, the last backup and the failing health checks, then tables of spaces, peers and record counts.
 func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 	fmt.Fprintf(w, "This is %s, of %s, at site %s.\n", status.Device.Name, status.Cluster.Name, status.Device.Site)
 	fmt.Fprintf(
@@ -249,18 +257,19 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 	_ = table.Flush()
 }
 
+// doctorCommand builds "holdfast doctor", which runs all checks of this device's data and exits with ExitFindings if any fails.
 func (e *environment) doctorCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Short: "Read and check everything on this device", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
-				var checkup api.DoctorReport
-				if err := to.call(c.Context(), http.MethodPost, "/doctor", nil, &checkup); err != nil {
+			return e.withClient(c.Context(), func(conn *client) error {
+				var report api.DoctorReport
+				if err := conn.call(c.Context(), http.MethodPost, "/doctor", nil, &report); err != nil {
 					return err
 				}
-				unhealthy := slices.ContainsFunc(checkup.Checks, func(check api.Check) bool { return !check.OK })
-				err := e.print(checkup, func(w io.Writer) {
-					for _, check := range checkup.Checks {
+				unhealthy := slices.ContainsFunc(report.Checks, func(check api.Check) bool { return !check.OK })
+				err := e.print(report, func(w io.Writer) {
+					for _, check := range report.Checks {
 						fmt.Fprintf(w, "%-8s %-4s %s\n", check.Name, map[bool]string{true: "ok", false: "BAD"}[check.OK], check.Sentence)
 					}
 				})
@@ -282,17 +291,18 @@ func (e *environment) versionCommand() *cobra.Command {
 	}
 }
 
+// openapiCommand builds "holdfast openapi", which prints the OpenAPI document without opening a data folder.
 func (e *environment) openapiCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "openapi", Short: "Print the description of the API", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			to := &client{
+			conn := &client{
 				http: &http.Client{
 					Transport: inProcessTransport{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})},
 				},
 			}
 			var description json.RawMessage
-			if err := to.call(c.Context(), http.MethodGet, "/openapi.json", nil, &description); err != nil {
+			if err := conn.call(c.Context(), http.MethodGet, "/openapi.json", nil, &description); err != nil {
 				return err
 			}
 			_, err := e.Stdout.Write(append(description, '\n'))

@@ -14,14 +14,15 @@ import (
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
+// coverageCommand builds "holdfast coverage", which lists the entries of ITIL, COBIT or ISO 27001 with what covers each.
 func (e *environment) coverageCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each",
 		Args: oneArg("a framework: itil, cobit or iso27001"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(conn *client) error {
 				var coverage governanceapi.FrameworkCoverage
-				if err := to.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
+				if err := conn.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
 					return err
 				}
 				return e.print(coverage, func(w io.Writer) { writeCoverage(w, &coverage) })
@@ -30,20 +31,22 @@ func (e *environment) coverageCommand() *cobra.Command {
 	}
 }
 
+// writeCoverage prints a row for each framework entry with the record kinds, controls and evidence that cover it, then the counts by
+// tier.
 func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer table.Flush()
 	for _, entry := range coverage.Entries {
-		serving := entry.Kinds
+		coveredBy := entry.Kinds
 		for _, control := range entry.Controls {
-			serving = append(serving, numberAndTitle(control.Record))
+			coveredBy = append(coveredBy, numberAndTitle(control.Record))
 		}
 		if entry.Proof != nil {
-			serving = append(serving, entry.Proof.Label+": "+entry.Proof.Text)
+			coveredBy = append(coveredBy, entry.Proof.Label+": "+entry.Proof.Text)
 		}
 		fmt.Fprintf(
 			table, "%s\t%s\t%s\t%s\t%s\n", entry.Number, entry.Tier, entry.Light, entry.Title,
-			cmp.Or(strings.Join(serving, "; "), "no control yet"),
+			cmp.Or(strings.Join(coveredBy, "; "), "no control yet"),
 		)
 	}
 	var counts []string

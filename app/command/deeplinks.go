@@ -30,7 +30,7 @@ func parseLaunchArgument(argument string) (screen, bundle string) {
 func (e *environment) openWindowWith(ctx context.Context, options WindowOptions, argument string) error {
 	screen, bundle := parseLaunchArgument(argument)
 	if bundle != "" {
-		if err := e.withClient(ctx, func(to *client) error { return e.readBundles(ctx, to, []string{bundle}, false) }); err != nil {
+		if err := e.withClient(ctx, func(conn *client) error { return e.readBundles(ctx, conn, []string{bundle}, false) }); err != nil {
 			e.showStartupError(err, "", options)
 		}
 	}

@@ -20,6 +20,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
+// devicesCommand builds "holdfast devices", which lists the cluster's devices, after renaming, reassigning, revoking or reinstating one
+// if a flag says so.
 func (e *environment) devicesCommand() *cobra.Command {
 	var revoke, reinstate, change, name string
 	var revocation api.RevokeDeviceRequest
@@ -47,13 +49,13 @@ func (e *environment) devicesCommand() *cobra.Command {
 			if reinstate != "" && (revoke != "" || change != "") {
 				return usageError{errors.New("--let-in is a change of its own: say one after the other")}
 			}
-			return e.withWritingClient(c.Context(), func(to *client) error {
-				if err := to.resolveDevices(c.Context(), &revoke, &change); err != nil {
+			return e.withWritingClient(c.Context(), func(conn *client) error {
+				if err := conn.resolveDevices(c.Context(), &revoke, &change); err != nil {
 					return err
 				}
 				if reinstate != "" {
 					var err error
-					if reinstate, err = to.deviceID(c.Context(), reinstate, true); err != nil {
+					if reinstate, err = conn.deviceID(c.Context(), reinstate, true); err != nil {
 						return err
 					}
 				}
@@ -73,10 +75,10 @@ func (e *environment) devicesCommand() *cobra.Command {
 					method, path = http.MethodPost, "/sync/devices/"+url.PathEscape(reinstate)+"/let-in"
 				}
 				var devices api.Devices
-				if err := to.call(c.Context(), method, path, body, &devices); err != nil {
+				if err := conn.call(c.Context(), method, path, body, &devices); err != nil {
 					return err
 				}
-				zone, err := to.zone(c.Context())
+				zone, err := conn.zone(c.Context())
 				if err != nil {
 					return err
 				}
@@ -99,6 +101,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 	return c
 }
 
+// printDevices prints a table of the devices with their role, person, sites, enrolment time, revocation and version.
 func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tROLE\tPERSON\tSITES\tJOINED\tSHUT OUT\tVERSION")
@@ -148,23 +151,23 @@ func (c *client) resolveDevices(ctx context.Context, devices ...*string) error {
 
 // deviceID resolves a device name or id. If several devices share the name, it prefers the one whose revocation status equals revoked.
 // It fails with fault.NotFound or fault.Conflict.
-func (c *client) deviceID(ctx context.Context, named string, revoked bool) (string, error) {
+func (c *client) deviceID(ctx context.Context, nameOrID string, revoked bool) (string, error) {
 	const op = "command.device"
-	if _, err := record.ParseDevice(named); err == nil {
-		return named, nil
+	if _, err := record.ParseDevice(nameOrID); err == nil {
+		return nameOrID, nil
 	}
 	var all api.Devices
 	if err := c.call(ctx, http.MethodGet, "/sync/devices", nil, &all); err != nil {
 		return "", err
 	}
 	var preferred, others []string
-	alike := ""
+	hint := ""
 	for i := range all.Devices {
 		device := &all.Devices[i]
 		switch {
-		case !strings.EqualFold(device.Name, strings.TrimSpace(named)):
-			if identity.SimilarNames(device.Name, named) {
-				alike = " Did you mean " + device.Name + "?"
+		case !strings.EqualFold(device.Name, strings.TrimSpace(nameOrID)):
+			if identity.SimilarNames(device.Name, nameOrID) {
+				hint = " Did you mean " + device.Name + "?"
 			}
 		case revoked == (device.Revoked != ""):
 			preferred = append(preferred, device.ID)
@@ -174,11 +177,11 @@ func (c *client) deviceID(ctx context.Context, named string, revoked bool) (stri
 	}
 	switch found := append(preferred, others...); {
 	case len(found) == 0:
-		return "", fault.Newf(fault.NotFound, op, "There is no device %q.%s holdfast devices shows their names and ids.", named, alike)
+		return "", fault.Newf(fault.NotFound, op, "There is no device %q.%s holdfast devices shows their names and ids.", nameOrID, hint)
 	case len(preferred) == 1 || len(found) == 1:
 		return found[0], nil
 	}
 	return "", fault.Newf(
-		fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", named,
+		fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", nameOrID,
 	)
 }

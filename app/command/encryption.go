@@ -26,6 +26,8 @@ const recoveryCodeOnlyNotice = "This computer has no keyring that Holdfast can u
 	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + passphraseAgainVariable +
 	" beside the code."
 
+// keys collects what may unlock the data folder: the keyring, the passphrase variables, and the recovery code from its flag or else its
+// variable.
 func (e *environment) keys() datafolder.Keys {
 	keys := datafolder.Keys{
 		Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(passphraseAgainVariable), Recovery: e.recovery,
@@ -52,6 +54,7 @@ func printRecoveryCode(w io.Writer, code string) {
 		code)
 }
 
+// recoveryCommand builds "holdfast recovery", which replaces the recovery code of an encrypted data folder and prints the new one.
 func (e *environment) recoveryCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "recovery", Short: "Make a new recovery code for an encrypted data folder", Args: noArgs,

@@ -33,6 +33,7 @@ var gatewayEndpoints = []struct {
 	}},
 }
 
+// addTo defines --gateway, --gateway-certificate and --inventories on a command.
 func (g *gatewayFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(
 		&g.address, "gateway", "",
@@ -44,7 +45,7 @@ func (g *gatewayFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(&g.inventories, "inventories", "", "a folder from which inventories of GLPI's agent are taken in by themselves")
 }
 
-// serve starts the gateway.
+// serve starts the gateway with its endpoints for inventories, calendars, alerts, scripts and the portal.
 func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gateway, error) {
 	secret, err := p.GatewaySecret()
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
+// impactCommand builds "holdfast impact", which prints what depends on an asset or service or, with --needs, what it depends on.
 func (e *environment) impactCommand() *cobra.Command {
 	var needs bool
 	var depth int
@@ -25,12 +26,12 @@ func (e *environment) impactCommand() *cobra.Command {
 		Args:    oneArg("a record's number, or its name"),
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(conn *client) error {
 				direction := impact.Breaks
 				if needs {
 					direction = impact.Needs
 				}
-				return e.printImpact(c.Context(), to, args[0], direction, depth)
+				return e.printImpact(c.Context(), conn, args[0], direction, depth)
 			})
 		},
 	}
@@ -39,14 +40,15 @@ func (e *environment) impactCommand() *cobra.Command {
 	return c
 }
 
-func (e *environment) printImpact(ctx context.Context, to *client, word string, direction impact.Direction, depth int) error {
-	id, err := resolveRecordID(ctx, to, word, "")
+// printImpact fetches and prints the dependency graph of the record that word names, limited to depth links and 2,000 records.
+func (e *environment) printImpact(ctx context.Context, conn *client, word string, direction impact.Direction, depth int) error {
+	id, err := resolveRecordID(ctx, conn, word, "")
 	if err != nil {
 		return err
 	}
 	var graph assetapi.ImpactView
 	query := url.Values{"direction": {string(direction)}, "depth": {strconv.Itoa(depth)}, "limit": {"2000"}}
-	if err := to.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/records/"+id+"/impact?"+query.Encode(), nil, &graph); err != nil {
 		return err
 	}
 	return e.print(graph, func(w io.Writer) { writeImpact(w, &graph) })
@@ -99,8 +101,8 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 	}
 }
 
-func numberAndTitle(one api.RecordSummary) string {
-	return strings.TrimSpace(cmp.Or(one.Number, one.Provisional) + " " + one.Title)
+func numberAndTitle(summary api.RecordSummary) string {
+	return strings.TrimSpace(cmp.Or(summary.Number, summary.Provisional) + " " + summary.Title)
 }
 
 // describeOpenWork lists in brackets the work in progress on a record, or returns "" if there is none.
@@ -109,8 +111,8 @@ func describeOpenWork(node *assetapi.ImpactNode) string {
 		return ""
 	}
 	words := make([]string, 0, len(node.Work))
-	for _, one := range node.Work {
-		words = append(words, numberAndTitle(one))
+	for _, summary := range node.Work {
+		words = append(words, numberAndTitle(summary))
 	}
 	if more := node.WorkCount - len(node.Work); more > 0 {
 		words = append(words, strconv.Itoa(more)+" more")

@@ -30,12 +30,13 @@ type importFlags struct {
 	dryRun            bool
 }
 
+// importCommand builds "holdfast import", which imports a table, an incident log, an inventory or an export.
 func (e *environment) importCommand() *cobra.Command {
 	var flags importFlags
 	c := &cobra.Command{
 		Use: "import FILE", Short: "Import records of any kind from a table, an incident log or a whole export", Args: oneArg("a file"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error { return e.importFile(c.Context(), to, args[0], flags) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.importFile(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().
@@ -58,7 +59,9 @@ func (e *environment) importCommand() *cobra.Command {
 	return c
 }
 
-func (e *environment) importFile(ctx context.Context, to *client, path string, flags importFlags) error {
+// importFile uploads a file, dry-runs it, imports it and waits for the commit. With --dry-run or an unanswered question it only prints
+// the plan. It returns an error if any line cannot be imported.
+func (e *environment) importFile(ctx context.Context, conn *client, path string, flags importFlags) error {
 	words, err := parseWordFlags(flags.words)
 	if err != nil {
 		return err
@@ -73,16 +76,16 @@ func (e *environment) importFile(ctx context.Context, to *client, path string, f
 	}
 	line := e.newProgress()
 	defer line.clear()
-	x, err := uploadImport(ctx, to, path, flags, line)
+	x, err := uploadImport(ctx, conn, path, flags, line)
 	if err != nil {
 		return err
 	}
-	if err := to.call(ctx, http.MethodPost, "/imports/"+x.ID+"/dry-run", map[string]any{
+	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/dry-run", map[string]any{
 		"mapping": mapping, "answers": flags.answers, "columns": flags.columns, "words": words,
 	}, nil); err != nil {
 		return err
 	}
-	if x, err = waitForImport(ctx, to, x.ID, "planned", line); err != nil {
+	if x, err = waitForImport(ctx, conn, x.ID, "planned", line); err != nil {
 		return withTitleHint(err, x.Table)
 	}
 	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
@@ -97,13 +100,13 @@ func (e *environment) importFile(ctx context.Context, to *client, path string, f
 		}
 		return errors.Join(question, failedLinesError(x.Plan))
 	}
-	if err := to.call(ctx, http.MethodPost, "/imports/"+x.ID+"/run", nil, nil); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/run", nil, nil); err != nil {
 		return err
 	}
-	if x, err = waitForImport(ctx, to, x.ID, "done", line); err != nil {
+	if x, err = waitForImport(ctx, conn, x.ID, "done", line); err != nil {
 		return err
 	}
-	if err := e.awaitCommit(ctx, to); err != nil {
+	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
 	if err := e.print(x, func(w io.Writer) { printPlan(w, "Created", x.Result); printUnmappedColumns(w, x.Table) }); err != nil {
@@ -152,7 +155,8 @@ func failedLinesError(plan *api.ImportPlan) error {
 	)
 }
 
-func uploadImport(ctx context.Context, to *client, path string, flags importFlags, line *progress) (api.Import, error) {
+// uploadImport creates an import job and uploads the file to it in chunks, showing the progress.
+func uploadImport(ctx context.Context, conn *client, path string, flags importFlags, line *progress) (api.Import, error) {
 	var x api.Import
 	file, info, err := openImport(path)
 	if err != nil {
@@ -160,15 +164,15 @@ func uploadImport(ctx context.Context, to *client, path string, flags importFlag
 	}
 	defer file.Close()
 	request := api.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
-	if err := to.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
+	if err := conn.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
 		return x, err
 	}
 	chunk := make([]byte, chunkBytes)
 	for number := 0; ; number++ {
 		n, err := io.ReadFull(file, chunk)
 		if n > 0 {
-			place := fmt.Sprintf("/imports/%s/chunks/%d", x.ID, number)
-			if err := to.call(ctx, http.MethodPut, place, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
+			chunkPath := fmt.Sprintf("/imports/%s/chunks/%d", x.ID, number)
+			if err := conn.call(ctx, http.MethodPut, chunkPath, map[string][]byte{"data": chunk[:n]}, nil); err != nil {
 				return x, err
 			}
 		}
@@ -186,13 +190,13 @@ func uploadImport(ctx context.Context, to *client, path string, flags importFlag
 const pollInterval = 100 * time.Millisecond
 
 // waitForImport polls an import, showing its progress, until it reaches a state.
-func waitForImport(ctx context.Context, to *client, id, state string, line *progress) (api.Import, error) {
+func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (api.Import, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	defer line.clear()
 	for {
 		var x api.Import
-		if err := to.call(ctx, http.MethodGet, "/imports/"+id, nil, &x); err != nil {
+		if err := conn.call(ctx, http.MethodGet, "/imports/"+id, nil, &x); err != nil {
 			return x, err
 		}
 		switch x.State {
@@ -218,26 +222,28 @@ func waitForImport(ctx context.Context, to *client, id, state string, line *prog
 // describeProgress describes how far an import is. A table is read once before its rows are checked, and their total is unknown until
 // then.
 func describeProgress(x *api.Import) string {
-	doing := "Importing"
+	activity := "Importing"
 	if x.State == "planning" {
-		doing = "Checking"
+		activity = "Checking"
 	}
 	switch {
 	case x.Total > 0:
-		return fmt.Sprintf("%s %s: %d of %d (%.0f a second)", doing, x.Name, min(x.Done, x.Total), x.Total, x.Rate)
+		return fmt.Sprintf("%s %s: %d of %d (%.0f a second)", activity, x.Name, min(x.Done, x.Total), x.Total, x.Rate)
 	case x.Done > 0:
 		return fmt.Sprintf("Reading %s: %d rows", x.Name, x.Done)
 	}
 	return "Reading " + x.Name
 }
 
-func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
+// printPlan prints the counts, matches, differences, warnings and errors of an import plan or result. verb labels the new records, as
+// in "Would create".
+func printPlan(w io.Writer, verb string, plan *api.ImportPlan) {
 	if len(plan.Create) == 0 && plan.Change+plan.Skip+plan.Failed == 0 {
 		fmt.Fprintln(w, "The file has no rows, so there is nothing to import.")
 		return
 	}
 	for _, kind := range slices.Sorted(maps.Keys(plan.Create)) {
-		fmt.Fprintf(w, "%s: %d %s\n", did, plan.Create[kind], kind)
+		fmt.Fprintf(w, "%s: %d %s\n", verb, plan.Create[kind], kind)
 	}
 	fmt.Fprintf(w, "Changed: %d, skipped: %d, steps of history: %d\n", plan.Change, plan.Skip, plan.Steps)
 	for _, reason := range slices.Sorted(maps.Keys(plan.Reasons)) {
@@ -255,16 +261,16 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 	for _, field := range slices.Sorted(maps.Keys(plan.Kept)) {
 		fmt.Fprintf(w, "Kept as changed here, %s: %d\n", field, plan.Kept[field])
 	}
-	for _, one := range plan.Differences {
+	for _, difference := range plan.Differences {
 		sentence := "%s, %s: from %q to %q\n"
-		if one.Kept {
+		if difference.Kept {
 			sentence = "%s, %s: %q stays, the file says %q\n"
 		}
-		if one.Day {
-			one.Here, _, _ = strings.Cut(one.Here, "T")
-			one.There, _, _ = strings.Cut(one.There, "T")
+		if difference.Day {
+			difference.Here, _, _ = strings.Cut(difference.Here, "T")
+			difference.There, _, _ = strings.Cut(difference.There, "T")
 		}
-		fmt.Fprintf(w, sentence, one.Record.Title, one.Label, one.Here, one.There)
+		fmt.Fprintf(w, sentence, difference.Record.Title, difference.Label, difference.Here, difference.There)
 	}
 	if more := plan.DifferenceCount - len(plan.Differences); more > 0 {
 		fmt.Fprintf(w, "More differences: %d\n", more)
@@ -290,13 +296,14 @@ func printMatches(w io.Writer, matches []api.ImportMatch) {
 	}
 }
 
+// exportCommand builds "holdfast export", which writes all records and, by default, their attachments as JSON Lines.
 func (e *environment) exportCommand() *cobra.Command {
 	var files bool
 	c := &cobra.Command{
 		Use: "export FILE", Short: "Write all records and attached files as JSON Lines; - is standard output", Args: oneArg("a file"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
-				return e.saveResponse(c.Context(), to, fmt.Sprintf("/exports?files=%t", files), args[0])
+			return e.withClient(c.Context(), func(conn *client) error {
+				return e.saveResponse(c.Context(), conn, fmt.Sprintf("/exports?files=%t", files), args[0])
 			})
 		},
 	}
@@ -305,9 +312,9 @@ func (e *environment) exportCommand() *cobra.Command {
 }
 
 // saveResponse writes the response of a POST operation to path, or to standard output for "-".
-func (e *environment) saveResponse(ctx context.Context, to *client, operation, path string) (err error) {
+func (e *environment) saveResponse(ctx context.Context, conn *client, operation, path string) (err error) {
 	const op = "command.saveTo"
-	response, err := to.send(ctx, http.MethodPost, operation, nil)
+	response, err := conn.send(ctx, http.MethodPost, operation, nil)
 	if err != nil {
 		return err
 	}

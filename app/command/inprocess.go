@@ -12,7 +12,7 @@ type inProcessTransport struct{ handler http.Handler }
 // RoundTrip runs the handler in its own goroutine, which ends with the request, and streams the response.
 func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	reader, writer := io.Pipe()
-	w := &pipeResponseWriter{head: http.Header{}, body: writer, began: make(chan struct{})}
+	w := &pipeResponseWriter{head: http.Header{}, body: writer, headerWritten: make(chan struct{})}
 	if r.Body == nil {
 		r = r.Clone(r.Context())
 		r.Body = http.NoBody
@@ -30,7 +30,7 @@ func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 		d.handler.ServeHTTP(w, r)
 	}()
 	select {
-	case <-w.began:
+	case <-w.headerWritten:
 	case <-r.Context().Done():
 		_ = reader.CloseWithError(r.Context().Err())
 		return nil, r.Context().Err()
@@ -42,19 +42,20 @@ func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 type pipeResponseWriter struct {
-	head, sent http.Header
-	status     int
-	body       *io.PipeWriter
-	once       sync.Once
-	began      chan struct{}
+	head, sent    http.Header
+	status        int
+	body          *io.PipeWriter
+	once          sync.Once
+	headerWritten chan struct{}
 }
 
 func (w *pipeResponseWriter) Header() http.Header { return w.head }
 
+// WriteHeader records the status and a copy of the headers, and lets RoundTrip return. Later calls do nothing.
 func (w *pipeResponseWriter) WriteHeader(status int) {
 	w.once.Do(func() {
 		w.status, w.sent = status, w.head.Clone()
-		close(w.began)
+		close(w.headerWritten)
 	})
 }
 

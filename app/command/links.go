@@ -23,18 +23,18 @@ type linkEdit struct {
 // extractLinkEdits separates the link arguments from the others, which it returns unchanged. id is the edited record's, or "" for a new
 // one. Invalid links are reported before anything is changed.
 func extractLinkEdits(
-	ctx context.Context, to *client, kind *api.KindDetail, id string, typed []string,
+	ctx context.Context, conn *client, kind *api.KindDetail, id string, typed []string,
 ) (links []linkEdit, rest []string, err error) {
-	for _, one := range typed {
-		a, err := parseAssignment(kind, one)
+	for _, argument := range typed {
+		a, err := parseAssignment(kind, argument)
 		if err != nil {
 			return nil, nil, err
 		}
 		if a.field.Type != string(record.TypeLink) {
-			rest = append(rest, one)
+			rest = append(rest, argument)
 			continue
 		}
-		edits, err := resolveLinkEdits(ctx, to, kind, id, &a)
+		edits, err := resolveLinkEdits(ctx, conn, kind, id, &a)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -44,22 +44,22 @@ func extractLinkEdits(
 }
 
 // resolveLinkEdits resolves one link argument. A removal without a link type removes all links between the two records.
-func resolveLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id string, a *assignment) ([]linkEdit, error) {
-	as, word := splitLinkType(a.value)
-	other, err := resolveRecordID(ctx, to, word, "")
+func resolveLinkEdits(ctx context.Context, conn *client, kind *api.KindDetail, id string, a *assignment) ([]linkEdit, error) {
+	linkType, word := splitLinkType(a.value)
+	other, err := resolveRecordID(ctx, conn, word, "")
 	if err != nil {
 		return nil, err
 	}
-	var theirs api.LinkList
-	if err := to.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &theirs); err != nil {
+	var otherLinks api.LinkList
+	if err := conn.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &otherLinks); err != nil {
 		return nil, err
 	}
 	if a.sign != '-' {
-		return []linkEdit{{linkType: cmp.Or(as, defaultLinkType(kind, theirs.Meanings)), to: other}}, nil
+		return []linkEdit{{linkType: cmp.Or(linkType, defaultLinkType(kind, otherLinks.Meanings)), to: other}}, nil
 	}
 	var removals []linkEdit
-	for _, l := range theirs.Links {
-		if seen := inverseLinkType(l.As); l.Record.ID == id && (as == "" || as == seen) {
+	for _, l := range otherLinks.Links {
+		if seen := inverseLinkType(l.As); l.Record.ID == id && (linkType == "" || linkType == seen) {
 			removals = append(removals, linkEdit{linkType: seen, to: other, remove: true})
 		}
 	}
@@ -70,7 +70,7 @@ func resolveLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id 
 }
 
 // splitLinkType splits a link argument into the key of the link type, which is "" if it has none, and the other record's name.
-func splitLinkType(typed string) (as, word string) {
+func splitLinkType(typed string) (linkType, word string) {
 	before, after, separated := strings.Cut(typed, ":")
 	for _, meaning := range link.Types() {
 		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label)) {
@@ -90,18 +90,19 @@ func defaultLinkType(kind *api.KindDetail, meanings []api.LinkType) string {
 	return link.RelatesTo
 }
 
-func inverseLinkType(as string) string {
-	meaning, _ := link.Of(as)
+func inverseLinkType(linkType string) string {
+	meaning, _ := link.Of(linkType)
 	return meaning.Inverse
 }
 
-func applyLinkEdits(ctx context.Context, to *client, id string, links []linkEdit) error {
+// applyLinkEdits adds or removes each link with a request of its own, and stops at the first error.
+func applyLinkEdits(ctx context.Context, conn *client, id string, links []linkEdit) error {
 	for _, l := range links {
 		path := "/records/" + id + "/links"
 		if l.remove {
 			path += "/remove"
 		}
-		if err := to.call(ctx, http.MethodPost, path, map[string]string{"as": l.linkType, "to": l.to}, nil); err != nil {
+		if err := conn.call(ctx, http.MethodPost, path, map[string]string{"as": l.linkType, "to": l.to}, nil); err != nil {
 			return err
 		}
 	}

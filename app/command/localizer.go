@@ -23,14 +23,14 @@ type localizer struct {
 var germanStates = []string{"Neu", "Zugewiesen", "In Bearbeitung", "Zurückgestellt", "Gelöst", "Geschlossen", "Abgebrochen"}
 
 // fetchLocalizer returns a localizer for the site's language and time zone.
-func fetchLocalizer(ctx context.Context, to *client) (localizer, error) {
+func fetchLocalizer(ctx context.Context, conn *client) (localizer, error) {
 	var all api.KindList
-	if err := to.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
 		return localizer{}, err
 	}
 	labels := detectLanguage(all.Kinds)
 	var err error
-	labels.zone, err = to.zone(ctx)
+	labels.zone, err = conn.zone(ctx)
 	return labels, err
 }
 

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
+// mergeCommand builds "holdfast merge", which merges tickets into another one or, with --undo, separates them again.
 func (e *environment) mergeCommand() *cobra.Command {
 	var into string
 	var undo bool
@@ -23,7 +24,7 @@ func (e *environment) mergeCommand() *cobra.Command {
 			if undo == (into != "") {
 				return usageError{errors.New("say with --into in which ticket they go on, or --undo")}
 			}
-			return e.withClient(c.Context(), func(to *client) error { return e.merge(c.Context(), to, args, into) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.merge(c.Context(), conn, args, into) })
 		},
 	}
 	c.Flags().StringVar(&into, "into", "", "the ticket in which they go on")
@@ -33,11 +34,11 @@ func (e *environment) mergeCommand() *cobra.Command {
 
 // merge merges tickets into another in one operation, or separates them if into is "". A dry run comes first, so nothing changes if any
 // ticket is refused.
-func (e *environment) merge(ctx context.Context, to *client, words []string, into string) error {
+func (e *environment) merge(ctx context.Context, conn *client, words []string, into string) error {
 	var value any // nil separates them
 	shown := words[0]
 	if into != "" {
-		target, err := findRecord(ctx, to, into, "")
+		target, err := findRecord(ctx, conn, into, "")
 		if err != nil {
 			return err
 		}
@@ -45,7 +46,7 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 	}
 	ids := make([]string, len(words))
 	for i, word := range words {
-		found, err := findRecord(ctx, to, word, "")
+		found, err := findRecord(ctx, conn, word, "")
 		if err != nil {
 			return err
 		}
@@ -60,14 +61,14 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 	for _, dry := range []bool{true, false} {
 		request["dry"] = dry
 		var done api.BulkEditResult
-		if err := to.call(ctx, http.MethodPost, "/records/changes", request, &done); err != nil {
+		if err := conn.call(ctx, http.MethodPost, "/records/changes", request, &done); err != nil {
 			return err
 		}
 		if done.Refused > 0 {
-			why := done.Reasons[0]
-			return fault.New(fault.Code(why.Code), "command.merge", why.Records[0].Number+": "+why.Sentence)
+			rejection := done.Reasons[0]
+			return fault.New(fault.Code(rejection.Code), "command.merge", rejection.Records[0].Number+": "+rejection.Sentence)
 		}
 	}
-	to.records = ids
-	return e.printWhenCommitted(ctx, to, shown)
+	conn.records = ids
+	return e.printWhenCommitted(ctx, conn, shown)
 }

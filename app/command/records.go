@@ -37,6 +37,7 @@ type listFlags struct {
 	csv              bool
 }
 
+// listCommand builds "holdfast list", which prints the records of a kind as a table, CSV or JSON.
 func (e *environment) listCommand() *cobra.Command {
 	var flags listFlags
 	c := &cobra.Command{
@@ -46,7 +47,7 @@ func (e *environment) listCommand() *cobra.Command {
 			if !c.Flags().Changed("limit") && !flags.csv && !e.asJSON {
 				flags.limit = defaultRowLimit
 			}
-			return e.withClient(c.Context(), func(to *client) error { return e.listRecords(c.Context(), to, args[0], flags) })
+			return e.withClient(c.Context(), func(conn *client) error { return e.listRecords(c.Context(), conn, args[0], flags) })
 		},
 	}
 	c.Flags().StringArrayVar(
@@ -62,8 +63,10 @@ func (e *environment) listCommand() *cobra.Command {
 	return c
 }
 
-func (e *environment) listRecords(ctx context.Context, to *client, name string, flags listFlags) error {
-	kind, err := findKind(ctx, to, name)
+// listRecords fetches the matching records of a kind and prints them as a table, CSV or JSON. Notes on the time zone and on omitted
+// records go to standard error.
+func (e *environment) listRecords(ctx context.Context, conn *client, name string, flags listFlags) error {
+	kind, err := findKind(ctx, conn, name)
 	if err != nil {
 		return err
 	}
@@ -75,11 +78,11 @@ func (e *environment) listRecords(ctx context.Context, to *client, name string, 
 	if isTicketsAlias(name) {
 		kinds = []string{ticket.Incident, ticket.Request}
 	}
-	list, err := fetchList(ctx, to, kinds, flags)
+	list, err := fetchList(ctx, conn, kinds, flags)
 	if err != nil {
 		return err
 	}
-	labels, err := fetchLocalizer(ctx, to)
+	labels, err := fetchLocalizer(ctx, conn)
 	if err != nil {
 		return err
 	}
@@ -105,23 +108,23 @@ func (e *environment) listRecords(ctx context.Context, to *client, name string, 
 }
 
 // fetchList fetches pages until it has all records or has reached the limit.
-func fetchList(ctx context.Context, to *client, kinds []string, flags listFlags) (*api.RecordList, error) {
+func fetchList(ctx context.Context, conn *client, kinds []string, flags listFlags) (*api.RecordList, error) {
 	query := url.Values{"kind": kinds, "filter": flags.filters, "sort": {flags.sort}, "q": {flags.text}}
-	whole := &api.RecordList{Records: []api.RecordRow{}}
+	list := &api.RecordList{Records: []api.RecordRow{}}
 	for {
 		size := limit.PageRowsMax
 		if flags.limit > 0 {
-			size = min(size, flags.limit-len(whole.Records))
+			size = min(size, flags.limit-len(list.Records))
 		}
 		query.Set("limit", strconv.Itoa(size))
 		var page api.RecordList
-		if err := to.call(ctx, http.MethodGet, "/records?"+query.Encode(), nil, &page); err != nil {
+		if err := conn.call(ctx, http.MethodGet, "/records?"+query.Encode(), nil, &page); err != nil {
 			return nil, err
 		}
-		page.Records = append(whole.Records, page.Records...)
-		whole = &page
-		if page.Next == nil || flags.limit > 0 && len(whole.Records) >= flags.limit {
-			return whole, nil
+		page.Records = append(list.Records, page.Records...)
+		list = &page
+		if page.Next == nil || flags.limit > 0 && len(list.Records) >= flags.limit {
+			return list, nil
 		}
 		query.Set("cursor", *page.Next)
 	}
@@ -133,9 +136,9 @@ func isTicketsAlias(word string) bool {
 }
 
 // findKind finds a kind by its label, or by its name in the singular or plural.
-func findKind(ctx context.Context, to *client, word string) (*api.KindDetail, error) {
+func findKind(ctx context.Context, conn *client, word string) (*api.KindDetail, error) {
 	var all api.KindList
-	if err := to.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
+	if err := conn.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
 		return nil, err
 	}
 	if isTicketsAlias(word) {
@@ -165,6 +168,7 @@ func pluralKindName(kind string) string {
 	return kind + "s"
 }
 
+// writeTable prints records in aligned columns under upper-case labels, with times in zone.
 func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	defer out.Flush()
@@ -185,6 +189,7 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *ti
 	}
 }
 
+// writeCSV writes records as CSV under their field names, escaping text that a spreadsheet would evaluate as a formula.
 func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time.Location) error {
 	out := csv.NewWriter(w)
 	row := make([]string, len(columns))
@@ -210,21 +215,22 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 	return out.Error()
 }
 
+// showCommand builds "holdfast show", which prints one record with its fields, links and conversation.
 func (e *environment) showCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "show NUMBER", Short: "Show one record with all its fields", Args: oneArg("a record's number"),
 		Example: "  holdfast show INC-LYO-00042\n  holdfast show 42",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withClient(c.Context(), func(to *client) error {
-				found, err := findRecord(c.Context(), to, args[0], "")
+			return e.withClient(c.Context(), func(conn *client) error {
+				found, err := findRecord(c.Context(), conn, args[0], "")
 				if err != nil {
 					return err
 				}
-				links, err := fetchLinks(c.Context(), to, found.ID)
+				links, err := fetchLinks(c.Context(), conn, found.ID)
 				if err != nil {
 					return err
 				}
-				labels, err := fetchLocalizer(c.Context(), to)
+				labels, err := fetchLocalizer(c.Context(), conn)
 				if err != nil {
 					return err
 				}
@@ -235,13 +241,13 @@ func (e *environment) showCommand() *cobra.Command {
 }
 
 // findRecord fetches a record by id, number, former number or exact title. kind restricts the search unless it is "".
-func findRecord(ctx context.Context, to *client, word, kind string) (*api.RecordDetail, error) {
-	id, err := resolveRecordID(ctx, to, word, kind)
+func findRecord(ctx context.Context, conn *client, word, kind string) (*api.RecordDetail, error) {
+	id, err := resolveRecordID(ctx, conn, word, kind)
 	if err != nil {
 		return nil, err
 	}
 	var found api.RecordDetail
-	return &found, to.call(ctx, http.MethodGet, "/records/"+id, nil, &found)
+	return &found, conn.call(ctx, http.MethodGet, "/records/"+id, nil, &found)
 }
 
 // formatValue formats a JSON value as text, including nested ones such as the details imported from another tool.
@@ -273,12 +279,14 @@ func formatValue(value any, zone *time.Location) string {
 }
 
 // fetchLinks returns a record's links in both directions.
-func fetchLinks(ctx context.Context, to *client, id string) ([]api.LinkView, error) {
+func fetchLinks(ctx context.Context, conn *client, id string) ([]api.LinkView, error) {
 	var found api.LinkList
-	err := to.call(ctx, http.MethodGet, "/records/"+id+"/links", nil, &found)
+	err := conn.call(ctx, http.MethodGet, "/records/"+id+"/links", nil, &found)
 	return found.Links, err
 }
 
+// writeRecord prints a record's number and title, its non-empty fields, links, possible duplicates, conversation and allowed
+// transitions.
 func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, labels localizer) {
 	number := found.Provisional
 	if found.Number != nil {

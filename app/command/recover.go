@@ -24,6 +24,8 @@ import (
 // recoveryKeyVariable is the environment variable for the recovery key, because other users of the computer can read command lines.
 const recoveryKeyVariable = "HOLDFAST_RECOVERY_KEY"
 
+// recoverCommand builds "holdfast recover", which makes this device the first node of a new generation after the Raft cluster has lost
+// its quorum permanently.
 func (e *environment) recoverCommand() *cobra.Command {
 	var key string
 	var incomplete, anyway bool
@@ -63,6 +65,8 @@ func anywayFlag(c *cobra.Command, anyway *bool) {
 	c.Flags().BoolVar(anyway, "anyway", false, "go on although other nodes answer; they stand down as soon as they meet this one")
 }
 
+// rejoinCommand builds "holdfast rejoin", with which a damaged or left-behind node hands over its edits, sets its data aside and joins
+// as a new device.
 func (e *environment) rejoinCommand() *cobra.Command {
 	var listen string
 	var advertise []string
@@ -103,28 +107,29 @@ func (e *environment) rejoinCommand() *cobra.Command {
 }
 
 // readRecoveryKey resolves --recovery-key, which is a file name or the key itself. Without the flag it reads the environment.
-func readRecoveryKey(named string) (string, error) {
-	if named == "" {
+func readRecoveryKey(keyOrPath string) (string, error) {
+	if keyOrPath == "" {
 		return os.Getenv(recoveryKeyVariable), nil
 	}
-	raw, err := os.ReadFile(named)
-	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(named, `/\.`) {
+	raw, err := os.ReadFile(keyOrPath)
+	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(keyOrPath, `/\.`) {
 		return "", fault.New(
 			fault.NotFound, "command.recover",
-			"There is no file "+named+" with the recovery key. Correct the name, or give the key itself.",
+			"There is no file "+keyOrPath+" with the recovery key. Correct the name, or give the key itself.",
 		)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		return named, nil
+		return keyOrPath, nil
 	}
 	if err != nil {
 		return "", fault.Wrap(
-			err, diskfile.Code(err), "command.recover", "The file "+named+" could not be read. Give this user the right to read it.",
+			err, diskfile.Code(err), "command.recover", "The file "+keyOrPath+" could not be read. Give this user the right to read it.",
 		)
 	}
 	return strings.TrimSpace(string(raw)), nil
 }
 
+// printRecovered prints the new generation, each space's commit and digest, the pending edits and former nodes, and what to do next.
 func printRecovered(w io.Writer, done *recovery.Recovered) {
 	fmt.Fprintf(w, "%s begins anew on this device, in generation %s.\n\n", done.Cluster, done.Generation)
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
@@ -147,13 +152,14 @@ func printRecovered(w io.Writer, done *recovery.Recovered) {
 	fmt.Fprintln(w, "Start Holdfast on this folder now; then add nodes with invites.")
 }
 
+// recoveryKeyCommand builds "holdfast recovery-key", which replaces the cluster's recovery key.
 func (e *environment) recoveryKeyCommand() *cobra.Command {
 	var file string
 	c := &cobra.Command{
 		Use: "recovery-key", Short: "Make a new key with which the cluster can be recovered", Args: noArgs,
 		Long: "Make a new key with which the cluster can be recovered when most of its nodes are lost. The one before is void. It is made on a node.",
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.withWritingClient(c.Context(), func(to *client) error { return e.makeRecoveryKey(c.Context(), to, file) })
+			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
 		},
 	}
 	recoveryKeyFlag(c, &file)
@@ -165,18 +171,19 @@ func recoveryKeyFlag(c *cobra.Command, file *string) {
 }
 
 // makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.
-func (e *environment) makeRecoveryKey(ctx context.Context, to *client, file string) error {
-	var made api.RecoveryKey
-	if err := to.call(ctx, http.MethodPost, "/sync/recovery-key", nil, &made); err != nil {
+func (e *environment) makeRecoveryKey(ctx context.Context, conn *client, file string) error {
+	var created api.RecoveryKey
+	if err := conn.call(ctx, http.MethodPost, "/sync/recovery-key", nil, &created); err != nil {
 		return err
 	}
 	if file != "" {
-		return writeRecoveryKeyFile(file, made.Key)
+		return writeRecoveryKeyFile(file, created.Key)
 	}
-	printRecoveryKey(e.Stderr, made.Key) // standard output is for scripts
+	printRecoveryKey(e.Stderr, created.Key) // standard output is for scripts
 	return nil
 }
 
+// writeRecoveryKeyFile writes the key to a new file that only its owner can read. It never overwrites a file.
 func writeRecoveryKeyFile(file, key string) error {
 	err := diskfile.Create(file, []byte(key+"\n"), 0o600)
 	if errors.Is(err, fs.ErrExist) {

@@ -12,6 +12,8 @@ import (
 	"holdfast/app/api"
 )
 
+// redactCommand builds "holdfast redact", which permanently erases a field's text or a list entry on all devices. It requires a reason
+// and --for-good.
 func (e *environment) redactCommand() *cobra.Command {
 	var request api.EraseRequest
 	var confirmed bool
@@ -27,9 +29,11 @@ func (e *environment) redactCommand() *cobra.Command {
 			case !confirmed:
 				return usageError{errors.New("this cannot be undone: say --for-good as well")}
 			}
-			return e.withWritingClient(c.Context(), func(to *client) error {
+			return e.withWritingClient(c.Context(), func(conn *client) error {
 				var view api.RecordView
-				if err := to.call(c.Context(), http.MethodPost, "/records/"+url.PathEscape(args[0])+"/remove", request, &view); err != nil {
+				if err := conn.call(
+					c.Context(), http.MethodPost, "/records/"+url.PathEscape(args[0])+"/remove", request, &view,
+				); err != nil {
 					return err
 				}
 				return e.print(view, func(w io.Writer) {

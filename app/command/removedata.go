@@ -19,6 +19,8 @@ import (
 
 const removeDataOp = "command.removeData"
 
+// removeDataCommand builds "holdfast remove-data", which lists this device's data and deletes it with --yes. If edits may exist nowhere
+// else, it also requires --lose-changes.
 func (e *environment) removeDataCommand() *cobra.Command {
 	var yes, lose bool
 	c := &cobra.Command{
@@ -105,6 +107,8 @@ func lockIdleFolder(ctx context.Context, folder string) (release func(), err err
 	return func() { _ = lock.Close() }, nil
 }
 
+// execute deletes the planned paths and sets Deleted. It fails if Holdfast is running on the folder, and stops at the first path that
+// cannot be deleted.
 func (r *removal) execute(ctx context.Context) error {
 	release, err := lockIdleFolder(ctx, r.Folder)
 	if err != nil {
@@ -130,6 +134,7 @@ func (r *removal) execute(ctx context.Context) error {
 	return nil
 }
 
+// print lists what was or would be deleted and what stays. Before a deletion it adds the warnings and the flags that confirm it.
 func (r *removal) print(w io.Writer) {
 	if r.Deleted {
 		printPaths(w, "Deleted:", r.Paths)
@@ -149,6 +154,7 @@ func (r *removal) print(w io.Writer) {
 	fmt.Fprintf(w, "Nothing was deleted. To delete, give the command again with %s.\n", flags)
 }
 
+// printPaths prints a heading and the indented paths, or nothing if there are none.
 func printPaths(w io.Writer, heading string, paths []string) {
 	if len(paths) == 0 {
 		return

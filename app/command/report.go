@@ -23,11 +23,13 @@ import (
 	"holdfast/backend/service/sla"
 )
 
+// reportCommand builds "holdfast report", which prints a metric, saves it or the service report as a file, or lists all metrics if none
+// is named.
 func (e *environment) reportCommand() *cobra.Command {
 	var where []string
 	var asCSV, explain bool
 	var file string
-	passed := map[string]*string{}
+	queryFlags := map[string]*string{}
 	c := &cobra.Command{
 		Use: "report [NAME]", Short: "A figure, as the dashboards show it; without a name, all that there are", Args: cobra.MaximumNArgs(1),
 		Example: "  holdfast report resolution --from 2026-03-01 --to 2026-04-01 --by team --where priority=1\n" +
@@ -37,26 +39,26 @@ func (e *environment) reportCommand() *cobra.Command {
 				return err
 			}
 			query := url.Values{"where": where, "explain": {strconv.FormatBool(explain)}}
-			for name, value := range passed {
+			for name, value := range queryFlags {
 				if *value != "" {
 					query.Set(name, *value)
 				}
 			}
-			return e.withClient(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(conn *client) error {
 				if len(args) == 0 {
-					return e.printMetricList(c.Context(), to, "/reports?"+query.Encode())
+					return e.printMetricList(c.Context(), conn, "/reports?"+query.Encode())
 				}
 				path := "/reports/" + url.PathEscape(args[0])
 				if file != "" {
 					query.Set("format", strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
-					return to.download(c.Context(), path+"/file?"+query.Encode(), file)
+					return conn.download(c.Context(), path+"/file?"+query.Encode(), file)
 				}
 				if args[0] == "service" {
 					return fault.New(
 						fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.",
 					)
 				}
-				return e.printMetric(c.Context(), to, path+"?"+query.Encode(), asCSV)
+				return e.printMetric(c.Context(), conn, path+"?"+query.Encode(), asCSV)
 			})
 		},
 	}
@@ -66,7 +68,7 @@ func (e *environment) reportCommand() *cobra.Command {
 		"by":     "a field, or day, week, month, quarter, year", "statistic": "of times: median, mean or p90",
 		"row": "with --explain: the key of one row", "zone": "where days begin; the site's zone when left out", "language": "en or de",
 	} {
-		passed[name] = c.Flags().String(name, "", usage)
+		queryFlags[name] = c.Flags().String(name, "", usage)
 	}
 	c.Flags().StringArrayVar(&where, "where", nil, "FIELD=VALUE; may be given several times")
 	c.Flags().BoolVar(&explain, "explain", false, "add the definition and the records")
@@ -101,21 +103,23 @@ func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool
 	return nil
 }
 
-func (e *environment) printMetricList(ctx context.Context, to *client, path string) error {
+// printMetricList fetches the available metrics and prints the name and definition of each.
+func (e *environment) printMetricList(ctx context.Context, conn *client, path string) error {
 	var list reportingapi.MetricList
-	if err := to.call(ctx, http.MethodGet, path, nil, &list); err != nil {
+	if err := conn.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
 	}
 	return e.print(list, func(w io.Writer) {
-		for _, one := range list.Figures {
-			fmt.Fprintf(w, "%-20s %s\n", one.Name, one.Definition)
+		for _, entry := range list.Figures {
+			fmt.Fprintf(w, "%-20s %s\n", entry.Name, entry.Definition)
 		}
 	})
 }
 
-func (e *environment) printMetric(ctx context.Context, to *client, path string, asCSV bool) error {
+// printMetric fetches a report and prints it as text, JSON or CSV. With CSV, its filters and notes go to standard error.
+func (e *environment) printMetric(ctx context.Context, conn *client, path string, asCSV bool) error {
 	var report reportingapi.Report
-	if err := to.call(ctx, http.MethodGet, path, nil, &report); err != nil {
+	if err := conn.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
 	}
 	zone, err := sla.ZoneNamed(report.Zone)
@@ -140,19 +144,21 @@ func (e *environment) printMetric(ctx context.Context, to *client, path string, 
 				fmt.Fprintln(table, line)
 			}
 		}
-		for _, one := range report.Records {
-			fmt.Fprintf(table, "  %s\t%s\t%s\n", formatMinute(&one.At, zone), one.Text, numberAndTitle(one.Record))
+		for _, entry := range report.Records {
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", formatMinute(&entry.At, zone), entry.Text, numberAndTitle(entry.Record))
 		}
 		fmt.Fprintf(table, "Days and times are in %s.\n", zone)
 	})
 }
 
+// reportCSVRows returns a report as CSV rows with a heading: its records if it was explained, else its groups, or else its total.
 func reportCSVRows(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
-		for _, one := range report.Records {
+		for _, entry := range report.Records {
 			lines = append(lines, []string{
-				one.Record.Number, tabular.EscapeFormula(one.Record.Title), one.At.Format(time.RFC3339), tabular.EscapeFormula(one.Text),
+				entry.Record.Number, tabular.EscapeFormula(entry.Record.Title), entry.At.Format(time.RFC3339),
+				tabular.EscapeFormula(entry.Text),
 			})
 		}
 		return lines

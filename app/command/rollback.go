@@ -20,6 +20,8 @@ const nodeAfterRollback = "A node that is put back has forgotten what it agreed 
 	"  where there are only desktops beside it: run holdfast recover with the recovery key\n" +
 	"  where it is the only device: nothing"
 
+// rollbackCommand builds "holdfast rollback", which restores the copy from before the last upgrade and sets the current data aside with
+// sync paused. It requires --node on a node, and --lose-changes if edits are pending.
 func (e *environment) rollbackCommand() *cobra.Command {
 	var node, lose bool
 	c := &cobra.Command{

@@ -127,6 +127,8 @@ func technicalCause(err error) string {
 	return f.Op
 }
 
+// rootCommand builds the "holdfast" command with its global flags and all subcommands. Without a subcommand it opens the window,
+// optionally for a link or a bundle file.
 func (e *environment) rootCommand() *cobra.Command {
 	var ready string
 	root := &cobra.Command{
@@ -210,6 +212,7 @@ func (e *environment) rootCommand() *cobra.Command {
 	return root
 }
 
+// logger returns a logger to standard error for warnings and errors, or for everything with --verbose.
 func (e *environment) logger() *slog.Logger {
 	level := slog.LevelWarn
 	if e.verbose {
@@ -234,6 +237,7 @@ type openOptions struct {
 	promptToUnlock bool // lets the user unlock the data folder in the interface
 }
 
+// open opens the data folder in this process. It prints a notice if the folder will need its recovery code again at the next start.
 func (e *environment) open(ctx context.Context, o openOptions) (*program.Program, error) {
 	p, err := program.Open(
 		ctx,

@@ -11,6 +11,7 @@ import (
 	"holdfast/build/docs"
 )
 
+// runbookCommand builds "holdfast runbook", which prints a built-in emergency runbook, or their overview.
 func (e *environment) runbookCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "runbook [PAGE]", Short: "Show what to do in an emergency, step by step",

@@ -28,6 +28,7 @@ func noArgs(c *cobra.Command, args []string) error {
 	return nil
 }
 
+// oneArg requires exactly one argument. what describes it in the error message.
 func oneArg(what string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) != 1 {
@@ -67,18 +68,21 @@ func (e *environment) withSetupClient(ctx context.Context, act func(*client) err
 	return e.runWithClient(ctx, true, act)
 }
 
+// runWithClient connects to the data folder, runs act and closes the client. allowNew permits a folder without a site.
 func (e *environment) runWithClient(ctx context.Context, allowNew bool, act func(*client) error) error {
 	c, err := e.connect(ctx, allowNew)
 	if err != nil {
 		return err
 	}
 	err = act(c)
-	if closing := c.close(); err == nil {
-		err = closing
+	if closeErr := c.close(); err == nil {
+		err = closeErr
 	}
 	return err
 }
 
+// initCommand builds "holdfast init", which creates a site on this device, optionally with sample data, and issues the cluster's
+// recovery key.
 func (e *environment) initCommand() *cobra.Command {
 	var site, name, person, device, language, zone, keyFile string
 	var starter, sample, encrypt, berlin bool
@@ -89,9 +93,9 @@ func (e *environment) initCommand() *cobra.Command {
 			if err := requireFlags(map[string]string{"site": site, "name": name, "person": person}); err != nil {
 				return err
 			}
-			return e.withSetupClient(c.Context(), func(to *client) error {
+			return e.withSetupClient(c.Context(), func(conn *client) error {
 				var setup api.Setup
-				err := to.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
+				err := conn.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
 					"encrypt": encrypt, "language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin,
 				}, &setup)
@@ -114,10 +118,10 @@ func (e *environment) initCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if err := e.makeRecoveryKey(c.Context(), to, keyFile); err != nil {
+				if err := e.makeRecoveryKey(c.Context(), conn, keyFile); err != nil {
 					return err
 				}
-				return e.awaitCommit(c.Context(), to)
+				return e.awaitCommit(c.Context(), conn)
 			})
 		},
 	}
@@ -143,6 +147,8 @@ func (e *environment) initCommand() *cobra.Command {
 	return c
 }
 
+// joinCommand builds "holdfast join", which enrols this device with an invite. A device that is already a member only looks for its
+// cluster at the invite's addresses.
 func (e *environment) joinCommand() *cobra.Command {
 	var person, device string
 	var encrypt, someoneNew bool
@@ -151,11 +157,11 @@ func (e *environment) joinCommand() *cobra.Command {
 		Long: "Join a site with an invite.\n\n" +
 			"A device that belongs to the cluster already only looks for it at the addresses of the invite, which stays unused: so it finds a cluster that was begun anew elsewhere.",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.withSetupClient(c.Context(), func(to *client) error {
+			return e.withSetupClient(c.Context(), func(conn *client) error {
 				var before, setup api.Setup
-				err := to.call(c.Context(), http.MethodGet, "/setup", nil, &before)
+				err := conn.call(c.Context(), http.MethodGet, "/setup", nil, &before)
 				if err == nil {
-					err = to.call(c.Context(), http.MethodPost, "/setup/join", map[string]any{
+					err = conn.call(c.Context(), http.MethodPost, "/setup/join", map[string]any{
 						"invite": args[0], "person": person, "device": device, "encrypt": encrypt, "new": someoneNew,
 					}, &setup)
 				}
@@ -166,7 +172,7 @@ func (e *environment) joinCommand() *cobra.Command {
 					return err
 				}
 				var status api.Status
-				if err := to.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
+				if err := conn.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
 					return err
 				}
 				return e.print(setup, func(w io.Writer) {
@@ -176,17 +182,17 @@ func (e *environment) joinCommand() *cobra.Command {
 							"This device belongs to site %s already. It has found it at an address of the invite, which was not used up.\n",
 							setup.Site.Code,
 						)
-						if who := status.Device.Person; who != nil {
-							fmt.Fprintf(w, "%s works on it. Somebody else joins on a data folder of their own: --data.\n", who.Title)
+						if user := status.Device.Person; user != nil {
+							fmt.Fprintf(w, "%s works on it. Somebody else joins on a data folder of their own: --data.\n", user.Title)
 						}
 						return
 					}
 					fmt.Fprintf(w, "This device belongs to site %s now. Its data is in %s.\n", setup.Site.Code, setup.DataFolder)
-					if who := status.Device.Person; who != nil && person == "" && who.Title == status.Device.Name {
+					if user := status.Device.Person; user != nil && person == "" && user.Title == status.Device.Name {
 						fmt.Fprintf(
 							w,
 							"Nobody said your name, so you are called as your device. To change that: holdfast change %s title=\"Your name\"\n",
-							who.ID,
+							user.ID,
 						)
 					}
 					printRecoveryCode(w, setup.Recovery)
@@ -219,6 +225,7 @@ type readyInfo struct {
 	Gateway map[string]string `json:"gateway,omitempty"` // the gateway's URLs, by endpoint name
 }
 
+// serveCommand builds "holdfast serve", which serves the interface to a browser on this computer until it is interrupted.
 func (e *environment) serveCommand() *cobra.Command {
 	var listen, peers, ready string
 	var advertise []string
@@ -227,8 +234,8 @@ func (e *environment) serveCommand() *cobra.Command {
 		Use: "serve", Short: "Serve the interface to a browser on this computer", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			_, running := browser.DialControl(c.Context(), e.data)
-			asks := isTerminal(e.Stdout) && ready == "" && !running // a script gets an error instead
-			p, err := e.open(c.Context(), openOptions{listen: peers, advertise: advertise, promptToUnlock: asks})
+			interactive := isTerminal(e.Stdout) && ready == "" && !running // a script gets an error instead
+			p, err := e.open(c.Context(), openOptions{listen: peers, advertise: advertise, promptToUnlock: interactive})
 			if err != nil {
 				return e.withRunningAddress(c.Context(), err)
 			}
@@ -303,12 +310,13 @@ func (e *environment) withBrowserHint(err error, url string) error {
 }
 
 // closeInto calls end and stores its error in err, unless err is already set. It is meant to be deferred.
-func closeInto(end func() error, err *error) {
-	if failed := end(); *err == nil {
+func closeInto(closeFunc func() error, err *error) {
+	if failed := closeFunc(); *err == nil {
 		*err = failed
 	}
 }
 
+// announceReady writes the ready file, if one is named, and prints the addresses of the interface, the peer port and the gateway.
 func (e *environment) announceReady(info readyInfo, url, file string) error {
 	if file != "" {
 		raw, err := json.Marshal(info)
@@ -338,6 +346,8 @@ func (e *environment) announceReady(info readyInfo, url, file string) error {
 	})
 }
 
+// nodeCommand builds "holdfast node", which runs a sync node without a window until it is interrupted. At the first start it creates a
+// cluster or joins one.
 func (e *environment) nodeCommand() *cobra.Command {
 	var listen, clusterName, site, language, zone, invite, device, ready, console, keyFile string
 	var advertise []string
@@ -350,7 +360,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			begins := bootstrap && p.Services() == nil
+			createsCluster := bootstrap && p.Services() == nil
 			recovery, err := createOrJoinCluster(
 				c.Context(),
 				p,
@@ -361,7 +371,7 @@ func (e *environment) nodeCommand() *cobra.Command {
 				api.JoinOptions{Invite: invite, Device: device, Encrypt: encrypt},
 			)
 			printRecoveryCode(e.Stderr, recovery) // a node's standard output is for scripts
-			if err == nil && begins {
+			if err == nil && createsCluster {
 				err = e.makeRecoveryKey(c.Context(), &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}}, keyFile)
 			}
 			if err != nil {
@@ -393,6 +403,7 @@ func advertiseFlag(c *cobra.Command, into *[]string) {
 	)
 }
 
+// closeAfterError closes the program and returns err, with any error from closing added.
 func closeAfterError(p *program.Program, err error) error {
 	if failed := p.Close(); failed != nil {
 		return fmt.Errorf("%w (and closing: %w)", err, failed)

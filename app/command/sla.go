@@ -23,6 +23,7 @@ const (
 	unitWorkingDays = "working-days"
 )
 
+// slaCommand builds "holdfast sla", which groups the SLA commands.
 func (e *environment) slaCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "sla", Short: "Reckon service levels", Args: noArgs,
@@ -38,6 +39,7 @@ type explainFlags struct {
 	pauses                                []string
 }
 
+// explainCommand builds "holdfast sla explain", which computes an SLA due date from a calendar and needs no data folder.
 func (e *environment) explainCommand() *cobra.Command {
 	var flags explainFlags
 	c := &cobra.Command{
@@ -73,6 +75,7 @@ func (e *environment) explainCommand() *cobra.Command {
 	return c
 }
 
+// explain computes the due date for the flags' calendar, start, target and pauses, and prints it with how it was reached.
 func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 	target, err := parseTarget(flags.target, flags.unit)
 	if err != nil {
@@ -117,6 +120,7 @@ type timeParser struct {
 	err      error
 }
 
+// parse returns the instant for a text, recording the first error and any new warning in the parser.
 func (r *timeParser) parse(text string) time.Time {
 	at, warning, err := sla.ParseInstant(text, r.zone)
 	if err != nil && r.err == nil {
@@ -128,6 +132,8 @@ func (r *timeParser) parse(text string) time.Time {
 	return at
 }
 
+// parsePauses parses pauses of the form FROM/TO, where an empty TO means still paused. It records an error for one without a slash or
+// that ends before it starts.
 func (r *timeParser) parsePauses(texts []string) []sla.Span {
 	var pauses []sla.Span
 	for _, text := range texts {
@@ -229,12 +235,15 @@ type dayJSON struct {
 	Open bool   `json:"open"` // open, but with special hours
 }
 
-func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, doubts []string) explanationJSON {
-	why, zone := d.Explanation, calendar.Zone()
+// newExplanationJSON converts a deadline and its explanation to the JSON output, with times in the calendar's zone and warnings as
+// notes.
+func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, warnings []string) explanationJSON {
+	explanation, zone := d.Explanation, calendar.Zone()
 	view := explanationJSON{
-		Paused: d.Paused, Start: why.Start, Target: why.Target.String(), Version: why.Policy, Omitted: why.Omitted,
+		Paused: d.Paused, Start: explanation.Start, Target: explanation.Target.String(), Version: explanation.Policy,
+		Omitted:  explanation.Omitted,
 		Calendar: calendarJSON{calendar.Key(), calendar.Label(), zone.String()},
-		Windows:  []spanJSON{}, Skipped: []dayJSON{}, Pauses: []spanJSON{}, Notes: append([]string{}, doubts...),
+		Windows:  []spanJSON{}, Skipped: []dayJSON{}, Pauses: []spanJSON{}, Notes: append([]string{}, warnings...),
 	}
 	if !d.Paused {
 		view.Due = &d.Due
@@ -247,13 +256,13 @@ func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, doubts []string)
 		}
 		return shown
 	}
-	for _, used := range why.Used {
+	for _, used := range explanation.Used {
 		view.Windows = append(view.Windows, span(used, calendar.OpenBetween(used.From, used.To)))
 	}
-	for _, day := range why.Skipped {
+	for _, day := range explanation.Skipped {
 		view.Skipped = append(view.Skipped, dayJSON{day.Date.String(), day.Name, day.Open})
 	}
-	for _, pause := range why.Pauses {
+	for _, pause := range explanation.Pauses {
 		view.Pauses = append(view.Pauses, span(pause.Span, pause.Open))
 	}
 	return view

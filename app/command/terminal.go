@@ -30,6 +30,8 @@ type progress struct {
 // progressLineInterval is the time between progress lines outside a terminal. Work that ends sooner prints none.
 const progressLineInterval = 5 * time.Second
 
+// newProgress returns a progress display on standard error: one rewritten line on a terminal, periodic lines elsewhere, and none with
+// --json.
 func (e *environment) newProgress() *progress {
 	switch {
 	case e.asJSON:
@@ -40,6 +42,7 @@ func (e *environment) newProgress() *progress {
 	return &progress{to: e.Stderr, every: progressLineInterval, next: time.Now().Add(progressLineInterval)}
 }
 
+// show rewrites the progress line on a terminal. Elsewhere it prints a new line if one is due.
 func (p *progress) show(now time.Time, format string, args ...any) {
 	switch {
 	case p.to == nil || now.Before(p.next):

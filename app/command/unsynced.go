@@ -37,7 +37,7 @@ func (e *environment) unsyncedWarning(ctx context.Context) string {
 
 // fetchStatus returns this device's status, whether or not Holdfast is running.
 func (e *environment) fetchStatus(ctx context.Context) (status api.Status, err error) {
-	err = e.withClient(ctx, func(to *client) error { return to.call(ctx, http.MethodGet, "/status", nil, &status) })
+	err = e.withClient(ctx, func(conn *client) error { return conn.call(ctx, http.MethodGet, "/status", nil, &status) })
 	return status, err
 }
 

@@ -54,6 +54,7 @@ func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inU
 	}
 }
 
+// showStartupError shows an error in a message box, unless it is nil or a cancellation, or a script is waiting for the ready file.
 func (e *environment) showStartupError(err error, page string, options WindowOptions) {
 	if err != nil && options.Ready == "" && !errors.Is(err, context.Canceled) {
 		if showErr := e.ShowError(startupErrorMessage(err, page, options.Language)); showErr != nil {

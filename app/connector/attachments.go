@@ -43,13 +43,13 @@ func (p *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice,
 func (p *mailSender) withFilesPresent(
 	ctx context.Context, records *desk.RecordCache, notices []pendingNotice,
 ) (ready []pendingNotice, err error) {
-	for _, one := range notices {
-		missing := slices.DeleteFunc(slices.Clone(one.files), func(f attachment.File) bool {
+	for _, notice := range notices {
+		missing := slices.DeleteFunc(slices.Clone(notice.files), func(f attachment.File) bool {
 			return p.Services.Files.Status(f.Blob).State == api.FileHere
 		})
 		if len(missing) == 0 {
-			ready = append(ready, one)
-		} else if err := p.awaitFiles(ctx, records, &one, missing); err != nil {
+			ready = append(ready, notice)
+		} else if err := p.awaitFiles(ctx, records, &notice, missing); err != nil {
 			return nil, err
 		}
 	}
@@ -57,7 +57,7 @@ func (p *mailSender) withFilesPresent(
 }
 
 // awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
-func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, one *pendingNotice, missing []attachment.File) error {
+func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, notice *pendingNotice, missing []attachment.File) error {
 	for _, f := range missing {
 		if p.Services.Files.Status(f.Blob).State == api.FileElsewhere {
 			if err := p.Services.Files.Fetch(f.Blob); err != nil {
@@ -65,13 +65,13 @@ func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 			}
 		}
 	}
-	waited := p.Services.Now().Sub(one.delivery.Created.At.Time())
-	if waited >= batchDelay && one.delivery.Text(connection.FieldLastResponse) != missingFile {
+	waited := p.Services.Now().Sub(notice.delivery.Created.At.Time())
+	if waited >= batchDelay && notice.delivery.Text(connection.FieldLastResponse) != missingFile {
 		return p.upsert(ctx, desk.Creation{
-			ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)},
+			ID: notice.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)},
 		})
 	}
-	source, warning := records.Get(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
+	source, warning := records.Get(notice.Source), uuid.NewSHA1(notice.Item, []byte("missing file"))
 	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Records().Get(source.ID), warning) {
 		return nil
 	}
@@ -82,32 +82,32 @@ func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 // separates the messages of different requesters on a merge target, because an answer to the mail goes to only one of them.
 func (e envelope) split() (parts []envelope) {
 	var size int64
-	for _, one := range e {
-		more := entryfile.Size(one.files)
-		mixes := len(parts) > 0 && one.Occasion == notification.Reply &&
+	for _, notice := range e {
+		more := entryfile.Size(notice.files)
+		mixes := len(parts) > 0 && notice.Occasion == notification.Reply &&
 			slices.ContainsFunc(parts[len(parts)-1], func(other pendingNotice) bool {
-				return other.Occasion == notification.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
+				return other.Occasion == notification.Reply && other.about == notice.about && !slices.Equal(other.Audience, notice.Audience)
 			})
 		if size += more; len(parts) == 0 || size > entryfile.BytesMax || mixes {
 			parts, size = append(parts, nil), more
 		}
-		parts[len(parts)-1] = append(parts[len(parts)-1], one)
+		parts[len(parts)-1] = append(parts[len(parts)-1], notice)
 	}
 	return parts
 }
 
 // attachFiles adds the files of an envelope to its mail. Pictures that the text shows are embedded.
-func (p *mailSender) attachFiles(letter *mail.Outgoing, e envelope) error {
-	enclosed := map[record.ID]bool{}
-	for _, one := range e {
-		if entryfile.Size(one.files) > entryfile.BytesMax {
+func (p *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
+	attached := map[record.ID]bool{}
+	for _, notice := range e {
+		if entryfile.Size(notice.files) > entryfile.BytesMax {
 			return &remote.Rejection{Response: "its files are larger than 25 MiB", Permanent: true}
 		}
-		for _, file := range one.files {
-			if enclosed[file.ID] {
+		for _, file := range notice.files {
+			if attached[file.ID] {
 				continue
 			}
-			enclosed[file.ID] = true
+			attached[file.ID] = true
 			content, err := p.readFile(file)
 			if err != nil {
 				return &remote.Rejection{Response: fault.SentenceOf(err)}
@@ -115,20 +115,21 @@ func (p *mailSender) attachFiles(letter *mail.Outgoing, e envelope) error {
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.
 			if address := "/attachments/" + file.ID.String() + "/content"; attachment.IsSafeImage(file.Media) &&
-				strings.Contains(one.Text, address) {
+				strings.Contains(notice.Text, address) {
 				part.Placeholder = address
 			}
-			letter.Files = append(letter.Files, part)
+			message.Files = append(message.Files, part)
 		}
 	}
 	return nil
 }
 
+// readFile returns the whole content of an attachment that is on this node.
 func (p *mailSender) readFile(file attachment.File) ([]byte, error) {
 	content, err := p.Services.Files.Open(file.Blob)
 	if err != nil {
 		return nil, err
 	}
-	whole, err := io.ReadAll(content)
-	return whole, errors.Join(err, content.Close())
+	data, err := io.ReadAll(content)
+	return data, errors.Join(err, content.Close())
 }

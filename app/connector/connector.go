@@ -155,7 +155,7 @@ func (c *Connector) Await(ctx context.Context, ids []record.EditID) error {
 	changes := c.Store.Subscribe(1)
 	defer changes.Close()
 	for len(ids) > 0 && ctx.Err() == nil {
-		if _, waits := c.Store.PendingEdit(ids[0]); !waits {
+		if _, pending := c.Store.PendingEdit(ids[0]); !pending {
 			ids = ids[1:]
 			continue
 		}
@@ -180,8 +180,8 @@ func (c *Connector) commit(ctx context.Context, drafts ...record.Draft) error {
 // upsert creates or updates records so that they have the given fields, and waits until that is decided.
 func (c *Connector) upsert(ctx context.Context, all ...desk.Creation) error {
 	var drafts []record.Draft
-	for _, one := range all {
-		more, err := c.desk.UpsertDrafts(one)
+	for _, creation := range all {
+		more, err := c.desk.UpsertDrafts(creation)
 		if err != nil {
 			return err
 		}
@@ -210,8 +210,8 @@ func (c *Connector) AddressBook() (identity.AddressBook, error) {
 }
 
 // SiteFor returns the code of the site in which a connection creates tickets: the site that it names, or else the organisation's first.
-func (c *Connector) SiteFor(records *desk.RecordCache, of *record.State) string {
-	if site := cmp.Or(records.Get(of.Ref(connection.FieldSite)), cmp.Or(records.Find(identity.Site, nil)...)); site != nil {
+func (c *Connector) SiteFor(records *desk.RecordCache, conn *record.State) string {
+	if site := cmp.Or(records.Get(conn.Ref(connection.FieldSite)), cmp.Or(records.Find(identity.Site, nil)...)); site != nil {
 		return cmp.Or(site.Text(identity.FieldCode), c.Services.Actor.Site)
 	}
 	return c.Services.Actor.Site

@@ -14,32 +14,33 @@ import (
 // dueDeliveries returns the job's deliveries that are due, oldest first. Editing the connection makes all waiting ones due.
 func (j *job) dueDeliveries(records *desk.RecordCache) (due []*record.State) {
 	seen := j.desk.Records()
-	for _, one := range records.Find(connection.KindDelivery, connection.WaitingDeliveriesFilter(j.connection.ID)) {
-		timely := !one.Time(connection.FieldNextAttempt).After(j.Services.Now()) || one.Changed.At.Time().Before(j.configuredAt.Time())
+	for _, delivery := range records.Find(connection.KindDelivery, connection.WaitingDeliveriesFilter(j.connection.ID)) {
+		isDue := !delivery.Time(connection.FieldNextAttempt).After(j.Services.Now()) ||
+			delivery.Changed.At.Time().Before(j.configuredAt.Time())
 		// A result that this node recorded just before it was killed may not be committed yet.
-		if view := seen.Get(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed &&
-			one.Text(connection.FieldDeliveryStatus) == connection.Waiting {
-			due = append(due, one)
+		if view := seen.Get(delivery.ID); isDue && view != nil && view.Pending == 0 && view.Changed == delivery.Changed &&
+			delivery.Text(connection.FieldDeliveryStatus) == connection.Waiting {
+			due = append(due, delivery)
 		}
 	}
 	return due
 }
 
 // recordAttempt stores the status and the server's response on deliveries, and counts the attempt.
-func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, status string, answer any, next time.Time) error {
-	var notes []desk.Creation
-	for _, one := range deliveries {
+func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, status string, response any, next time.Time) error {
+	var updates []desk.Creation
+	for _, delivery := range deliveries {
 		fields := map[string]record.Value{
-			connection.FieldDeliveryStatus: record.Text(status), connection.FieldLastResponse: j.sanitiseResponse(answer),
+			connection.FieldDeliveryStatus: record.Text(status), connection.FieldLastResponse: j.sanitiseResponse(response),
 			connection.FieldNextAttempt: nil,
-			connection.FieldAttempts:    record.Integer(one.Integer(connection.FieldAttempts) + 1),
+			connection.FieldAttempts:    record.Integer(delivery.Integer(connection.FieldAttempts) + 1),
 		}
 		if status == connection.Waiting {
 			fields[connection.FieldNextAttempt] = record.Instant(clock.At(next))
 		}
-		notes = append(notes, desk.Creation{ID: one.ID, Fields: fields})
+		updates = append(updates, desk.Creation{ID: delivery.ID, Fields: fields})
 	}
-	return j.upsert(ctx, notes...)
+	return j.upsert(ctx, updates...)
 }
 
 // scheduleRetry records a rejection and schedules the next attempt. It reports whether the deliveries have failed permanently instead.
@@ -56,10 +57,10 @@ const shutdownGrace = 3 * time.Second
 
 // withShutdownGrace returns a context that ends shutdownGrace after ctx does.
 func withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
-	lasting, end := context.WithCancel(context.WithoutCancel(ctx))
-	release := context.AfterFunc(ctx, func() { time.AfterFunc(shutdownGrace, end) })
-	return lasting, func() {
+	graceCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	release := context.AfterFunc(ctx, func() { time.AfterFunc(shutdownGrace, cancel) })
+	return graceCtx, func() {
 		release()
-		end()
+		cancel()
 	}
 }

@@ -32,6 +32,7 @@ func (c *Connector) OpenDirectory(ctx context.Context, directory *record.State) 
 	return remote.OpenDirectory(ctx, directory, password)
 }
 
+// runDirectorySync syncs the people at once and then every directorySyncInterval, until a sync fails or ctx ends.
 func (j *job) runDirectorySync(ctx context.Context) error {
 	for ctx.Err() == nil {
 		if err := j.syncPeople(ctx); err != nil {
@@ -59,32 +60,32 @@ func (j *job) syncPeople(ctx context.Context) error {
 	for _, entry := range entries {
 		entry.Texts[identity.FieldSite] = records.SiteNamed(entry.Texts[identity.FieldSite])
 	}
-	run, updates, working := people.PlanSync(j.connection.ID, entries, existing)
+	run, updates, activeCount := people.PlanSync(j.connection.ID, entries, existing)
 	if !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
 		return j.reportSuccess(ctx, run)
 	}
-	if run.Leavers.Count > max(working/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
+	if run.Leavers.Count > max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers))) {
 		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
 		return j.updateProgress(ctx, map[string]record.Value{
 			connection.FieldError: record.Text(tooMany), connection.FieldLastResponse: nil,
 			connection.FieldPosition: connection.EncodePosition(run),
 		})
 	}
-	updates, spared, err := j.withoutLastAdministrator(updates)
+	updates, keptAdministrator, err := j.withoutLastAdministrator(updates)
 	if err != nil {
 		return err
 	}
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []desk.Creation
-		for _, one := range batch {
-			all = append(all, desk.Creation{ID: one.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: one.Fields})
+		for _, update := range batch {
+			all = append(all, desk.Creation{ID: update.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: update.Fields})
 		}
 		if err := j.upsert(ctx, all...); err != nil {
 			return err
 		}
 	}
 	run.Applied = true
-	if spared {
+	if keptAdministrator {
 		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
 		return j.updateProgress(ctx, map[string]record.Value{
 			connection.FieldError: record.Text(stays), connection.FieldLastResponse: nil,
@@ -95,7 +96,7 @@ func (j *job) syncPeople(ctx context.Context) error {
 }
 
 // withoutLastAdministrator removes the deactivation of the last administrator, which the leader would refuse again in every run.
-func (j *job) withoutLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
+func (j *job) withoutLastAdministrator(updates []people.Update) (rest []people.Update, keptAdministrator bool, err error) {
 	for i, update := range updates {
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue
@@ -116,6 +117,8 @@ type offboarding struct {
 	seen query.Version
 }
 
+// createChecklists commits an offboarding request from the "leaver" template for each leaver who needs one. It does nothing if no
+// person has changed since the last run or there is no such template.
 func (l *offboarding) createChecklists(ctx context.Context) error {
 	now := l.peopleRevision()
 	if now == l.seen {

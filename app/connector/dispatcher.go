@@ -35,37 +35,38 @@ const logBatchBytes = 256 << 10
 var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert}
 
 // OutgoingMailboxes returns the mailboxes that can send, oldest first.
-func OutgoingMailboxes(shelf *desk.RecordCache) []*record.State {
-	return slices.DeleteFunc(shelf.Find(connection.KindMailbox, nil), func(one *record.State) bool {
-		return !slices.Contains(connection.Jobs(one), connection.Outbound)
+func OutgoingMailboxes(records *desk.RecordCache) []*record.State {
+	return slices.DeleteFunc(records.Find(connection.KindMailbox, nil), func(mailbox *record.State) bool {
+		return !slices.Contains(connection.Jobs(mailbox), connection.Outbound)
 	})
 }
 
-// dispatchNewCommits processes the unread commits of all spaces.
+// dispatchNewCommits creates the mail and webhook deliveries for the unread commits of all spaces. It does nothing without an outgoing
+// mailbox or a webhook.
 func (d *dispatcher) dispatchNewCommits(ctx context.Context) error {
-	shelf := d.desk.CommittedRecords()
-	outlets := append(OutgoingMailboxes(shelf), shelf.Find(connection.KindWebhook, nil)...)
-	if d.next == nil || len(outlets) == 0 {
+	records := d.desk.CommittedRecords()
+	connections := append(OutgoingMailboxes(records), records.Find(connection.KindWebhook, nil)...)
+	if d.next == nil || len(connections) == 0 {
 		d.next = map[record.Space]uint64{}
 	}
 	for _, frontier := range d.Store.Frontiers() {
-		for len(outlets) > 0 && d.next[frontier.Space] <= frontier.Commit && ctx.Err() == nil {
-			if err := d.readBatch(ctx, frontier.Space, outlets); err != nil {
+		for len(connections) > 0 && d.next[frontier.Space] <= frontier.Commit && ctx.Err() == nil {
+			if err := d.readBatch(ctx, frontier.Space, connections); err != nil {
 				delete(d.next, frontier.Space)
 				return err
 			}
 		}
 	}
-	return shelf.Err()
+	return records.Err()
 }
 
-// readBatch processes the next commits of a space and saves its position at most once a minute. The first call for a space only finds
-// where to start.
-func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets []*record.State) (err error) {
+// readBatch commits the deliveries that the next commits of a space trigger, and saves its position at most once a minute. The first
+// call for a space only finds where to start.
+func (d *dispatcher) readBatch(ctx context.Context, space record.Space, connections []*record.State) (err error) {
 	progressID := connection.ProgressID(uuid.Nil, string(space))
 	savedPosition := connection.DecodePosition[clock.Stamp](d.desk.Records().Get(progressID))
 	if d.next[space] == 0 {
-		oldest := slices.MinFunc(outlets, func(a, b *record.State) int { return cmp.Compare(a.Created.At, b.Created.At) })
+		oldest := slices.MinFunc(connections, func(a, b *record.State) int { return cmp.Compare(a.Created.At, b.Created.At) })
 		// A mailbox that only received mail for a year must not send that year's replies now.
 		d.next[space], err = d.Store.LogSince(
 			space, max(savedPosition, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-lookbackMax))),
@@ -77,7 +78,7 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets 
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: outlets}
+	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.CommittedRecords(), outgoing: connections}
 	for i := range commits {
 		batch.addCommit(&commits[i])
 	}
@@ -107,6 +108,8 @@ type deliveryBatch struct {
 	err              error
 }
 
+// addCommit drafts the webhook calls and mails for each record that a commit changed. Redacted commits, silentActions, internal kinds
+// and connections created after the commit trigger none.
 func (n *deliveryBatch) addCommit(commit *store.Commit) {
 	var outcome record.Outcome
 	edit, err := record.Open(commit.Sealed)
@@ -115,15 +118,15 @@ func (n *deliveryBatch) addCommit(commit *store.Commit) {
 		return
 	}
 	n.hasRelevantEdits = true
-	outlets := slices.DeleteFunc(slices.Clone(n.outgoing), func(one *record.State) bool {
-		return commit.Time.Time().Before(one.Created.At.Time())
+	connections := slices.DeleteFunc(slices.Clone(n.outgoing), func(conn *record.State) bool {
+		return commit.Time.Time().Before(conn.Created.At.Time())
 	})
 	for _, id := range outcome.Records() {
 		state := n.records.Get(id)
 		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Internal) {
 			continue
 		}
-		for _, hook := range outlets {
+		for _, hook := range connections {
 			if hook.Kind == connection.KindWebhook && n.isSubscribed(hook, state.Kind) {
 				n.addDelivery(
 					hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{},
@@ -131,21 +134,21 @@ func (n *deliveryBatch) addCommit(commit *store.Commit) {
 				)
 			}
 		}
-		n.addMailDeliveries(state, edit.ID, outlets)
+		n.addMailDeliveries(state, edit.ID, connections)
 	}
 }
 
 // addMailDeliveries adds the mails that an edit of a record triggers. People who follow the record through a merged ticket are mailed
 // about that ticket, so that they see only their own number, title and thread.
-func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID, outlets []*record.State) {
+func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID, connections []*record.State) {
 	notified := map[string]bool{}
 	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.records, state)...) {
-		for _, one := range peopleservice.Notices(n.records, about) {
-			if one.Edit == edit && one.Source == state.ID && !notified[one.DedupKey()] && n.shouldMail(&one, about) {
-				notified[one.DedupKey()] = true
+		for _, notice := range peopleservice.Notices(n.records, about) {
+			if notice.Edit == edit && notice.Source == state.ID && !notified[notice.DedupKey()] && n.shouldMail(&notice, about) {
+				notified[notice.DedupKey()] = true
 				n.addDelivery(
-					n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person,
-					one.Key(),
+					n.mailboxFor(about, connections), about, uuid.NewSHA1(state.ID, []byte(notice.Person.String()+notice.Key())),
+					notice.Person, notice.Key(),
 				)
 			}
 		}
@@ -161,21 +164,21 @@ func (n *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
 }
 
 // shouldMail reports whether a notice is sent by mail, considering the recipient's address and preferences.
-func (n *deliveryBatch) shouldMail(one *notification.Notice, about *record.State) bool {
-	person := n.desk.Records().Get(one.Person) // a new sender may be committed a moment after their ticket
+func (n *deliveryBatch) shouldMail(notice *notification.Notice, about *record.State) bool {
+	person := n.desk.Records().Get(notice.Person) // a new sender may be committed a moment after their ticket
 	switch {
-	case identity.Address(person) == "" || !notification.PreferencesOf(person).IsEnabled(notification.ByMail, one.Category()):
+	case identity.Address(person) == "" || !notification.PreferencesOf(person).IsEnabled(notification.ByMail, notice.Category()):
 		return false
-	case one.Occasion == notification.Receipt:
+	case notice.Occasion == notification.Receipt:
 		first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 		return first == nil || first.Created.Edit != about.Created.Edit || !first.Shown(connection.FieldNoReceipt).AsFlag()
 	}
-	return !one.Mailed && one.Occasion != notification.Mention || n.desk.IsAgent(one.Person)
+	return !notice.Mailed && notice.Occasion != notification.Mention || n.desk.IsAgent(notice.Person)
 }
 
 // mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else its team's, its site's, or the
 // oldest. It returns nil if there is none.
-func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State) *record.State {
+func (n *deliveryBatch) mailboxFor(about *record.State, connections []*record.State) *record.State {
 	first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 	for _, fits := range []func(*record.State) bool{
 		func(one *record.State) bool { return first != nil && first.Ref(connection.FieldConnection) == one.ID },
@@ -185,24 +188,24 @@ func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State)
 		func(one *record.State) bool { return n.SiteFor(n.records, one) == about.Space.Site() },
 		func(*record.State) bool { return true },
 	} {
-		if at := slices.IndexFunc(outlets, func(one *record.State) bool {
+		if at := slices.IndexFunc(connections, func(one *record.State) bool {
 			return one.Kind == connection.KindMailbox && fits(one)
 		}); at >= 0 {
-			return outlets[at]
+			return connections[at]
 		}
 	}
 	return nil
 }
 
-// addDelivery drafts a delivery through the connection by, unless it exists already or is a survey that the connection does not send.
-func (n *deliveryBatch) addDelivery(by, about *record.State, id, to record.ID, payload string) {
-	if by == nil || n.records.Get(id) != nil ||
-		notification.OccasionOfKey(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
+// addDelivery drafts a delivery through the connection via, unless it exists already or is a survey that the connection does not send.
+func (n *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, payload string) {
+	if via == nil || n.records.Get(id) != nil ||
+		notification.OccasionOfKey(payload) == notification.Survey && via.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
 	draft, _, err := n.desk.CreationDraft(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
 		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionUpsert, Fields: map[string]record.Value{
-			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(by.ID),
+			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(via.ID),
 			connection.FieldAbout:     record.Ref(about.ID),
 			connection.FieldRecipient: record.Ref(to), connection.FieldTopic: record.Text(payload),
 			connection.FieldDeliveryStatus: record.Text(connection.Waiting),

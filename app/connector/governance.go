@@ -20,20 +20,20 @@ const governanceInterval = 15 * time.Minute
 // governanceInterval.
 func (c *Connector) whenChanged(task func(context.Context) error, kinds ...string) func(context.Context) error {
 	var seen []query.Version
-	var ran time.Time
+	var lastRun time.Time
 	return func(ctx context.Context) error {
-		var editions []query.Version
+		var versions []query.Version
 		for _, kind := range kinds {
-			editions = append(editions, c.Services.Tables.For(kind).Version())
+			versions = append(versions, c.Services.Tables.For(kind).Version())
 		}
 		now := c.Services.Now().Truncate(governanceInterval)
-		if now.Equal(ran) && slices.Equal(editions, seen) {
+		if now.Equal(lastRun) && slices.Equal(versions, seen) {
 			return nil
 		}
 		if err := task(ctx); err != nil {
 			return err
 		}
-		seen, ran = editions, now
+		seen, lastRun = versions, now
 		return nil
 	}
 }
@@ -54,9 +54,9 @@ func (c *Connector) applyAccessRules(ctx context.Context) error {
 
 // recordControlResults records when a control becomes effective or ineffective, so that reports can show when it last was effective.
 func (c *Connector) recordControlResults(ctx context.Context) error {
-	turned, err := governanceapi.ControlStatusUpdates(ctx, c.Services)
-	if err != nil || len(turned) == 0 {
+	updates, err := governanceapi.ControlStatusUpdates(ctx, c.Services)
+	if err != nil || len(updates) == 0 {
 		return err
 	}
-	return c.upsert(ctx, turned...)
+	return c.upsert(ctx, updates...)
 }

@@ -44,6 +44,8 @@ func newMailReader(j *job) *mailReader {
 	return &mailReader{job: j, unmarked: map[imap.UID]bool{}, unreadable: map[imap.UID]string{}}
 }
 
+// run opens the mailbox and receives its mail whenever some arrives, and at least every inboxPollInterval, until the connection fails
+// or ctx ends.
 func (r *mailReader) run(ctx context.Context) error {
 	account, err := r.account(r.connection)
 	if err != nil {
@@ -105,19 +107,19 @@ func (r *mailReader) unreadableList() string {
 // receiveBatch imports messages. It moves the bookmark and marks them as read only once the resulting edits are committed.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
 	records := r.desk.CommittedRecords()
-	arrival := integrationservice.IncomingMail{
+	incoming := integrationservice.IncomingMail{
 		Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.RecordByNumber,
 	}
-	if arrival.Book, err = r.AddressBook(); err != nil {
+	if incoming.Book, err = r.AddressBook(); err != nil {
 		return err
 	}
 	var written []record.EditID
-	var taken []imap.UID
+	var received []imap.UID
 	var interrupted error
 	for _, uid := range mails {
-		ids, err := r.fetchAndReceive(ctx, inbox, arrival, uid)
+		ids, err := r.fetchAndReceive(ctx, inbox, incoming, uid)
 		if err == nil {
-			written, taken = append(written, ids...), append(taken, uid)
+			written, received = append(written, ids...), append(received, uid)
 			r.bookmark.Done(uid)
 		} else if interrupted = r.postpone(uid, err); interrupted != nil {
 			break
@@ -126,8 +128,8 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mail
 	if err := r.Await(ctx, written); err != nil {
 		return err
 	}
-	if len(taken) > 0 {
-		interrupted = cmp.Or(interrupted, r.markRead(inbox, taken))
+	if len(received) > 0 {
+		interrupted = cmp.Or(interrupted, r.markRead(inbox, received))
 	}
 	if interrupted == nil {
 		return nil
@@ -137,8 +139,10 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mail
 	)
 }
 
+// fetchAndReceive downloads one message and stores it, and returns the resulting edits. A message that only remains to be marked as
+// read is skipped, and one that fails again is noted as unreadable.
 func (r *mailReader) fetchAndReceive(
-	ctx context.Context, inbox *remote.Inbox, arrival integrationservice.IncomingMail, uid imap.UID,
+	ctx context.Context, inbox *remote.Inbox, incoming integrationservice.IncomingMail, uid imap.UID,
 ) ([]record.EditID, error) {
 	if r.unmarked[uid] {
 		return nil, nil
@@ -151,7 +155,7 @@ func (r *mailReader) fetchAndReceive(
 	var written []record.EditID
 	raw, err := inbox.Fetch(uid)
 	if err == nil {
-		written, err = r.receiveMail(ctx, arrival, raw)
+		written, err = r.receiveMail(ctx, incoming, raw)
 	}
 	if retried && err != nil && remote.Backoff(err) == 0 {
 		r.unreadable[uid] = fmt.Sprintf("%s: %v", name, rootCause(err))
@@ -182,6 +186,7 @@ func (r *mailReader) postpone(uid imap.UID, cause error) error {
 	return cause
 }
 
+// markRead marks messages as read on the server. If that fails it remembers them, so that they are not fetched again.
 func (r *mailReader) markRead(inbox *remote.Inbox, mails []imap.UID) error {
 	err := inbox.MarkRead(mails)
 	for _, uid := range mails {

@@ -51,6 +51,7 @@ func (j *job) receiveMail(ctx context.Context, a integrationservice.IncomingMail
 	return j.append(ctx, drafts)
 }
 
+// ownAddresses returns the addresses of all configured mailboxes, in lower case.
 func ownAddresses(records *desk.RecordCache) (own []string) {
 	for _, mailbox := range records.Find(connection.KindMailbox, nil) {
 		own = append(own, strings.ToLower(mailbox.Text(identity.FieldEmail)))

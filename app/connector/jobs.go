@@ -40,8 +40,8 @@ const retryMax = time.Minute
 // reconcileJobs starts, restarts and stops jobs so that they match the committed connections.
 func (c *supervisor) reconcileJobs(ctx context.Context) error {
 	records, wanted := c.desk.CommittedRecords(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool {
-		return !connection.IsActive(one)
+	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(conn *record.State) bool {
+		return !connection.IsActive(conn)
 	}) {
 		changed := state.Changed.At
 		if secret := records.Get(connection.SecretID(state.ID)); secret != nil {

@@ -24,6 +24,7 @@ import (
 
 const referencesMax = 10
 
+// newMail returns an auto-generated mail from a mailbox, with the Markdown text as both plain text and HTML. The caller sets its ID.
 func (c *Connector) newMail(mailbox *record.State, to mail.Address, subject, text string) *mail.Outgoing {
 	return &mail.Outgoing{
 		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject,
@@ -46,9 +47,9 @@ func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subj
 	if to == "" {
 		return nil
 	}
-	letter := c.newMail(mailbox, mail.Address{Email: to}, subject, text)
-	letter.ID = mail.MessageID("", uuid.New(), letter.From.Email)
-	return sender.Send(letter)
+	message := c.newMail(mailbox, mail.Address{Email: to}, subject, text)
+	message.ID = mail.MessageID("", uuid.New(), message.From.Email)
+	return sender.Send(message)
 }
 
 // subject returns "[number] title" for a record, or only the title if it has no number.
@@ -58,12 +59,13 @@ func (p *mailSender) subject(about *record.State) string {
 }
 
 // renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
-func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) string {
+func (p *mailSender) renderTemplate(notice *pendingNotice, occasion, text string) string {
 	return peopleconfig.Wording(p.Services.Config.Published().Configuration()).Render(
-		cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion,
+		cmp.Or(notice.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion,
 		notification.Placeholders{
-			Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.subject(one.about)),
-			Title: one.about.Text(trait.FieldTitle), By: cmp.Or(p.desk.NameOf(one.Author), p.connection.Text(trait.FieldTitle)), Text: text,
+			Name: notice.to.Text(identity.FieldTitle), Number: cmp.Or(notice.about.Text(trait.FieldNumber), p.subject(notice.about)),
+			Title: notice.about.Text(trait.FieldTitle), By: cmp.Or(p.desk.NameOf(notice.Author), p.connection.Text(trait.FieldTitle)),
+			Text: text,
 		},
 	)
 }
@@ -71,36 +73,37 @@ func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) s
 // compose builds the mail for an envelope, and never returns a nil mail. The error is a *remote.Rejection if its files are too large or
 // cannot be read.
 func (p *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgoing, error) {
-	first, abouts := &e[0], map[*record.State]bool{}
+	first, subjects := &e[0], map[*record.State]bool{}
 	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
 	var parts, headed []string
-	for _, one := range e {
-		abouts[one.about] = true
-		parts = append(parts, p.renderTemplate(&one, one.Template(), one.Text))
-		headed = append(headed, "**"+p.subject(one.about)+"**", parts[len(parts)-1])
+	for _, notice := range e {
+		subjects[notice.about] = true
+		parts = append(parts, p.renderTemplate(&notice, notice.Template(), notice.Text))
+		headed = append(headed, "**"+p.subject(notice.about)+"**", parts[len(parts)-1])
 	}
-	if len(abouts) > 1 {
+	if len(subjects) > 1 {
 		digest := p.newMail(
-			p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"),
+			p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(subjects))), strings.Join(headed, "\n\n"),
 		)
 		// a reply to a digest belongs to none of its records
 		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
 	}
-	letter := p.newMail(p.connection, to, p.subject(first.about), strings.Join(append(slices.Compact(parts), p.footer(records, e)), "\n\n"))
-	letter.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, letter.From.Email)
-	letter.References, letter.Submitted = threadReferences(records, first.about, letter.From.Email), e.autoSubmitted()
-	if len(letter.References) > 1 {
-		letter.Subject = "Re: " + letter.Subject
+	message := p.newMail(p.connection, to, p.subject(first.about), strings.Join(append(slices.Compact(parts), p.footer(records, e)), "\n\n"))
+	message.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, message.From.Email)
+	message.References, message.Submitted = threadReferences(records, first.about, message.From.Email), e.autoSubmitted()
+	if len(message.References) > 1 {
+		message.Subject = "Re: " + message.Subject
 	}
-	return letter, p.attachFiles(letter, e)
+	return message, p.attachFiles(message, e)
 }
 
 // primaryNotice returns the notice whose delivery id goes into the Message-ID. That decides what a reply becomes: a work note if any
 // notice is internal, a rating after a survey.
 func (e envelope) primaryNotice() *pendingNotice {
-	decides := func(one pendingNotice) bool {
-		return one.Occasion == notification.Survey || one.Occasion != notification.Reply && !notification.IsForRequester(one.Occasion)
+	decides := func(notice pendingNotice) bool {
+		return notice.Occasion == notification.Survey ||
+			notice.Occasion != notification.Reply && !notification.IsForRequester(notice.Occasion)
 	}
 	return &e[max(slices.IndexFunc(e, decides), 0)]
 }
@@ -108,17 +111,20 @@ func (e envelope) primaryNotice() *pendingNotice {
 // autoSubmitted returns the Auto-Submitted header for the mail. It is empty if the mail contains a person's answer.
 func (e envelope) autoSubmitted() string {
 	submitted := mail.AutoReplied
-	for _, one := range e {
-		switch isMessage := one.Occasion == notification.Answer || one.Occasion == notification.Reply; {
-		case one.Occasion == notification.Answer && one.Author != (record.ID{}):
+	for _, notice := range e {
+		switch isMessage := notice.Occasion == notification.Answer || notice.Occasion == notification.Reply; {
+		case notice.Occasion == notification.Answer && notice.Author != (record.ID{}):
 			return ""
-		case one.Occasion != notification.Receipt && (!isMessage || one.Author != (record.ID{}) || !ticket.IsTicket(one.about.Kind)):
+		case notice.Occasion != notification.Receipt &&
+			(!isMessage || notice.Author != (record.ID{}) || !ticket.IsTicket(notice.about.Kind)):
 			submitted = mail.Generated
 		}
 	}
 	return submitted
 }
 
+// footer returns the closing lines of a mail: how to reply, if the mailbox receives replies to the ticket, and a portal link for
+// participants and approvers.
 func (p *mailSender) footer(records *desk.RecordCache, e envelope) string {
 	first := e.primaryNotice()
 	var lines []string
@@ -139,8 +145,8 @@ func (p *mailSender) footer(records *desk.RecordCache, e envelope) string {
 
 // ActivePortal returns the record of the portal that is being served, or nil.
 func ActivePortal(records *desk.RecordCache) *record.State {
-	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(one *record.State) bool {
-		return !connection.IsActive(one)
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(portal *record.State) bool {
+		return !connection.IsActive(portal)
 	})...)
 }
 
@@ -152,10 +158,10 @@ func threadReferences(records *desk.RecordCache, about *record.State, from strin
 		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) ||
 			!ticket.AudienceIncludes(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
-	for _, one := range records.Referring(connection.KindMail, connection.FieldAbout, about.ID) {
-		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] &&
-			one.Text(connection.FieldMessageID) != "" {
-			ids = append(ids, one.Text(connection.FieldMessageID))
+	for _, received := range records.Referring(connection.KindMail, connection.FieldAbout, about.ID) {
+		if received.Text(connection.FieldOutcome) != connection.Noted && !private[received.Created.Edit] &&
+			received.Text(connection.FieldMessageID) != "" {
+			ids = append(ids, received.Text(connection.FieldMessageID))
 		}
 	}
 	return append(

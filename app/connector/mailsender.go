@@ -57,12 +57,13 @@ type pendingNotice struct {
 type envelope []pendingNotice
 
 func (e envelope) deliveries() (all []*record.State) {
-	for _, one := range e {
-		all = append(all, one.delivery)
+	for _, notice := range e {
+		all = append(all, notice.delivery)
 	}
 	return all
 }
 
+// run sends the mailbox's due deliveries every poll interval and drops obsolete ones, until an error occurs or ctx ends.
 func (p *mailSender) run(ctx context.Context) error {
 	account, err := p.account(p.connection)
 	if err != nil {
@@ -121,17 +122,17 @@ func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	now := p.Services.Now()
 	maps.DeleteFunc(p.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
 	envelopes, routine := map[[2]record.ID]envelope{}, map[record.ID][]envelope{}
-	for _, one := range pending {
-		key := [2]record.ID{one.to.ID, one.about.ID}
-		envelopes[key] = append(envelopes[key], one)
+	for _, notice := range pending {
+		key := [2]record.ID{notice.to.ID, notice.about.ID}
+		envelopes[key] = append(envelopes[key], notice)
 	}
 	for key, e := range envelopes {
 		slices.SortStableFunc(e, compareByTime)
 		switch {
-		case slices.ContainsFunc(e, func(one pendingNotice) bool { return one.Occasion == notification.Page }):
+		case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notice.Occasion == notification.Page }):
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
-		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.IsForRequester(one.Occasion) }),
+		case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notification.IsForRequester(notice.Occasion) }),
 			!p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
 			due = append(due, e)
 		case p.lastMail[key].IsZero():
@@ -152,9 +153,11 @@ func compareByTime(a, b pendingNotice) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.delivery.ID[:], b.delivery.ID[:]))
 }
 
+// sendAll opens one SMTP connection, sends the envelopes, splitting them where necessary, and reports the job's success. With no
+// envelopes it only tests the connection.
 func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.RecordCache, envelopes []envelope) error {
-	graceCtx, end := withShutdownGrace(ctx)
-	defer end()
+	graceCtx, cancel := withShutdownGrace(ctx)
+	defer cancel()
 	sender, err := account.OpenSender(graceCtx)
 	if err != nil {
 		return err
@@ -174,12 +177,12 @@ func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, recor
 func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.RecordCache, e envelope) error {
 	now, to := p.Services.Now(), e[0].to.ID
 	p.autoReplies[to] = slices.DeleteFunc(p.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
-	letter, err := p.compose(records, e)
-	if letter.Submitted == mail.AutoReplied && len(p.autoReplies[to]) >= autoRepliesMax {
+	message, err := p.compose(records, e)
+	if message.Submitted == mail.AutoReplied && len(p.autoReplies[to]) >= autoRepliesMax {
 		return p.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
 	}
 	if err == nil {
-		err = sender.Send(letter)
+		err = sender.Send(message)
 	}
 	if rejection, is := errors.AsType[*remote.Rejection](err); is {
 		return p.handleRejection(ctx, records, e, rejection)
@@ -187,16 +190,17 @@ func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, re
 	if err != nil {
 		return err
 	}
-	if letter.Submitted == mail.AutoReplied {
+	if message.Submitted == mail.AutoReplied {
 		p.autoReplies[to] = append(p.autoReplies[to], now)
 	}
-	for _, one := range e {
-		p.lastMail[[2]record.ID{to, one.about.ID}] = now
+	for _, notice := range e {
+		p.lastMail[[2]record.ID{to, notice.about.ID}] = now
 	}
 	return p.recordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
 }
 
-// handleRejection schedules a retry, or treats a permanent rejection as a bounce.
+// handleRejection schedules a retry. If the mail has failed permanently, it marks a bad address as bounced and, for mail to a
+// requester, adds a note for the assignee.
 func (p *mailSender) handleRejection(ctx context.Context, records *desk.RecordCache, e envelope, rejection *remote.Rejection) error {
 	if failed, err := p.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
 		return err

@@ -40,23 +40,23 @@ func (c *Connector) nodeRecipients() (recipients []age.Recipient, ids string) {
 }
 
 // EncryptSecret encrypts a connection's secret so that only the nodes can read it. Any device can do this offline.
-func (c *Connector) EncryptSecret(of *record.State, secret string) (record.Value, error) {
+func (c *Connector) EncryptSecret(conn *record.State, secret string) (record.Value, error) {
 	recipients, ids := c.nodeRecipients()
 	var file bytes.Buffer
-	sealing, err := age.Encrypt(&file, recipients...)
+	writer, err := age.Encrypt(&file, recipients...)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Unavailable, "connector.Seal", "This device knows no sync node yet. Wait until it is up to date.")
 	}
-	_, err = io.WriteString(sealing, connection.SecretAudience(of)+"\n"+secret)
-	err = cmp.Or(err, sealing.Close())
+	_, err = io.WriteString(writer, connection.SecretAudience(conn)+"\n"+secret)
+	err = cmp.Or(err, writer.Close())
 	return record.Named(map[string]record.Value{ciphertextKey: record.Bytes(file.Bytes()), recipientsKey: record.Text(ids)}), err
 }
 
 // Secret decrypts a connection's committed secret. It fails with fault.NotFound if there is none, and with fault.Forbidden if it was
 // encrypted for another server or other nodes.
-func (c *Connector) Secret(of *record.State) (string, error) {
+func (c *Connector) Secret(conn *record.State) (string, error) {
 	const op = "connector.Secret"
-	stored, err := c.Store.Committed(connection.SecretID(of.ID))
+	stored, err := c.Store.Committed(connection.SecretID(conn.ID))
 	if err != nil || stored == nil {
 		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "Its secret is still missing."))
 	}
@@ -65,8 +65,8 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	if err == nil {
 		plain, err = io.ReadAll(opened)
 	}
-	secret, meant := strings.CutPrefix(string(plain), connection.SecretAudience(of)+"\n")
-	if err != nil || !meant {
+	secret, audienceMatches := strings.CutPrefix(string(plain), connection.SecretAudience(conn)+"\n")
+	if err != nil || !audienceMatches {
 		return "", fault.New(
 			fault.Forbidden, op, "The secret was given for another server or certificate, or for other nodes. Enter it again.",
 		)

@@ -74,20 +74,21 @@ func (j *job) runWebhook(ctx context.Context) error {
 	return err
 }
 
-// sendWebhook sends one delivery. It only returns an error if the other deliveries should wait as well.
+// sendWebhook sends one delivery and records the result, scheduling a retry if the endpoint rejects it. It only returns an error if the
+// other deliveries should wait as well.
 func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *record.State) error {
-	graceCtx, end := withShutdownGrace(ctx)
-	defer end()
-	one := []*record.State{delivery}
-	answer, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTopic)), j.Services.Now())
+	graceCtx, cancel := withShutdownGrace(ctx)
+	defer cancel()
+	deliveries := []*record.State{delivery}
+	response, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTopic)), j.Services.Now())
 	if callErr == nil {
-		return cmp.Or(j.recordAttempt(ctx, one, connection.Sent, answer, time.Time{}), j.reportSuccess(ctx, nil))
+		return cmp.Or(j.recordAttempt(ctx, deliveries, connection.Sent, response, time.Time{}), j.reportSuccess(ctx, nil))
 	}
 	rejection, answered := errors.AsType[*remote.Rejection](callErr)
 	if !answered {
 		return callErr // the node may be offline, which does not count as an attempt
 	}
-	if _, err := j.scheduleRetry(ctx, one, rejection); err != nil || !rejection.Permanent {
+	if _, err := j.scheduleRetry(ctx, deliveries, rejection); err != nil || !rejection.Permanent {
 		sleep(ctx, min(rejection.RetryAfter, retryMax))
 		return err
 	}

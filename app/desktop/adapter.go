@@ -49,6 +49,7 @@ func (a *adapter) openFolder(title string) (string, error) {
 	return runtime.OpenDirectoryDialog(a.ctx, runtime.OpenDialogOptions{Title: title, CanCreateDirectories: true})
 }
 
+// filters returns the dialog's one filter for the listed extensions, or nil if any file may be chosen.
 func filters(q FileDialogOptions) []runtime.FileFilter {
 	if len(q.Extensions) == 0 {
 		return nil
@@ -60,6 +61,7 @@ func filters(q FileDialogOptions) []runtime.FileFilter {
 	return []runtime.FileFilter{{DisplayName: q.Kind, Pattern: strings.Join(patterns, ";")}}
 }
 
+// notify shows a system notification, connecting to the notification service first if necessary.
 func (a *adapter) notify(title, body string) error {
 	if err := a.prepareNotifications(); err != nil {
 		return err
@@ -91,6 +93,7 @@ func (a *adapter) prepareNotifications() error {
 	return nil
 }
 
+// closeNotifications disconnects from the notification service if it was used.
 func (a *adapter) closeNotifications() {
 	a.notifications.Lock()
 	defer a.notifications.Unlock()
@@ -117,6 +120,7 @@ func (a *adapter) browse(address string) error { return openInBrowser(address) }
 
 func (a *adapter) setTitle(title string) { runtime.WindowSetTitle(a.ctx, title) }
 
+// setTheme sets the window frame to "light" or "dark". Any other value follows the system.
 func (a *adapter) setTheme(theme string) {
 	switch theme {
 	case "light":

@@ -33,6 +33,8 @@ type changeBatch struct {
 	merged     Changed
 }
 
+// add merges a change into the batch. The ids are dropped once there are more than eventIDsMax or a change names only kinds, and a
+// change that names nothing means everything.
 func (g *changeBatch) add(c Changed) {
 	g.hasChanges = true
 	g.merged.Revision = c.Revision
@@ -49,9 +51,9 @@ func (g *changeBatch) add(c Changed) {
 
 // union inserts the missing elements of more into a sorted slice.
 func union(sorted, more []string) []string {
-	for _, one := range more {
-		if at, found := slices.BinarySearch(sorted, one); !found {
-			sorted = slices.Insert(sorted, at, one)
+	for _, element := range more {
+		if at, found := slices.BinarySearch(sorted, element); !found {
+			sorted = slices.Insert(sorted, at, element)
 		}
 	}
 	return sorted

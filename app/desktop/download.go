@@ -29,6 +29,8 @@ func (w *Window) SaveAnswers(q FileDialogOptions, addresses []string) (DialogRes
 	return answer, err
 }
 
+// saveAll downloads a single address to path, or several to path.001, path.002 and so on. It writes nothing if one of the numbered
+// files exists.
 func (w *Window) saveAll(path string, addresses []string) error {
 	targets := []string{path}
 	if len(addresses) != 1 {
@@ -74,16 +76,17 @@ func (w *Window) download(address, target string) error {
 	if err == nil {
 		err = writeFault(file.Sync(), target)
 	}
-	closing := file.Close()
+	closeErr := file.Close()
 	if err != nil {
 		return err
 	}
-	if closing == nil {
-		closing = diskfile.Rename(file.Name(), target)
+	if closeErr == nil {
+		closeErr = diskfile.Rename(file.Name(), target)
 	}
-	return writeFault(closing, target)
+	return writeFault(closeErr, target)
 }
 
+// writeFault wraps a file error with advice for the user. It returns nil for nil.
 func writeFault(err error, target string) error {
 	return fault.Wrap(
 		err,
@@ -105,6 +108,7 @@ type fileWriter struct {
 // errorBodyBytesMax limits how much of an error response is kept.
 const errorBodyBytesMax = 64 << 10
 
+// serve runs the handler with f as its response writer, and records a panic as an incomplete response.
 func (f *fileWriter) serve(handler http.Handler, r *http.Request) {
 	defer func() {
 		if recover() != nil && f.writeErr == nil {
@@ -122,6 +126,7 @@ func (f *fileWriter) WriteHeader(status int) {
 	}
 }
 
+// Write writes the body of a 200 response to the file. Of any other response it keeps the first errorBodyBytesMax bytes in memory.
 func (f *fileWriter) Write(p []byte) (int, error) {
 	f.WriteHeader(http.StatusOK)
 	if f.status != http.StatusOK {
@@ -143,9 +148,9 @@ func (f *fileWriter) failure(op string) error {
 	if f.status == 0 || f.status == http.StatusOK {
 		return nil
 	}
-	var said struct{ Code, Detail string }
-	if json.Unmarshal(f.errorBody, &said) != nil || said.Code == "" {
+	var problem struct{ Code, Detail string }
+	if json.Unmarshal(f.errorBody, &problem) != nil || problem.Code == "" {
 		return fault.Newf(fault.Internal, op, "The program answered with %d. Nothing was saved; try again.", f.status)
 	}
-	return fault.New(fault.Code(said.Code), op, said.Detail)
+	return fault.New(fault.Code(problem.Code), op, problem.Detail)
 }

@@ -31,6 +31,7 @@ func menuBar(language string, choose func(action string)) *menu.Menu {
 	return bar
 }
 
+// shortcut parses a key combination in Wails' notation. It returns nil for an empty or invalid one.
 func shortcut(text string) *keys.Accelerator {
 	if text == "" {
 		return nil

@@ -27,12 +27,12 @@ var messageCommands = []messageCommand{
 
 // showWithFirstAvailable tries the commands in order until one has shown the message. If a program cannot be started, run returns an
 // error that is not an exit status.
-func showWithFirstAvailable(tellers []messageCommand, run func(command []string) error, title, text string) error {
+func showWithFirstAvailable(commands []messageCommand, run func(command []string) error, title, text string) error {
 	var errs []error
-	for _, by := range tellers {
-		err := run(by(title, text))
-		var ended *exec.ExitError
-		if err == nil || errors.As(err, &ended) && ended.ExitCode() == 1 { // status 1 means that the user closed the dialog
+	for _, commandLine := range commands {
+		err := run(commandLine(title, text))
+		var exitErr *exec.ExitError
+		if err == nil || errors.As(err, &exitErr) && exitErr.ExitCode() == 1 { // status 1 means that the user closed the dialog
 			return nil
 		}
 		errs = append(errs, err)

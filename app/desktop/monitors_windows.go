@@ -37,14 +37,14 @@ func allowForeground() {
 
 // showMessageBox shows a message box and waits until it is closed.
 func showMessageBox(title, text string) error {
-	titled, err := windows.UTF16PtrFromString(title)
+	caption, err := windows.UTF16PtrFromString(title)
 	if err != nil {
 		return err
 	}
-	said, err := windows.UTF16PtrFromString(text)
+	message, err := windows.UTF16PtrFromString(text)
 	if err != nil {
 		return err
 	}
-	_, err = windows.MessageBox(0, said, titled, windows.MB_ICONERROR|windows.MB_SETFOREGROUND)
+	_, err = windows.MessageBox(0, message, caption, windows.MB_ICONERROR|windows.MB_SETFOREGROUND)
 	return err
 }

@@ -50,6 +50,7 @@ type pageWriter struct {
 	body        bytes.Buffer
 }
 
+// WriteHeader starts buffering if the response is an HTML page with status 200, and otherwise passes the status on.
 func (p *pageWriter) WriteHeader(status int) {
 	if p.wroteHeader {
 		return
@@ -61,6 +62,7 @@ func (p *pageWriter) WriteHeader(status int) {
 	}
 }
 
+// Write buffers the body of an HTML page and passes any other body through.
 func (p *pageWriter) Write(b []byte) (int, error) {
 	p.WriteHeader(http.StatusOK)
 	if p.buffering {
@@ -69,6 +71,7 @@ func (p *pageWriter) Write(b []byte) (int, error) {
 	return p.ResponseWriter.Write(b)
 }
 
+// finish sends a buffered page with the Wails scripts inserted. It does nothing for other responses.
 func (p *pageWriter) finish() {
 	if !p.buffering {
 		return
@@ -80,6 +83,7 @@ func (p *pageWriter) finish() {
 	_, _ = p.ResponseWriter.Write(page)
 }
 
+// withScripts inserts the Wails scripts after <head>. A page without that tag is returned unchanged.
 func withScripts(page []byte) []byte {
 	before, after, found := bytes.Cut(page, []byte("<head>"))
 	if !found {

@@ -85,6 +85,7 @@ type host struct {
 	running sync.WaitGroup
 }
 
+// newHost creates the host and the Window that is bound into the interface. It does not open the window.
 func newHost(ctx context.Context, o Options) *host {
 	h := &host{o: o, outer: ctx, wails: &adapter{}, started: make(chan struct{}), loaded: make(chan struct{}), handed: make(chan struct{})}
 	h.ctx, h.cancel = context.WithCancel(ctx)
@@ -105,6 +106,7 @@ func (h *host) stop() {
 	h.running.Wait()
 }
 
+// config returns the Wails options: the window's size, menu, asset handler, bindings and lifecycle callbacks. The window starts hidden.
 func (h *host) config() *options.App {
 	width, height := startSize(h.o.Prefs.Get().Window)
 	return &options.App{
@@ -128,6 +130,7 @@ func (h *host) config() *options.App {
 	}
 }
 
+// onStartup stores the Wails context and, once, starts the goroutines that quit, show and raise the window and forward data changes.
 func (h *host) onStartup(wailsCtx context.Context) {
 	h.once.started.Do(func() {
 		h.wails.ctx = wailsCtx
@@ -180,6 +183,7 @@ func (h *host) onBeforeClose(ctx context.Context) bool {
 	return true
 }
 
+// quitWithContext waits until the host stops, and closes the window if the program's context has ended.
 func (h *host) quitWithContext() {
 	<-h.ctx.Done()
 	if h.outer.Err() != nil && !h.closing.Load() {
@@ -187,6 +191,7 @@ func (h *host) quitWithContext() {
 	}
 }
 
+// showAfterTimeout shows the window if its first page has not loaded within showTimeout.
 func (h *host) showAfterTimeout() {
 	late := time.NewTimer(showTimeout)
 	defer late.Stop()
@@ -199,6 +204,7 @@ func (h *host) showAfterTimeout() {
 	}
 }
 
+// show makes the window visible, once, with its saved theme and placement. It is centred if the saved position is off screen.
 func (h *host) show() {
 	h.once.shown.Do(func() {
 		ctx, was := h.wails.ctx, h.o.Prefs.Get().Window
@@ -235,6 +241,7 @@ func (h *host) raiseOnActivate() {
 
 func (h *host) emitChanged(c Changed) { runtime.EventsEmit(h.wails.ctx, EventChanged, c) }
 
+// onMenuAction quits for the Quit entry, and sends any other action to the interface.
 func (h *host) onMenuAction(action string) {
 	if action == actionQuit {
 		runtime.Quit(h.wails.ctx)

@@ -58,9 +58,9 @@ func (w *Window) OpenFile(q FileDialogOptions) (DialogResult, error) {
 
 // SaveFile asks for a file to write.
 func (w *Window) SaveFile(q FileDialogOptions) (DialogResult, error) {
-	answer, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
-	answer.Path = withExtension(answer.Path, q.Extensions)
-	return answer, err
+	result, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
+	result.Path = withExtension(result.Path, q.Extensions)
+	return result, err
 }
 
 // withExtension adds the first extension to a name that has none. Not every system's dialog does this, and without it the open dialog
@@ -78,14 +78,14 @@ func withExtension(path string, extensions []string) string {
 
 // SaveText asks where to save and writes the text there. It exists because a page in a window cannot download files.
 func (w *Window) SaveText(q FileDialogOptions, text string) (DialogResult, error) {
-	answer, err := w.SaveFile(q)
-	if err != nil || answer.Cancelled {
-		return answer, err
+	result, err := w.SaveFile(q)
+	if err != nil || result.Cancelled {
+		return result, err
 	}
-	if err := diskfile.Replace(answer.Path, []byte(text), 0o644); err != nil {
+	if err := diskfile.Replace(result.Path, []byte(text), 0o644); err != nil {
 		return DialogResult{}, err
 	}
-	return answer, nil
+	return result, nil
 }
 
 // OpenFolder asks for a folder.
@@ -147,6 +147,7 @@ func (w *Window) Rendered(title, path, text string) error {
 	})
 }
 
+// isExternalLink reports whether a link is a complete http, https, mailto or tel address.
 func isExternalLink(link *url.URL) bool {
 	switch link.Scheme {
 	case "http", "https":
@@ -157,16 +158,18 @@ func isExternalLink(link *url.URL) bool {
 	return false
 }
 
-func runDialog(op string, question func() (string, error)) (answer DialogResult, err error) {
+// runDialog shows a file or folder dialog and returns the chosen path. An empty path means cancelled, and an error or panic becomes a
+// fault.
+func runDialog(op string, show func() (string, error)) (result DialogResult, err error) {
 	err = recoverAsFault(op, func() error {
-		path, err := question()
-		answer = DialogResult{Path: path, Cancelled: path == ""}
+		path, err := show()
+		result = DialogResult{Path: path, Cancelled: path == ""}
 		return fault.Wrap(err, fault.Unavailable, op, "The system's file dialog could not be opened. Try again.")
 	})
 	if err != nil {
-		answer = DialogResult{}
+		result = DialogResult{}
 	}
-	return answer, err
+	return result, err
 }
 
 // recoverAsFault runs work and turns a panic into an error, because the interface would otherwise wait for ever.

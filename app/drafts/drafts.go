@@ -147,6 +147,7 @@ func (d *Drafts) acceptSequence(key string, sequence Sequence) bool {
 	return true
 }
 
+// put writes a draft to disk and then to the cache. The caller holds mu.
 func (d *Drafts) put(draft Draft) error {
 	if err := d.files.put(draft); err != nil {
 		return err
@@ -160,6 +161,7 @@ func (d *Drafts) cache(draft Draft) {
 	d.drafts[draft.Key] = draft
 }
 
+// remove deletes a draft from disk and from the cache, if it exists. The caller holds mu.
 func (d *Drafts) remove(key string) error {
 	draft, known := d.drafts[key]
 	if !known {
@@ -209,6 +211,7 @@ func (d *Drafts) RecentRecords() ([]string, error) {
 	return d.recentRecords(), nil
 }
 
+// recentRecords decodes the cached list of recently opened records. The caller holds mu.
 func (d *Drafts) recentRecords() []string {
 	var ids []string
 	if json.Unmarshal(d.drafts[recentRecordsKey].Value, &ids) != nil {
@@ -228,7 +231,7 @@ func (d *Drafts) AddRecentRecord(id string, now time.Time) error {
 	if len(before) > 0 && before[0] == id {
 		return nil
 	}
-	ids := append([]string{id}, slices.DeleteFunc(before, func(one string) bool { return one == id })...)
+	ids := append([]string{id}, slices.DeleteFunc(before, func(other string) bool { return other == id })...)
 	raw, err := json.Marshal(ids[:min(len(ids), recentRecordsMax)])
 	if err != nil {
 		return err

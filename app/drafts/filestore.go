@@ -36,6 +36,7 @@ type fileStore struct {
 	nameKey []byte
 }
 
+// newFileStore returns a store that derives its encryption and file name keys from c.Key, or that stores plain files if the key is nil.
 func newFileStore(c Config) (*fileStore, error) {
 	f := &fileStore{Config: c}
 	if c.Key == nil {
@@ -50,6 +51,7 @@ func newFileStore(c Config) (*fileStore, error) {
 	return f, err
 }
 
+// name returns the file name for a draft's key.
 func (f *fileStore) name(key string) string {
 	sum := hmac.New(sha256.New, f.nameKey)
 	sum.Write([]byte(key))
@@ -63,6 +65,7 @@ func (f *fileStore) suffix() string {
 	return sealedSuffix
 }
 
+// put writes a draft's file atomically, encrypted if there is a key, and creates the folder if necessary.
 func (f *fileStore) put(draft Draft) error {
 	const op = "drafts.put"
 	raw, err := json.Marshal(draft)
@@ -88,6 +91,7 @@ func (f *fileStore) put(draft Draft) error {
 	return diskfile.Replace(filepath.Join(f.Dir, name), raw, 0o600)
 }
 
+// remove deletes a draft's file. A missing file is not an error.
 func (f *fileStore) remove(key string) error {
 	path := filepath.Join(f.Dir, f.name(key))
 	err := os.Remove(path)
@@ -148,6 +152,7 @@ func (f *fileStore) loadAndAppend(found []Draft, path string) ([]Draft, error) {
 
 var errDamaged = errors.New("damaged")
 
+// read returns the draft in a file, decrypting a sealed one. Content that cannot be decrypted or parsed is errDamaged.
 func (f *fileStore) read(path string) (Draft, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {

@@ -33,18 +33,18 @@ func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
 
 // SaveUnconfirmedSecrets stores secrets until ConfirmSecrets, so that neither a reload nor a crash loses them. Each non-empty one
 // replaces its predecessor.
-func (d *Drafts) SaveUnconfirmedSecrets(made Secrets, now time.Time) error {
+func (d *Drafts) SaveUnconfirmedSecrets(generated Secrets, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err := d.ensureLoaded(); err != nil {
 		return err
 	}
 	stored := d.unconfirmedSecrets()
-	if made.RecoveryKey != "" {
-		stored.RecoveryKey = made.RecoveryKey
+	if generated.RecoveryKey != "" {
+		stored.RecoveryKey = generated.RecoveryKey
 	}
-	if made.RecoveryCode != "" {
-		stored.RecoveryCode = made.RecoveryCode
+	if generated.RecoveryCode != "" {
+		stored.RecoveryCode = generated.RecoveryCode
 	}
 	raw, err := json.Marshal(stored)
 	if err != nil {

@@ -128,6 +128,8 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
+// writeAndSave writes the pack if a folder is chosen, then clears the last error and saves the state. If the pack cannot be written,
+// the state is not saved.
 func (k *Writer) writeAndSave(ctx context.Context, state State) error {
 	if state.Folder != "" {
 		if err := k.writeFiles(ctx, state); err != nil {
@@ -143,6 +145,8 @@ func (k *Writer) writeAndSave(ctx context.Context, state State) error {
 	return writeFault(diskfile.Replace(k.File, raw, 0o600))
 }
 
+// writeFiles renders the pack into its folder, which must exist: the HTML page, and the PDF unless the pack is encrypted. For an
+// encrypted pack it deletes an earlier PDF.
 func (k *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
 		return fault.New(

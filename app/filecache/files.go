@@ -107,7 +107,8 @@ func (f *Files) Policy() (policy prefs.Files, fixed bool) {
 	return f.cfg.Prefs.Get().Files, false
 }
 
-// SetPolicy chooses which files this device keeps.
+// SetPolicy saves which files this device keeps, and triggers fetching and eviction accordingly. It fails on a node, which keeps all
+// files.
 func (f *Files) SetPolicy(policy prefs.Files) error {
 	if f.cfg.KeepsAll {
 		return fault.New(
@@ -125,6 +126,7 @@ func (f *Files) SetPolicy(policy prefs.Files) error {
 	return nil
 }
 
+// notifySessions makes the sync sessions, if they are running, request the files that are wanted now.
 func (f *Files) notifySessions() {
 	f.mu.Lock()
 	sharing := f.sharing
@@ -169,19 +171,19 @@ func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash,
 		at    time.Time
 	}
 	missing, revision := f.Missing()
-	still := make(map[record.Hash]fileInfo, len(f.known))
+	stillMissing := make(map[record.Hash]fileInfo, len(f.known))
 	var all []candidate
-	for _, one := range missing {
-		info, known := f.cachedInfo(one)
+	for _, blob := range missing {
+		info, known := f.cachedInfo(blob)
 		if known {
-			still[one.Hash] = info
+			stillMissing[blob.Hash] = info
 		}
-		begun := f.IsRequested(one.Hash)
-		if begun || !known || policyKeeps(policy, info, now) {
-			all = append(all, candidate{one.Hash, begun, info.at})
+		requested := f.IsRequested(blob.Hash)
+		if requested || !known || policyKeeps(policy, info, now) {
+			all = append(all, candidate{blob.Hash, requested, info.at})
 		}
 	}
-	f.known = still
+	f.known = stillMissing
 	slices.SortFunc(all, func(a, b candidate) int {
 		switch {
 		case a.begun && !b.begun:
@@ -192,32 +194,34 @@ func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash,
 		return cmp.Or(b.at.Compare(a.at), bytes.Compare(a.hash[:], b.hash[:]))
 	})
 	hashes := make([]record.Hash, 0, len(all))
-	for _, one := range all {
-		hashes = append(hashes, one.hash)
+	for _, blob := range all {
+		hashes = append(hashes, blob.hash)
 	}
 	return hashes, revision
 }
 
 // cachedInfo returns what a file's record says about it, or false if the record does not list it yet.
-func (f *Files) cachedInfo(one store.Missing) (fileInfo, bool) {
-	if info, known := f.known[one.Hash]; known {
+func (f *Files) cachedInfo(blob store.Missing) (fileInfo, bool) {
+	if info, known := f.known[blob.Hash]; known {
 		return info, true
 	}
-	return f.readInfo(one)
+	return f.readInfo(blob)
 }
 
-func (f *Files) readInfo(one store.Missing) (fileInfo, bool) {
-	if one.Record == (record.ID{}) {
+// readInfo reads a file's size and latest attachment time from its record. It returns false if the record cannot be read or does not
+// list the file.
+func (f *Files) readInfo(blob store.Missing) (fileInfo, bool) {
+	if blob.Record == (record.ID{}) {
 		return fileInfo{}, false
 	}
-	state, err := f.cfg.Store.View(one.Record)
+	state, err := f.cfg.Store.View(blob.Record)
 	if err != nil || state == nil {
 		return fileInfo{}, false // the file is then fetched, so that an error withholds nothing
 	}
 	var info fileInfo
 	found := false
 	for _, file := range attachment.Of(state) {
-		if file.Blob != one.Hash {
+		if file.Blob != blob.Hash {
 			continue
 		}
 		found, info.size = true, file.Size
@@ -242,14 +246,14 @@ func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int
 }
 
 // HeldBy records that a node has a copy of a file, unless a valid holder is already known.
-func (f *Files) HeldBy(h record.Hash, keeper record.DeviceID) {
+func (f *Files) HeldBy(h record.Hash, holder record.DeviceID) {
 	if f.cfg.KeepsAll {
 		return
 	}
 	if known, is := f.Holder(h); is && !f.cfg.IsExcluded(known) {
 		return
 	}
-	if err := f.SetHolder(h, keeper); err != nil {
+	if err := f.SetHolder(h, holder); err != nil {
 		f.cfg.Log.Warn("who keeps a file could not be noted, so it stays here", "error", err)
 	}
 }
@@ -259,17 +263,17 @@ func (f *Files) Status(h record.Hash) api.FileStatus {
 	if f.Has(h) {
 		return api.FileStatus{State: api.FileHere}
 	}
-	standing := api.FileStatus{State: api.FileElsewhere, Received: f.Partial(h)}
+	status := api.FileStatus{State: api.FileElsewhere, Received: f.Partial(h)}
 	f.mu.Lock()
 	sharing := f.sharing
 	f.mu.Unlock()
 	switch {
 	case sharing != nil && sharing.IsFetching(h):
-		standing.State = api.FileDownloading
+		status.State = api.FileDownloading
 	case slices.Contains(f.Wanted(math.MaxInt), h):
-		standing.State = api.FileWaiting
+		status.State = api.FileWaiting
 	}
-	return standing
+	return status
 }
 
 // Fetch requests a file now, whatever the policy says.
@@ -308,25 +312,25 @@ func (f *Files) Evict(ctx context.Context) (int, error) {
 	if fixed || policy.Keep != prefs.KeepRecent && policy.Keep != prefs.KeepDemand {
 		return 0, nil
 	}
-	named, err := f.Referenced()
+	referenced, err := f.Referenced()
 	if err != nil {
 		return 0, err
 	}
 	now, kept := f.cfg.Wall(), map[record.Hash]bool{}
-	for _, one := range named {
-		if info, known := f.readInfo(one); !known || policyKeeps(policy, info, now) {
-			kept[one.Hash] = true
+	for _, blob := range referenced {
+		if info, known := f.readInfo(blob); !known || policyKeeps(policy, info, now) {
+			kept[blob.Hash] = true
 		}
 	}
 	dropped := 0
-	for _, one := range named {
+	for _, blob := range referenced {
 		if ctx.Err() != nil {
 			return dropped, ctx.Err()
 		}
-		if kept[one.Hash] || !f.canEvict(one.Hash, now) {
+		if kept[blob.Hash] || !f.canEvict(blob.Hash, now) {
 			continue
 		}
-		if err := f.Drop(one); err != nil {
+		if err := f.Drop(blob); err != nil {
 			return dropped, err
 		}
 		dropped++
@@ -334,33 +338,34 @@ func (f *Files) Evict(ctx context.Context) (int, error) {
 	return dropped, nil
 }
 
+// canEvict reports whether a file has been here for at least evictionGrace and a valid node is known to hold a copy.
 func (f *Files) canEvict(h record.Hash, now time.Time) bool {
 	since, err := f.StoredAt(h)
 	if err != nil || now.Sub(since) < evictionGrace {
 		return false
 	}
-	keeper, known := f.Holder(h)
-	return known && !f.cfg.IsExcluded(keeper)
+	holder, known := f.Holder(h)
+	return known && !f.cfg.IsExcluded(holder)
 }
 
 // Stats counts all attachments, and the number and size of those on this device.
 func (f *Files) Stats() (api.FileStats, error) {
-	named, err := f.Referenced()
+	referenced, err := f.Referenced()
 	if err != nil {
 		return api.FileStats{}, err
 	}
-	var figures api.FileStats
-	seen := make(map[record.Hash]bool, len(named))
-	for _, one := range named {
-		if seen[one.Hash] {
+	var stats api.FileStats
+	seen := make(map[record.Hash]bool, len(referenced))
+	for _, blob := range referenced {
+		if seen[blob.Hash] {
 			continue
 		}
-		seen[one.Hash] = true
-		figures.Files++
-		if size, err := f.Size(one.Hash); err == nil {
-			figures.Here++
-			figures.Bytes += size
+		seen[blob.Hash] = true
+		stats.Files++
+		if size, err := f.Size(blob.Hash); err == nil {
+			stats.Here++
+			stats.Bytes += size
 		}
 	}
-	return figures, nil
+	return stats, nil
 }

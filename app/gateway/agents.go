@@ -30,7 +30,7 @@ type agentResponse struct {
 }
 
 // Agents returns the endpoint for the GLPI agent and for scripts that post its output. It responds once the inventory is on disk.
-func Agents(take ImportInventories) http.Handler {
+func Agents(importAll ImportInventories) http.Handler {
 	slots := make(chan struct{}, concurrentAgentsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost {
@@ -43,20 +43,21 @@ func Agents(take ImportInventories) http.Handler {
 		case <-r.Context().Done():
 			return
 		}
-		status, answer := http.StatusOK, agentResponse{Status: "ok", Expiration: "24", Tasks: map[string]struct{}{"inventory": {}}}
-		if err := handleAgentRequest(r, take); err != nil {
-			status, answer = http.StatusServiceUnavailable, agentResponse{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
+		status, response := http.StatusOK, agentResponse{Status: "ok", Expiration: "24", Tasks: map[string]struct{}{"inventory": {}}}
+		if err := handleAgentRequest(r, importAll); err != nil {
+			status, response = http.StatusServiceUnavailable, agentResponse{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
 			if fault.Is(err, fault.Invalid) {
 				status = http.StatusBadRequest
 			}
 		}
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(status)
-		_ = json.NewEncoder(w).Encode(answer) // an agent that has disconnected calls again
+		_ = json.NewEncoder(w).Encode(response) // an agent that has disconnected calls again
 	})
 }
 
-func handleAgentRequest(r *http.Request, take ImportInventories) error {
+// handleAgentRequest reads an agent's request and imports its inventory. A contact request succeeds without importing anything.
+func handleAgentRequest(r *http.Request, importAll ImportInventories) error {
 	raw, err := readDecompressedBody(r)
 	if err != nil {
 		return fault.Wrap(err, fault.Invalid, "gateway.Agents", "The inventory did not arrive whole. Send it again.")
@@ -68,7 +69,7 @@ func handleAgentRequest(r *http.Request, take ImportInventories) error {
 	if err != nil {
 		return err
 	}
-	return take(r.Context(), parsed)[0]
+	return importAll(r.Context(), parsed)[0]
 }
 
 // readDecompressedBody reads up to one byte more than an inventory may have. The agent states its compression in the content type.

@@ -27,11 +27,11 @@ func Alerts(authenticate func(source, token string) (RecordAlerts, error)) http.
 			http.Error(w, "Post alerts to this address.", http.StatusMethodNotAllowed)
 			return
 		}
-		take, err := authenticate(strings.Trim(strings.TrimPrefix(r.URL.Path, alert.IntakePath), "/"), requestToken(r))
+		store, err := authenticate(strings.Trim(strings.TrimPrefix(r.URL.Path, alert.IntakePath), "/"), requestToken(r))
 		if err == nil {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			err = handleAlertRequest(w, r, take)
+			err = handleAlertRequest(w, r, store)
 		}
 		if err != nil {
 			clientErrors := map[fault.Code]int{fault.Invalid: http.StatusBadRequest, fault.Forbidden: http.StatusUnauthorized}
@@ -48,7 +48,9 @@ func requestToken(r *http.Request) string {
 	return strings.TrimSpace(cmp.Or(r.URL.Query().Get("token"), password, bearer))
 }
 
-func handleAlertRequest(w http.ResponseWriter, r *http.Request, take RecordAlerts) error {
+// handleAlertRequest parses the alerts in a request's body, stores them and responds with their number. On an error it writes no
+// response.
+func handleAlertRequest(w http.ResponseWriter, r *http.Request, store RecordAlerts) error {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
 		return fault.New(fault.Invalid, "gateway.Alerts", "Send the alert as application/json, not as multipart/form-data.")
 	}
@@ -60,7 +62,7 @@ func handleAlertRequest(w http.ResponseWriter, r *http.Request, take RecordAlert
 	if err != nil {
 		return err
 	}
-	if err := take(r.Context(), signals); err != nil {
+	if err := store(r.Context(), signals); err != nil {
 		return err
 	}
 	w.Header().Set("Content-Type", "application/json")

@@ -37,7 +37,7 @@ type Folder struct {
 }
 
 // OpenFolder opens the folder, creating it if necessary. The error explains why it cannot be written.
-func OpenFolder(path string, take ImportInventories) (*Folder, error) {
+func OpenFolder(path string, importAll ImportInventories) (*Folder, error) {
 	err := os.MkdirAll(filepath.Join(path, folderDone), 0o750)
 	var root *os.Root
 	if err == nil {
@@ -48,7 +48,7 @@ func OpenFolder(path string, take ImportInventories) (*Folder, error) {
 			err, diskfile.Code(err), "gateway.OpenFolder", "The folder "+path+" cannot be written. Name another one with --inventories.",
 		)
 	}
-	return &Folder{root: root, importAll: take}, nil
+	return &Folder{root: root, importAll: importAll}, nil
 }
 
 // Close releases the folder.
@@ -105,6 +105,8 @@ func isUnchanged(before, now fs.FileInfo) bool {
 	return before != nil && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }
 
+// importFiles parses and imports a batch of inventory files, and moves each to the done or refused folder. Files with a temporary
+// failure stay, and their errors are returned.
 func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 	var errs []error
 	var read []fs.FileInfo
@@ -124,6 +126,7 @@ func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 	return errors.Join(errs...)
 }
 
+// read parses the named file in the folder as an inventory.
 func (f *Folder) read(name string) (*inventory.Inventory, error) {
 	file, err := f.root.Open(name)
 	if err != nil {

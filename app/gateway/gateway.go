@@ -144,6 +144,8 @@ func (g *Gateway) Addresses() map[string]string {
 	return addresses
 }
 
+// route passes a request to the public endpoint for its path, or to the named endpoint if the URL has its secret. Anything else gets
+// 404 and the connection is closed.
 func (g *Gateway) route(w http.ResponseWriter, r *http.Request) {
 	for _, endpoint := range g.public {
 		if strings.HasPrefix(r.URL.Path+"/", endpoint.path) || endpoint.name == PortalName && r.URL.Path == "/" {

@@ -10,23 +10,23 @@ import (
 
 // applyCorrections returns the mapping with the user's corrections. Choosing another kind discards the column mapping, so that it is
 // suggested anew.
-func applyCorrections(mapping exchange.TableMapping, by *api.ImportCorrections) (exchange.TableMapping, error) {
-	if by.Kind != "" && by.Kind != mapping.Kind {
-		mapping = exchange.TableMapping{Kind: by.Kind, Answers: mapping.Answers}
+func applyCorrections(mapping exchange.TableMapping, corrections *api.ImportCorrections) (exchange.TableMapping, error) {
+	if corrections.Kind != "" && corrections.Kind != mapping.Kind {
+		mapping = exchange.TableMapping{Kind: corrections.Kind, Answers: mapping.Answers}
 	}
-	if by.Key != nil {
-		mapping.Key = *by.Key
+	if corrections.Key != nil {
+		mapping.Key = *corrections.Key
 	}
-	for column, field := range by.Columns {
+	for column, field := range corrections.Columns {
 		mapping.Fields = withEntry(mapping.Fields, column, field)
 	}
 	maps.DeleteFunc(mapping.Fields, func(_, field string) bool { return field == "" })
-	for field, words := range by.Words {
+	for field, words := range corrections.Words {
 		for word, key := range words {
 			mapping.Words = withEntry(mapping.Words, field, exchange.Words(withEntry(mapping.Words[field], word, key)))
 		}
 	}
-	for about, answer := range by.Answers {
+	for about, answer := range corrections.Answers {
 		if about != exchange.QuestionKind && !mapping.SetAnswer(about, answer) {
 			return mapping, fault.Newf(
 				fault.Invalid, "imports.corrected", "There is no question about %s. Those that there are stand in the plan.", about,
@@ -37,8 +37,8 @@ func applyCorrections(mapping exchange.TableMapping, by *api.ImportCorrections) 
 }
 
 // withEntry returns a copy of a map with one entry set. Saved mappings are shared and must not be modified.
-func withEntry[M ~map[string]V, V any](of M, key string, value V) M {
-	next := maps.Clone(of)
+func withEntry[M ~map[string]V, V any](original M, key string, value V) M {
+	next := maps.Clone(original)
 	if next == nil {
 		next = M{}
 	}

@@ -35,6 +35,8 @@ func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference 
 	return result
 }
 
+// formatValue returns a field's value as display text: titles for references, labels for choices and RFC 3339 for times. Long text is
+// cut at textRunesMax.
 func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""

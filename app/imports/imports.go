@@ -84,18 +84,18 @@ type Imports struct {
 
 // job is one import.
 type job struct {
-	request  api.ImportRequest
-	view     api.Import // guarded by Imports.mu
-	path     string
-	chunks   int
-	bytes    int64
-	cancel   context.CancelFunc
-	begun    time.Time
-	started  time.Time
-	format   string               // the detected file format
-	survey   *exchange.Survey     // from the plan of a table with the current mapping
-	refused  map[record.ID]string // records that failed validation in the plan, with the reason
-	imported []record.ID          // records that the run imported or found to exist; guarded by Imports.mu
+	request   api.ImportRequest
+	view      api.Import // guarded by Imports.mu
+	path      string
+	chunks    int
+	bytes     int64
+	cancel    context.CancelFunc
+	createdAt time.Time
+	started   time.Time
+	format    string               // the detected file format
+	survey    *exchange.Survey     // from the plan of a table with the current mapping
+	refused   map[record.ID]string // records that failed validation in the plan, with the reason
+	imported  []record.ID          // records that the run imported or found to exist; guarded by Imports.mu
 }
 
 // keyBytes is the length of the key that encrypts uploads.
@@ -114,7 +114,7 @@ func New(c Config) (*Imports, error) {
 	if _, err := rand.Read(key); err != nil {
 		return nil, err
 	}
-	kept, err := loadMappings(c.MappingsPath)
+	mappings, err := loadMappings(c.MappingsPath)
 	if err != nil {
 		return nil, fault.Wrap(
 			err,
@@ -124,7 +124,7 @@ func New(c Config) (*Imports, error) {
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	return &Imports{mappings: kept, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{}}, nil
+	return &Imports{mappings: mappings, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{}}, nil
 }
 
 // Close cancels running imports and waits for them. Records already imported remain.
@@ -137,10 +137,11 @@ func (x *Imports) Close() error {
 // jobsMax bounds the number of jobs kept in memory.
 const jobsMax = 64
 
-// Begin creates an import job that is ready to receive the file.
-func (x *Imports) Begin(_ context.Context, wish api.ImportRequest) (api.Import, error) {
+// Begin creates an import job that is ready to receive the file, evicting the oldest idle job if there are too many. It fails with
+// fault.Forbidden without the permission to import.
+func (x *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Import, error) {
 	const op = "imports.Begin"
-	if may, err := x.config.May("ticket.import"); err != nil || !may {
+	if allowed, err := x.config.May("ticket.import"); err != nil || !allowed {
 		return api.Import{}, errors.Join(
 			err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."),
 		)
@@ -150,10 +151,10 @@ func (x *Imports) Begin(_ context.Context, wish api.ImportRequest) (api.Import, 
 		return api.Import{}, err
 	}
 	j := &job{
-		request: wish,
-		begun:   x.config.Wall(),
-		path:    filepath.Join(x.config.Dir, id.String()),
-		view:    api.Import{ID: id.String(), Name: wish.Name, State: "receiving"},
+		request:   request,
+		createdAt: x.config.Wall(),
+		path:      filepath.Join(x.config.Dir, id.String()),
+		view:      api.Import{ID: id.String(), Name: request.Name, State: "receiving"},
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -168,7 +169,7 @@ func (x *Imports) Begin(_ context.Context, wish api.ImportRequest) (api.Import, 
 func (x *Imports) evictOldest() bool {
 	var oldest *job
 	for _, j := range x.jobs {
-		if !contains([]string{"receiving", "planning", "running"}, j.view.State) && (oldest == nil || j.begun.Before(oldest.begun)) {
+		if !contains([]string{"receiving", "planning", "running"}, j.view.State) && (oldest == nil || j.createdAt.Before(oldest.createdAt)) {
 			oldest = j
 		}
 	}
@@ -181,6 +182,7 @@ func (x *Imports) evictOldest() bool {
 	return true
 }
 
+// find returns the job with the id, or fault.NotFound.
 func (x *Imports) find(id string) (*job, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -304,7 +306,8 @@ func (x *Imports) withValidation(j *job, source exchange.Source) exchange.Source
 	})
 }
 
-// Run starts the planned import.
+// Run saves the mapping and imports the planned file in the background, leaving out the records that the plan rejected. It fails with
+// fault.Conflict unless the import has been planned.
 func (x *Imports) Run(_ context.Context, id string) error {
 	return x.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
 		source, err := x.openSource(ctx, j, j.view.Mapping, &api.ImportCorrections{})
@@ -379,6 +382,7 @@ func applyOutcome(view *api.Import, err error) {
 	}
 }
 
+// update changes a job's view under the lock.
 func (x *Imports) update(j *job, change func(*api.Import)) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -417,6 +421,7 @@ func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	return out.Flush()
 }
 
+// planOf converts the summary of a dry run or an import to its API form.
 func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),

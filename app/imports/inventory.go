@@ -33,8 +33,8 @@ func isInventory(file io.ReadSeeker) (bool, error) {
 		return false, err
 	}
 	_, err := readInventory(file)
-	if _, sought := file.Seek(0, io.SeekStart); sought != nil {
-		return false, sought
+	if _, seekErr := file.Seek(0, io.SeekStart); seekErr != nil {
+		return false, seekErr
 	}
 	return err == nil, nil
 }
@@ -49,6 +49,7 @@ func refuseInventory(file io.ReadSeeker) error {
 		"The file is what GLPI's agent tells of one device. Have Holdfast find out itself what the file is, and the device comes in as an asset.")
 }
 
+// readInventory rewinds the file and parses it as an inventory.
 func readInventory(file io.ReadSeeker) (*inventory.Inventory, error) {
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
 		return nil, err
@@ -94,7 +95,8 @@ func (x *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Invento
 	return exchange.NewDirectory(ctx, x.config.DeviceWalker(exchange.NameMatcher(names)))
 }
 
-// openDevice imports an inventory through the table import, so that local edits are kept and reported.
+// openDevice makes s a source that imports an inventory's devices and software through the table import, so that local edits are kept
+// and reported. Users who match no single person, and fields that assets lack, are dropped.
 func (x *Imports) openDevice(ctx context.Context, s *source, report *inventory.Inventory, corrections *api.ImportCorrections) error {
 	s.agent = true
 	kind, _ := x.config.Kinds().Kind(asset.Asset)

@@ -66,6 +66,7 @@ func headingsKey(headings []string) string {
 	return strings.Join(slices.Compact(plain), "|")
 }
 
+// find returns the mapping saved for these headings, or the zero value.
 func (k *savedMappings) find(headings []string) savedMapping {
 	k.mu.Lock()
 	defer k.mu.Unlock()

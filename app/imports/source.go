@@ -122,19 +122,22 @@ func (x *Imports) detectFormat(s *source) (string, error) {
 
 func (x *Imports) space() record.Space { return record.SiteSpace(x.config.Actor.Site) }
 
+// openExport makes s read a Holdfast export, and maps its records to those that already exist under other ids. It fails for any other
+// JSON.
 func (x *Imports) openExport(ctx context.Context, s *source) error {
 	if err := exchange.RequireExport(s.file); err != nil {
 		return cmp.Or(refuseInventory(s.file), err)
 	}
-	here, err := exchange.NewDirectory(ctx, x.config.Store)
+	directory, err := exchange.NewDirectory(ctx, x.config.Store)
 	if err != nil {
 		return err
 	}
 	lines := exchange.ReadLines(s.file, x.config.Kinds(), x.config.Store)
-	s.Source, s.directory = lines, here
-	return lines.MapExistingRecords(s.file, here)
+	s.Source, s.directory = lines, directory
+	return lines.MapExistingRecords(s.file, directory)
 }
 
+// openLog makes s read an incident log with its own mapping, or else the configured one, whose text it stores in s.
 func (x *Imports) openLog(s *source) error {
 	mapping, text, err := x.config.LogMapping(s.mapping)
 	if err != nil {
@@ -145,16 +148,18 @@ func (x *Imports) openLog(s *source) error {
 	return err
 }
 
+// openTable makes s read a table with the supplied, saved or suggested mapping and the user's corrections. It stores the resulting
+// mapping, layout and open questions in s even if reading the table fails.
 func (x *Imports) openTable(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
-	found, kept, err := x.mappingFor(s)
+	found, saved, err := x.mappingFor(s)
 	if err != nil {
 		return err
 	}
-	mapping, outdated := found.Mapping, kept && !found.KindChecked
-	if kept && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
+	mapping, outdated := found.Mapping, saved && !found.KindChecked
+	if saved && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
 		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
 	}
-	kept = kept && kind == "" && corrections.Kind == ""
+	saved = saved && kind == "" && corrections.Kind == ""
 	mapping.Kind = cmp.Or(kind, mapping.Kind)
 	proposed := len(mapping.Fields) == 0 || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
 	if mapping, err = applyCorrections(mapping, corrections); err != nil {
@@ -173,7 +178,7 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 		Space:     x.space(), Views: x.config.Store, Directory: s.directory, Choice: x.choice, Phase: x.config.Phase,
 		Initial: x.config.Initial,
 		Zone:    x.config.Zone(),
-		Columns: s.columns, SavedMapping: kept, Survey: s.survey, OnScanned: s.onScanned, Now: x.config.Wall(), FromAgent: s.agent,
+		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: x.config.Wall(), FromAgent: s.agent,
 		Outdated: outdated,
 	}
 	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), options)
@@ -183,9 +188,9 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 		if err == nil && !s.hasOpenQuestions {
 			s.survey = &table.Survey
 		}
-		shown, marshalling := yaml.Marshal(table.Mapping)
-		if marshalling != nil {
-			return marshalling
+		shown, marshalErr := yaml.Marshal(table.Mapping)
+		if marshalErr != nil {
+			return marshalErr
 		}
 		s.mapping = string(shown)
 		s.Source = table
@@ -193,9 +198,9 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 	return err
 }
 
-// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings, and kept
+// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings, and saved
 // is true.
-func (x *Imports) mappingFor(s *source) (mapping savedMapping, kept bool, err error) {
+func (x *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {
 		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {

@@ -43,6 +43,8 @@ func (x *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inven
 	return failures
 }
 
+// importInventory validates and stores the devices of one inventory, noting differences from local edits on the device. The first
+// rejected row is returned as fault.Invalid.
 func (x *Imports) importInventory(ctx context.Context, existing *exchange.Directory, report *inventory.Inventory) error {
 	noProgress := func(int) {}
 	s := &source{directory: existing, onScanned: noProgress}
@@ -64,7 +66,8 @@ type conflictNoteSource struct {
 	rows    []inventory.Row // the remaining rows
 }
 
-// Next implements exchange.Source.
+// Next returns the next item. If the device keeps locally edited values, it appends a work note with the inventory's values, unless the
+// same note exists already.
 func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	item, err := n.Source.Next()
 	if err != nil || item.Referenced || len(n.rows) == 0 {

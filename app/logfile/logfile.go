@@ -74,6 +74,8 @@ func Cause(err error) string {
 // program is running.
 type rotatingWriter string
 
+// Write appends a line to the log, creating its folder if necessary. A log that would exceed fileBytesMax first replaces the older
+// file.
 func (f rotatingWriter) Write(line []byte) (int, error) {
 	if err := os.Mkdir(string(f), 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return 0, err

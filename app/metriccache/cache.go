@@ -67,6 +67,8 @@ func (t *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
 	return nil
 }
 
+// catchUp brings the facts up to date with the store, loading the cache file on first use. It recomputes the changed records, or all if
+// the rules have changed or the changes are unknown, and rewrites the file after saveAfter changes.
 func (t *Cache) catchUp(ctx context.Context, rules string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -116,6 +118,7 @@ func (t *Cache) reset(from snapshot) {
 	t.snapshot, t.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
+// put stores or replaces a record's fact and counts it as unsaved. A fact without points is not added for a new record.
 func (t *Cache) put(f metrics.Fact) {
 	at, known := t.indexes[f.ID]
 	if !known && len(f.Points) == 0 {
@@ -136,7 +139,7 @@ func (t *Cache) add(f metrics.Packed) {
 // readAll computes the facts of all records in parallel.
 func (t *Cache) readAll(ctx context.Context) error {
 	var readers sync.WaitGroup
-	var putting sync.Mutex
+	var mu sync.Mutex
 	var failed error
 	states := make(chan *record.State, 256)
 	for range runtime.GOMAXPROCS(0) {
@@ -144,10 +147,10 @@ func (t *Cache) readAll(ctx context.Context) error {
 			reader := t.Desk.FactReader()
 			for state := range states {
 				fact, err := factOf(ctx, t.Store, reader, state, t.Now())
-				putting.Lock()
+				mu.Lock()
 				t.put(fact)
 				failed = cmp.Or(failed, err)
-				putting.Unlock()
+				mu.Unlock()
 			}
 		})
 	}

@@ -41,6 +41,7 @@ type fileHeader struct {
 
 func (t *Cache) save() error { return diskfile.Write(t.File, 0o600, t.write) }
 
+// write writes the header and the facts as compressed, encrypted chunks.
 func (t *Cache) write(file io.Writer) error {
 	chunks := gob.NewEncoder(file)
 	var previousNonce []byte

@@ -21,6 +21,7 @@ func (v *visit) publishedArticle(id record.ID) *record.State {
 	return state
 }
 
+// articleListPage lists up to 50 articles that are published in the portal, filtered by the search text in "q" if there is one.
 func (v *visit) articleListPage() error {
 	table := v.services.Tables.For(knowledge.Article)
 	ids := table.Matching(map[string][]string{knowledge.FieldInPortal: {query.Yes}})
@@ -45,6 +46,7 @@ func (v *visit) articleListPage() error {
 	return v.render("articles", v.Translate("Articles"), rows)
 }
 
+// articlePage shows a published article with its attachments, or fails with errPageNotFound.
 func (v *visit) articlePage() error {
 	state := v.publishedArticle(cmp.Or(v.requestedRecord(), &record.State{}).ID)
 	if state == nil {

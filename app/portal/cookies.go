@@ -23,6 +23,7 @@ const (
 
 const sessionLifetime = 8 * time.Hour
 
+// cookieSignature returns an HMAC that ties a cookie's content to its name and to this portal.
 func (v *visit) cookieSignature(name, content string) string {
 	mac := hmac.New(sha256.New, v.portal.Secret)
 	mac.Write([]byte("portal " + v.settings.ID.String() + name + " " + content))

@@ -29,27 +29,29 @@ type listRow struct {
 	Created                       clock.Stamp
 }
 
+// newListRow summarises a record for a list, with the status of the ticket that it was merged into, if any. The requester is named
+// unless that is the visitor, or the visitor follows the ticket only through a merge.
 func (v *visit) newListRow(state *record.State) listRow {
-	one := listRow{
+	row := listRow{
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
 		Status: v.Translate(v.services.StatusLabel(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
-		one.Caller = v.services.Desk.NameOf(requester)
+		row.Caller = v.services.Desk.NameOf(requester)
 	}
-	return one
+	return row
 }
 
 // colleagues returns the ids of the visitor and of everyone in the same teams, according to committed data.
 func (v *visit) colleagues() []record.ID {
-	shelf, ids := v.services.Desk.CommittedRecords(), []record.ID{v.person.ID}
-	for _, team := range shelf.Find(identity.Team, nil) {
+	records, ids := v.services.Desk.CommittedRecords(), []record.ID{v.person.ID}
+	for _, team := range records.Find(identity.Team, nil) {
 		members := team.Refs(identity.FieldMembers)
 		if v.person.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.person.ID) {
 			continue
 		}
 		ids = append(ids, members...)
-		for _, person := range shelf.Referring(identity.Person, identity.FieldTeam, team.ID) {
+		for _, person := range records.Referring(identity.Person, identity.FieldTeam, team.ID) {
 			if person.Ref(identity.FieldTeam) == team.ID {
 				ids = append(ids, person.ID)
 			}
@@ -63,22 +65,22 @@ const pageSize = 25
 // listTickets returns, newest first, one page of the tickets that the given people requested or that the visitor watches.
 func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workflow.Phase) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
-	wanted := query.Request{
+	request := query.Request{
 		Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageSize,
 	}
-	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
-	wanted.Only = append(wanted.Only, table.Matching(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
+	request.Only = append(request.Only, table.Matching(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
+	request.Only = append(request.Only, table.Matching(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
 	if !slices.Contains(phases, desk.PhaseMerged) {
-		survivors, err := v.mergeTargets(table, wanted.Only)
+		targets, err := v.mergeTargets(table, request.Only)
 		if err != nil {
 			return nil, false, err
 		}
-		wanted.Only = append(wanted.Only, survivors...)
+		request.Only = append(request.Only, targets...)
 	}
 	for _, phase := range phases {
-		wanted.Filters[query.FacetPhase] = append(wanted.Filters[query.FacetPhase], string(phase))
+		request.Filters[query.FacetPhase] = append(request.Filters[query.FacetPhase], string(phase))
 	}
-	page, err := table.List(wanted)
+	page, err := table.List(request)
 	if err != nil {
 		return nil, false, err
 	}
@@ -90,6 +92,7 @@ func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workfl
 	return lines, offset+pageSize < page.Total, nil
 }
 
+// homePage shows the visitor's pending approvals and unclosed tickets, and current outages to members.
 func (v *visit) homePage() (err error) {
 	var page struct {
 		Outages []string
@@ -110,6 +113,7 @@ func (v *visit) homePage() (err error) {
 	return v.render("home", v.Translate("How can we help?"), page)
 }
 
+// ticketListPage shows one page of the tickets of the visitor and their teams, including closed and merged ones.
 func (v *visit) ticketListPage() error {
 	from, _ := strconv.ParseUint(v.FormValue("from"), 10, 24) // an invalid offset means the first page
 	lines, more, err := v.listTickets(
@@ -123,6 +127,7 @@ func (v *visit) ticketListPage() error {
 	})
 }
 
+// statusPage shows the service status page in the visitor's language and time zone.
 func (v *visit) statusPage() error {
 	html, _, err := continuityapi.StatusHTML(v.services, v.Language == identity.German, v.zone())
 	if err != nil {

@@ -29,20 +29,20 @@ func (v *visit) visibleThreads(page *record.State) (threads []thread) {
 		return nil
 	}
 	family, since := ticketservice.WithMerged(v.records, page), map[record.ID]clock.Stamp{}
-	for _, one := range family {
-		if !v.followsDirectly(one) {
+	for _, member := range family {
+		if !v.followsDirectly(member) {
 			continue
 		}
-		since[one.ID] = 0
-		for _, target := range ticketservice.MergeTargets(v.records, one) {
+		since[member.ID] = 0
+		for _, target := range ticketservice.MergeTargets(v.records, member) {
 			if earlier, known := since[target.Ticket.ID]; !known || target.Since < earlier {
 				since[target.Ticket.ID] = target.Since
 			}
 		}
 	}
-	for _, one := range family {
-		if from, reads := since[one.ID]; reads {
-			threads = append(threads, thread{one, from})
+	for _, member := range family {
+		if from, reads := since[member.ID]; reads {
+			threads = append(threads, thread{member, from})
 		}
 	}
 	return threads
@@ -56,8 +56,8 @@ func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
 	}
 	if audience := ticket.AudienceOf(t.state.ID, reply); len(audience) > 0 {
 		return !slices.ContainsFunc(audience, func(id record.ID) bool {
-			one := v.records.Get(id)
-			return one != nil && v.followsDirectly(one)
+			member := v.records.Get(id)
+			return member != nil && v.followsDirectly(member)
 		})
 	}
 	return reply.Value.AsNamed()[trait.ItemExternal].AsFlag() &&
@@ -73,7 +73,7 @@ func (v *visit) followsDirectly(state *record.State) bool {
 func (v *visit) follows(state *record.State) bool { return len(v.visibleThreads(state)) > 0 }
 
 // mergeTargets returns the tickets into which some of the given ones were merged.
-func (v *visit) mergeTargets(table *query.Table, tickets []record.ID) (survivors []record.ID, err error) {
+func (v *visit) mergeTargets(table *query.Table, tickets []record.ID) (targets []record.ID, err error) {
 	merged, err := table.List(query.Request{
 		Only: tickets, Filters: map[string][]string{query.FacetPhase: {desk.PhaseMerged}},
 		Order: query.OrderCreated, Descending: true, Limit: mergeTargetsMax,
@@ -83,8 +83,8 @@ func (v *visit) mergeTargets(table *query.Table, tickets []record.ID) (survivors
 	}
 	for _, row := range merged.Rows {
 		if current := ticketservice.CurrentTicket(v.records, v.records.Get(row.ID)); current != nil {
-			survivors = append(survivors, current.ID)
+			targets = append(targets, current.ID)
 		}
 	}
-	return survivors, nil
+	return targets, nil
 }

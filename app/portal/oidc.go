@@ -46,14 +46,17 @@ func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Con
 	}, nil
 }
 
+// showProviderError logs an OIDC failure and shows the sign-in page with a general message, or one about the server's clock if the
+// token has expired.
 func (v *visit) showProviderError(err error) error {
 	v.node.Log.Warn("single sign-on at the portal fails", "error", err)
-	if _, late := errors.AsType[*oidc.TokenExpiredError](err); late {
+	if _, expired := errors.AsType[*oidc.TokenExpiredError](err); expired {
 		return v.rejectSignIn("The clock of this server seems to be wrong. Tell the service desk.")
 	}
 	return v.rejectSignIn("Single sign-on did not work. Try again, or take another way.")
 }
 
+// redirectToProvider starts an OIDC sign-in: it stores a new state, nonce and PKCE verifier in a cookie and redirects to the provider.
 func (v *visit) redirectToProvider() error {
 	_, _, client, err := v.discoverProvider()
 	if err != nil {
@@ -77,16 +80,16 @@ type claims struct {
 // exchangeCode checks the callback's state, exchanges the authorisation code and returns the verified claims. If the ID token has no
 // address, it asks the UserInfo endpoint.
 func (v *visit) exchangeCode() (user claims, err error) {
-	begun := strings.Fields(v.signedCookie(providerCookie))
+	pending := strings.Fields(v.signedCookie(providerCookie))
 	v.setSignedCookie(providerCookie, "", 0)
-	if len(begun) != 3 || begun[0] != v.FormValue("state") || v.FormValue("code") == "" {
+	if len(pending) != 3 || pending[0] != v.FormValue("state") || v.FormValue("code") == "" {
 		return user, errors.New("it was refused, or not begun in this browser at the portal's address")
 	}
 	ctx, provider, client, err := v.discoverProvider()
 	if err != nil {
 		return user, err
 	}
-	token, err := client.Exchange(ctx, v.FormValue("code"), oauth2.VerifierOption(begun[2]))
+	token, err := client.Exchange(ctx, v.FormValue("code"), oauth2.VerifierOption(pending[2]))
 	if err != nil {
 		return user, err
 	}
@@ -94,7 +97,7 @@ func (v *visit) exchangeCode() (user claims, err error) {
 	identity, err := provider.Verifier(&oidc.Config{
 		ClientID: client.ClientID, Now: func() time.Time { return v.services.Now().Add(-clockSkewMax) },
 	}).Verify(ctx, raw)
-	if err != nil || identity.Nonce != begun[1] {
+	if err != nil || identity.Nonce != pending[1] {
 		return user, cmp.Or(err, errors.New("the token is that of another sign-in"))
 	}
 	user.account = identity.Issuer + " " + identity.Subject

@@ -17,6 +17,7 @@ type offer struct {
 	Forms []catalogapi.RequestForm
 }
 
+// cataloguePage lists the services that have request forms, those with the most forms first.
 func (v *visit) cataloguePage() error {
 	var offers []offer
 	for _, service := range v.records.Find(catalog.Service, nil) {

@@ -43,9 +43,9 @@ func (t *rateLimiter) allow(key string, limit int, now time.Time) bool {
 
 // allowSignInAttempt applies the limits per IP address and per user name. It sets the error message if one is exceeded.
 func (v *visit) allowSignInAttempt(name string) bool {
-	computer, _, _ := net.SplitHostPort(v.r.RemoteAddr)
+	ip, _, _ := net.SplitHostPort(v.r.RemoteAddr)
 	now := v.services.Now()
-	if !v.portal.limiter.allow(computer, attemptsPerIPMax, now) ||
+	if !v.portal.limiter.allow(ip, attemptsPerIPMax, now) ||
 		!v.portal.limiter.allow("name "+strings.ToLower(name), attemptsPerNameMax, now) {
 		v.ErrorMessage = "That was tried too often. Wait a quarter of an hour."
 	}
@@ -63,13 +63,14 @@ type signInLink struct {
 	until   time.Time
 }
 
+// issue returns a new single-use token for an address, valid for linkLifetime, and drops expired ones.
 func (l *signInLinks) issue(address string, now time.Time) (token string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.open == nil {
 		l.open = map[string]signInLink{}
 	}
-	maps.DeleteFunc(l.open, func(_ string, one signInLink) bool { return now.After(one.until) })
+	maps.DeleteFunc(l.open, func(_ string, link signInLink) bool { return now.After(link.until) })
 	token = rand.Text()
 	l.open[token] = signInLink{address, now.Add(linkLifetime)}
 	return token

@@ -59,7 +59,7 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	}
 	current := ticketservice.CurrentTicket(v.records, state)
 	s := &recordView{listRow: v.newListRow(state), Provisional: state.Text(trait.FieldNumber) == "", state: state}
-	if at := slices.IndexFunc(all.Records, func(one api.PendingApproval) bool { return one.Record.ID == state.ID.String() }); at >= 0 {
+	if at := slices.IndexFunc(all.Records, func(p api.PendingApproval) bool { return p.Record.ID == state.ID.String() }); at >= 0 {
 		s.Asked = &all.Records[at]
 	}
 	threads := v.visibleThreads(state)
@@ -73,8 +73,8 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	case len(threads) == 0:
 		return s, nil
 	}
-	for _, one := range threads {
-		s.Messages = append(s.Messages, v.visibleMessages(one)...)
+	for _, t := range threads {
+		s.Messages = append(s.Messages, v.visibleMessages(t)...)
 	}
 	if len(threads) > 1 {
 		slices.SortStableFunc(s.Messages, func(a, b message) int { return cmp.Compare(a.At, b.At) })
@@ -94,6 +94,7 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	return s, nil
 }
 
+// description returns a record's description, or else its body, as a message with its author and attachments.
 func (v *visit) description(state *record.State) message {
 	text := cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody))
 	origin := state.Created
@@ -116,17 +117,18 @@ func (v *visit) visibleMessages(t thread) (all []message) {
 			continue
 		}
 		text, quoted := trait.SplitComment(item.Value)
-		one := v.messageOn(t.state, item.Origin, text, files.Files(item.ID))
+		entry := v.messageOn(t.state, item.Origin, text, files.Files(item.ID))
 		// The history below the mail of an agent or a supplier may quote internal mail.
 		if item.Author == v.person.ID ||
 			item.Value.AsNamed()[trait.ItemExternal].AsFlag() && ticketservice.IsParticipant(t.state, item.Author) {
-			one.Quoted = quoted
+			entry.Quoted = quoted
 		}
-		all = append(all, one)
+		all = append(all, entry)
 	}
 	return all
 }
 
+// messageOn builds a message of a record. One without a named author is attributed to the portal.
 func (v *visit) messageOn(state *record.State, origin record.Origin, text string, files []attachment.File) message {
 	return message{
 		RecordID: state.ID, Author: cmp.Or(v.services.Desk.NameOf(origin.Author), v.PortalName()), Text: text, At: origin.When(),
@@ -134,6 +136,7 @@ func (v *visit) messageOn(state *record.State, origin record.Origin, text string
 	}
 }
 
+// recordPage shows the requested record, or redirects to the ticket that it was merged into if the visitor follows that.
 func (v *visit) recordPage() error {
 	page, err := v.newRecordView(v.requestedRecord())
 	if err != nil {
@@ -154,14 +157,15 @@ func (v *visit) visibleFiles(state *record.State) (files []attachment.File, err 
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range page.Messages {
-		if one.RecordID == state.ID {
-			files = append(files, one.Files...)
+	for _, entry := range page.Messages {
+		if entry.RecordID == state.ID {
+			files = append(files, entry.Files...)
 		}
 	}
 	return files, nil
 }
 
+// downloadFile serves an attachment that the visitor may see as a sandboxed download. Any other file is errPageNotFound.
 func (v *visit) downloadFile() error {
 	files, err := v.visibleFiles(v.requestedRecord())
 	at := slices.IndexFunc(files, func(f attachment.File) bool { return f.ID.String() == v.r.PathValue("file") })
@@ -180,6 +184,8 @@ func (v *visit) downloadFile() error {
 	return nil
 }
 
+// submitVote records the visitor's approval or rejection of a record that awaits it. A refused vote shows the record again with the
+// reason.
 func (v *visit) submitVote() error {
 	page, err := v.newRecordView(v.requestedRecord())
 	if err != nil {

@@ -20,8 +20,8 @@ const unknownVisitor = "The service desk does not know you, or no longer. Ask th
 
 // mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
-	return cmp.Or(slices.DeleteFunc(connector.OutgoingMailboxes(v.services.Desk.CommittedRecords()), func(one *record.State) bool {
-		return !connection.IsActive(one)
+	return cmp.Or(slices.DeleteFunc(connector.OutgoingMailboxes(v.services.Desk.CommittedRecords()), func(mailbox *record.State) bool {
+		return !connection.IsActive(mailbox)
 	})...)
 }
 
@@ -33,6 +33,7 @@ func (v *visit) directory() *record.State {
 	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(connection.FieldDirectory))
 }
 
+// signInPage shows the sign-in methods that are set up: mailed link, directory and OIDC.
 func (v *visit) signInPage() error {
 	methods := struct{ Mail, Directory, Provider bool }{
 		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
@@ -41,8 +42,8 @@ func (v *visit) signInPage() error {
 }
 
 // rejectSignIn shows the sign-in page again with an error message.
-func (v *visit) rejectSignIn(why string) error {
-	v.ErrorMessage = why
+func (v *visit) rejectSignIn(reason string) error {
+	v.ErrorMessage = reason
 	return v.signInPage()
 }
 
@@ -66,6 +67,7 @@ func (v *visit) requestSignInLink() error {
 	return v.linkSentPage()
 }
 
+// sendLink issues a single-use sign-in link, mails it to the address and shows the confirmation page.
 func (v *visit) sendLink(address string) error {
 	text := v.Translate("This link signs you in once, within 15 minutes. If you did not ask for it, do nothing.") +
 		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.issue(address, v.services.Now()) + ">"
@@ -87,6 +89,8 @@ func (v *visit) linkSentPage() error {
 // linkPage asks for a click before it uses the link, because mail scanners open every link.
 func (v *visit) linkPage() error { return v.render("link", v.Translate("Sign in"), nil) }
 
+// signInByLink consumes a mailed link and starts a session for its address. If the link confirms an OIDC sign-in from this browser, it
+// also ties that account to the person.
 func (v *visit) signInByLink() error {
 	address, valid := v.portal.links.redeem(v.r.PathValue("token"), v.services.Now())
 	if !valid {
@@ -101,6 +105,7 @@ func (v *visit) signInByLink() error {
 	return v.startSession(mail.Address{Email: address}, "", "")
 }
 
+// signInByDirectory checks a user name and password against the directory, subject to the rate limits, and starts a session.
 func (v *visit) signInByDirectory() error {
 	if !connection.IsActive(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
 		return v.signInPage()
@@ -117,20 +122,21 @@ func (v *visit) signInByDirectory() error {
 	if entry == nil {
 		return v.rejectSignIn("The user name or the password is wrong.")
 	}
-	who := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
-	return v.startSession(who, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
+	user := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
+	return v.startSession(user, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
 }
 
 // startSession signs in the person whose record has the account in field, or else the person with the verified address, who is created
-// if necessary.
-func (v *visit) startSession(who mail.Address, field, account string) error {
+// if necessary. It stores the account on the person, sets the session cookie and redirects. Inactive people and those tied to another
+// account are refused.
+func (v *visit) startSession(user mail.Address, field, account string) error {
 	book, err := v.node.AddressBook()
 	if err != nil {
 		return err
 	}
 	person := book[account]
 	if person == nil {
-		id, drafts, err := ticketservice.PersonByAddress(v.services.Desk, book, who, desk.ActionPortal)
+		id, drafts, err := ticketservice.PersonByAddress(v.services.Desk, book, user, desk.ActionPortal)
 		if err := v.save(drafts, err); err != nil {
 			return err
 		}

@@ -71,6 +71,8 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 
 func (v *visit) incidentPage() error { return v.render("report", v.Translate("Report a problem"), nil) }
 
+// submitIncident creates an incident from the form with the visitor as requester, or shows the form again if the title is empty or too
+// long.
 func (v *visit) submitIncident() error {
 	title := strings.Join(strings.Fields(v.FormValue("title")), " ")
 	if title == "" || utf8.RuneCountInString(title) > titleRunesMax {
@@ -123,6 +125,7 @@ func (v *visit) submitReply() error {
 	return v.redirect("records/" + state.ID.String() + "?sent=1")
 }
 
+// submitRating saves the requester's answer to the satisfaction survey and redirects to the ticket. Anybody else gets errPageNotFound.
 func (v *visit) submitRating() error {
 	state := v.requestedRecord()
 	if state == nil || state.Ref(trait.FieldCaller) != v.person.ID {

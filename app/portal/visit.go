@@ -74,6 +74,8 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	return v, committed.Err()
 }
 
+// chooseLanguage sets German or English from the query, else the cookie, else Accept-Language. A choice in the query is saved in the
+// cookie.
 func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
 	chosen := v.r.URL.Query().Get("language")
@@ -112,6 +114,7 @@ func (v *visit) render(page, title string, content any) error {
 	return v.renderWithStatus(status, page, title, content)
 }
 
+// renderWithStatus writes a page between the common head and foot. It writes nothing if a template fails.
 func (v *visit) renderWithStatus(status int, page, title string, content any) error {
 	v.Title, v.Page = title, content
 	var out bytes.Buffer
@@ -126,6 +129,7 @@ func (v *visit) renderWithStatus(status int, page, title string, content any) er
 	return nil
 }
 
+// renderError shows the error page: 404 or 400 with the error's message, and otherwise 503 with a general message, logging the cause.
 func (v *visit) renderError(err error) {
 	status := map[fault.Code]int{fault.NotFound: http.StatusNotFound, fault.Invalid: http.StatusBadRequest}[fault.CodeOf(err)]
 	if v.ErrorMessage = fault.SentenceOf(err); status == 0 {
@@ -158,12 +162,14 @@ func (v *visit) requestedRecord() *record.State {
 	return nil
 }
 
+// site returns the code of the visitor's site, or else the portal's.
 func (v *visit) site() string {
 	return v.records.SiteOf(v.person, v.node.SiteFor(v.records, v.settings))
 }
 
 func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
+// isOwnDomain reports whether an address is in one of the organisation's mail domains.
 func (v *visit) isOwnDomain(address string) bool {
 	return slices.ContainsFunc(v.settings.Texts(connection.FieldDomains), func(domain string) bool {
 		return mail.Domain(domain) == mail.Domain(address)
@@ -176,8 +182,8 @@ func (v *visit) IsMember() bool {
 	if v.person == nil {
 		return false
 	}
-	vouched := v.person.Text(identity.FieldDirectoryID) != ""
-	return vouched || len(v.person.Texts(identity.FieldRoles)) > 0 || v.isOwnDomain(v.person.Text(identity.FieldEmail))
+	inDirectory := v.person.Text(identity.FieldDirectoryID) != ""
+	return inDirectory || len(v.person.Texts(identity.FieldRoles)) > 0 || v.isOwnDomain(v.person.Text(identity.FieldEmail))
 }
 
 // Name returns the visitor's name, or "" before they sign in.

@@ -140,6 +140,7 @@ func (p *Prefs) Changes() (<-chan struct{}, func()) {
 	}
 }
 
+// notifyListeners signals every subscriber without blocking. The caller holds mu.
 func (p *Prefs) notifyListeners() {
 	for c := range p.listeners {
 		select {
@@ -149,6 +150,7 @@ func (p *Prefs) notifyListeners() {
 	}
 }
 
+// read returns the settings in a file, or the defaults if it does not exist.
 func read(path string) (Settings, error) {
 	const op = "prefs.read"
 	raw, err := os.ReadFile(path)
@@ -166,6 +168,7 @@ func read(path string) (Settings, error) {
 	return settings, nil
 }
 
+// decodeFault turns a decoding error into fault.NewerFormat or fault.Corrupt, with advice for the user.
 func decodeFault(path string, err error) error {
 	const op = "prefs.read"
 	var newer *newerFormatError
@@ -177,6 +180,7 @@ func decodeFault(path string, err error) error {
 		" are damaged, so defaults are used and the file is left alone. Mend it, or move it away to start with new ones."}
 }
 
+// write replaces the settings file atomically, creating its folder and keeping fields that this version does not know.
 func write(path string, settings Settings) error {
 	const op = "prefs.write"
 	raw, err := encode(path, settings)
@@ -208,6 +212,8 @@ type newerFormatError struct{ version int }
 
 func (e *newerFormatError) Error() string { return "format is newer than this program's" }
 
+// decode parses a settings file, with defaults for missing fields. It fails for invalid JSON and for an unknown or newer format
+// version.
 func decode(raw []byte) (Settings, error) {
 	var head struct {
 		Version *int `json:"version"`

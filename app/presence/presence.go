@@ -63,30 +63,30 @@ func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.expire(now)
-	own := r.open[id]
+	state := r.open[id]
 	if signal == Left {
 		delete(r.open, id)
-		if own == nil || len(own.viewers) == 0 {
+		if state == nil || len(state.viewers) == 0 {
 			return NoSignal
 		}
 		return Left
 	}
-	if own == nil {
-		own = &openRecord{viewers: map[record.DeviceID]*viewerState{}}
-		r.open[id] = own
+	if state == nil {
+		state = &openRecord{viewers: map[record.DeviceID]*viewerState{}}
+		r.open[id] = state
 	}
-	own.seen = now
+	state.seen = now
 	switch {
-	case own.sent.IsZero():
-		own.sent = now
+	case state.sent.IsZero():
+		state.sent = now
 		return Opened
-	case len(own.viewers) == 0:
+	case len(state.viewers) == 0:
 		return NoSignal
-	case signal == Typing && now.Sub(own.typed) >= typingInterval:
-		own.sent, own.typed = now, now
+	case signal == Typing && now.Sub(state.typed) >= typingInterval:
+		state.sent, state.typed = now, now
 		return Typing
-	case now.Sub(own.sent) >= heartbeatInterval:
-		own.sent = now
+	case now.Sub(state.sent) >= heartbeatInterval:
+		state.sent = now
 		return Here
 	}
 	return NoSignal
@@ -94,32 +94,32 @@ func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal
 
 // HandleRemote processes another device's signal about a record. It returns the reply for that device, and whether the viewers or their
 // typing status changed.
-func (r *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Signal, now time.Time) (answer Signal, changed bool) {
+func (r *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Signal, now time.Time) (reply Signal, changed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.expire(now)
-	own := r.open[id]
-	if own == nil {
+	state := r.open[id]
+	if state == nil {
 		return NoSignal, false
 	}
-	before := own.viewers[device]
+	before := state.viewers[device]
 	if signal == Left {
-		delete(own.viewers, device)
+		delete(state.viewers, device)
 		return NoSignal, before != nil
 	}
-	if before == nil && len(own.viewers) >= viewersMax {
+	if before == nil && len(state.viewers) >= viewersMax {
 		return NoSignal, false
 	}
 	after := &viewerState{seen: now}
 	if signal == Typing {
 		after.typed = now
 	}
-	own.viewers[device] = after
+	state.viewers[device] = after
 	if signal == Opened {
-		own.sent = now
-		answer = Here
+		state.sent = now
+		reply = Here
 	}
-	return answer, before == nil || isTyping(before, now) != isTyping(after, now)
+	return reply, before == nil || isTyping(before, now) != isTyping(after, now)
 }
 
 // Others returns the other devices that have a record open.
@@ -128,9 +128,9 @@ func (r *Tracker) Others(id record.ID, now time.Time) []Viewer {
 	defer r.mu.Unlock()
 	r.expire(now)
 	var others []Viewer
-	if own := r.open[id]; own != nil {
-		for device, guest := range own.viewers {
-			others = append(others, Viewer{device, isTyping(guest, now)})
+	if state := r.open[id]; state != nil {
+		for device, viewer := range state.viewers {
+			others = append(others, Viewer{device, isTyping(viewer, now)})
 		}
 	}
 	return others
@@ -140,8 +140,8 @@ func (r *Tracker) Others(id record.ID, now time.Time) []Viewer {
 func (r *Tracker) PeerConnected() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, own := range r.open {
-		own.sent = time.Time{}
+	for _, state := range r.open {
+		state.sent = time.Time{}
 	}
 }
 
@@ -151,14 +151,14 @@ func isTyping(g *viewerState, now time.Time) bool {
 
 // expire drops the pages and viewers that have been silent for too long.
 func (r *Tracker) expire(now time.Time) {
-	for id, own := range r.open {
-		if now.Sub(own.seen) >= pageTimeout {
+	for id, state := range r.open {
+		if now.Sub(state.seen) >= pageTimeout {
 			delete(r.open, id)
 			continue
 		}
-		for device, guest := range own.viewers {
-			if now.Sub(guest.seen) >= viewerTimeout {
-				delete(own.viewers, device)
+		for device, viewer := range state.viewers {
+			if now.Sub(viewer.seen) >= viewerTimeout {
+				delete(state.viewers, device)
 			}
 		}
 	}

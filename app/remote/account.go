@@ -50,6 +50,7 @@ func NewAccount(mailbox *record.State, secret string) (*Account, error) {
 	return a, err
 }
 
+// microsoftTokenSource returns a function that fetches an Exchange Online token with an app registration's client credentials.
 func microsoftTokenSource(authority, tenant, client, secret string) func(context.Context) (*oauth2.Token, error) {
 	return (&clientcredentials.Config{
 		TokenURL: authority + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
@@ -57,6 +58,7 @@ func microsoftTokenSource(authority, tenant, client, secret string) func(context
 	}).Token
 }
 
+// googleTokenSource returns a function that fetches a Gmail token for user with a service account's JSON key.
 func googleTokenSource(authority, user, keyFile string) func(context.Context) (*oauth2.Token, error) {
 	return func(ctx context.Context) (*oauth2.Token, error) {
 		var key map[string]string

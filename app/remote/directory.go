@@ -76,6 +76,7 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 // Close ends the connection.
 func (d *Directory) Close() error { return d.conn.Close() }
 
+// search returns all entries below the base that match an LDAP filter, page by page, with the attributes that a person record needs.
 func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	wanted := []string{"objectGUID", "entryUUID", "proxyAddresses", "manager"}
 	wanted = append(wanted, accountStateAttributes...)
@@ -98,12 +99,12 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 	found, err := d.search(d.filter)
 	ids := map[string]string{}
-	for _, one := range found {
-		ids[strings.ToLower(one.DN)] = entryID(one)
+	for _, ldapEntry := range found {
+		ids[strings.ToLower(ldapEntry.DN)] = entryID(ldapEntry)
 	}
-	for _, one := range found {
-		entry := toPersonEntry(one, now)
-		entry.Superior = ids[strings.ToLower(one.GetEqualFoldAttributeValue("manager"))]
+	for _, ldapEntry := range found {
+		entry := toPersonEntry(ldapEntry, now)
+		entry.Superior = ids[strings.ToLower(ldapEntry.GetEqualFoldAttributeValue("manager"))]
 		entries = append(entries, entry)
 	}
 	return entries, err
@@ -138,12 +139,15 @@ func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry
 	return &entry, nil
 }
 
+// entryID returns a stable id for an entry: its objectGUID, else its entryUUID, else its DN in lower case.
 func entryID(e *ldap.Entry) string {
 	return cmp.Or(
 		hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN),
 	)
 }
 
+// toPersonEntry converts an LDAP entry to a person's fields, further e-mail addresses and account status at now. It leaves the manager
+// unset.
 func toPersonEntry(e *ldap.Entry, now time.Time) people.Entry {
 	entry := people.Entry{ID: entryID(e), Texts: map[string]string{}, Disabled: isInactive(e, now)}
 	for field, names := range attributes {

@@ -27,7 +27,7 @@ type helloConn struct {
 	name string
 }
 
-// Write implements net.Conn.
+// Write sends p unchanged, except that it replaces "localhost" in an EHLO or HELO command with the connection's name.
 func (c helloConn) Write(p []byte) (int, error) {
 	if string(p) != "EHLO localhost\r\n" && string(p) != "HELO localhost\r\n" {
 		return c.Conn.Write(p)

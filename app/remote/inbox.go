@@ -62,6 +62,7 @@ func (a *Account) OpenInbox(ctx context.Context) (*Inbox, error) {
 	return in, nil
 }
 
+// open starts the IMAP session, with STARTTLS where it is needed, signs in, selects the folder and notes its current end.
 func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
 	options := &imapclient.Options{
 		TLSConfig: in.conn.startTLS, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.onMailboxUpdate},
@@ -82,6 +83,7 @@ func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
 	return nil
 }
 
+// onMailboxUpdate wakes Wait when the server reports a change in the folder.
 func (in *Inbox) onMailboxUpdate(*imapclient.UnilateralDataMailbox) {
 	select {
 	case in.newMail <- struct{}{}:
@@ -89,6 +91,7 @@ func (in *Inbox) onMailboxUpdate(*imapclient.UnilateralDataMailbox) {
 	}
 }
 
+// signIn authenticates with a new OAuth token if the account uses one, and otherwise with the password.
 func (in *Inbox) signIn(ctx context.Context, a *Account) error {
 	if a.Token == nil {
 		return in.client.Login(a.User, a.Password).Wait()
@@ -139,6 +142,7 @@ func (in *Inbox) NewMessages(bookmark Bookmark) (mails []imap.UID, next Bookmark
 	return mails, next, nil
 }
 
+// search returns the UIDs of the messages that match the criteria.
 func (in *Inbox) search(criteria imap.SearchCriteria) ([]imap.UID, error) {
 	found, err := in.client.UIDSearch(&criteria, nil).Wait()
 	if err != nil {
@@ -149,11 +153,11 @@ func (in *Inbox) search(criteria imap.SearchCriteria) ([]imap.UID, error) {
 
 // Fetch returns a message and leaves it unread. If the server refuses it or answers without content, the error is ErrUnreadable.
 func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
-	whole := &imap.FetchItemBodySection{Peek: true, Partial: &imap.SectionPartial{Size: fetchBytesMax}}
+	body := &imap.FetchItemBodySection{Peek: true, Partial: &imap.SectionPartial{Size: fetchBytesMax}}
 	err = in.conn.withTimeout(transferTimeout, func() error {
-		found, err := in.client.Fetch(imap.UIDSetNum(mail), &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{whole}}).Collect()
-		for _, one := range found {
-			for _, section := range one.BodySection {
+		found, err := in.client.Fetch(imap.UIDSetNum(mail), &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{body}}).Collect()
+		for _, message := range found {
+			for _, section := range message.BodySection {
 				raw = section.Bytes
 			}
 		}

@@ -86,6 +86,7 @@ func responseFault(err error, otherwise func(error) error) error {
 	return NetworkFault(err)
 }
 
+// signInFault explains a failed IMAP or SMTP sign-in: wrong credentials, or a method that Microsoft 365 blocks.
 func signInFault(err error) error {
 	return responseFault(err, func(err error) error {
 		// Microsoft uses this status for a wrong password too, and then says so.
@@ -97,12 +98,14 @@ func signInFault(err error) error {
 	})
 }
 
+// folderFault explains a failure to select the IMAP folder.
 func folderFault(err error) error {
 	return responseFault(err, func(err error) error {
 		return fault.Wrap(err, fault.NotFound, op, "The folder cannot be opened. Check its name, and the account's rights in the mailbox.")
 	})
 }
 
+// senderFault explains an SMTP server's refusal of the sender's address.
 func senderFault(err error) error {
 	return responseFault(err, func(err error) error {
 		return fault.Wrap(err, fault.Forbidden, op,

@@ -42,6 +42,8 @@ func (a *Account) OpenSender(ctx context.Context) (*Sender, error) {
 	return s, err
 }
 
+// openSender connects and signs in, with TLS unless plain is true. A plain connection is only allowed on loopback, or on port 25
+// without signing in.
 func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 	l, err := a.Trust.dial(ctx, a.SMTP, "587", "465", "587")
 	if err != nil {
@@ -71,14 +73,16 @@ func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 	return s, nil
 }
 
+// signIn authenticates with an OAuth token, or with the password by PLAIN or LOGIN. Without a token it does nothing if the server
+// offers no AUTH or there is no password.
 func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 	mechanism := sasl.NewPlainClient("", a.User, a.Password)
-	switch asks, _ := s.client.Extension("AUTH"); {
+	switch offersAuth, _ := s.client.Extension("AUTH"); {
 	case a.Token != nil:
 		if mechanism, err = a.fetchBearer(ctx); err != nil {
 			return err
 		}
-	case !asks || a.Password == "":
+	case !offersAuth || a.Password == "":
 		return nil
 	case !s.client.SupportsAuth(sasl.Plain):
 		mechanism = sasl.NewLoginClient(a.User, a.Password)
@@ -87,9 +91,9 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 }
 
 // Send sends a mail. The error is a *Rejection if it concerns only this mail.
-func (s *Sender) Send(letter *mail.Outgoing) error {
-	raw, err := letter.Bytes()
-	if to := mail.Addresses(letter.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, letter.To.Email) {
+func (s *Sender) Send(message *mail.Outgoing) error {
+	raw, err := message.Bytes()
+	if to := mail.Addresses(message.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, message.To.Email) {
 		return &Rejection{Response: "bad address", Status: "5.1.3", Permanent: true}
 	}
 	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
@@ -99,9 +103,9 @@ func (s *Sender) Send(letter *mail.Outgoing) error {
 		}
 	}
 	return s.conn.withTimeout(transferTimeout, func() error {
-		switch err := s.client.Mail(letter.From.Email, nil); {
+		switch err := s.client.Mail(message.From.Email, nil); {
 		case err == nil:
-			return s.rejection(s.transmit(letter.To.Email, raw))
+			return s.rejection(s.transmit(message.To.Email, raw))
 		case mail.LimitsSender(enhancedStatus(err)):
 			return s.rejection(err)
 		default:
@@ -119,11 +123,12 @@ func (s *Sender) rejection(err error) error {
 	_ = s.client.Reset() // a broken connection shows at the next mail
 	status := enhancedStatus(err)
 	// An administrator can change a policy, such as one against relaying, and a quota resets by itself. The mail waits for both.
-	waits := response.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
+	retryable := response.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
 	answer := fmt.Sprintf("%d %s %s", response.Code, status, response.Message)
-	return &Rejection{Response: answer, Status: status, Permanent: !waits, RetryAfter: parseBackoff(response.Message)}
+	return &Rejection{Response: answer, Status: status, Permanent: !retryable, RetryAfter: parseBackoff(response.Message)}
 }
 
+// transmit sends the RCPT and DATA commands of a mail whose sender the server has accepted.
 func (s *Sender) transmit(to string, raw []byte) error {
 	if err := s.client.Rcpt(to, nil); err != nil {
 		return err

@@ -34,6 +34,7 @@ func NewWebhookSecret() string {
 	return secretPrefix + base64.StdEncoding.EncodeToString([]byte(rand.Text()))
 }
 
+// signature returns the Webhook-Signature header: an HMAC-SHA256 of the id, timestamp and body.
 func signature(secret, id, timestamp string, body []byte) string {
 	key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // secrets come from NewWebhookSecret
 	mac := hmac.New(sha256.New, key)

@@ -45,18 +45,18 @@ func beginRollback(ctx context.Context, data, aside string) error {
 	if err := copyTree(ctx, filepath.Join(data, "device"), filepath.Join(data, aside, "device")); err != nil {
 		return err
 	}
-	kept := filepath.Join(data, Folder, copyName)
-	if err := diskfile.Replace(filepath.Join(kept, asideFile), []byte(aside), 0o600); err != nil {
+	copyFolder := filepath.Join(data, Folder, copyName)
+	if err := diskfile.Replace(filepath.Join(copyFolder, asideFile), []byte(aside), 0o600); err != nil {
 		return err
 	}
-	return diskfile.Rename(kept, filepath.Join(data, Folder, restoringName))
+	return diskfile.Rename(copyFolder, filepath.Join(data, Folder, restoringName))
 }
 
 // finishRollback swaps each part of the copy into place. It is idempotent: while a part is still in the copy, the one in the data
 // folder is the newer one.
 func finishRollback(data string) error {
-	returning := filepath.Join(data, Folder, restoringName)
-	aside, err := os.ReadFile(filepath.Join(returning, asideFile))
+	restoring := filepath.Join(data, Folder, restoringName)
+	aside, err := os.ReadFile(filepath.Join(restoring, asideFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -64,7 +64,7 @@ func finishRollback(data string) error {
 		return err
 	}
 	for _, part := range append(slices.Clone(copiedParts), releaseFile) {
-		older, place := filepath.Join(returning, part), filepath.Join(data, part)
+		older, place := filepath.Join(restoring, part), filepath.Join(data, part)
 		if !exists(older) {
 			continue
 		}
@@ -78,7 +78,7 @@ func finishRollback(data string) error {
 		}
 	}
 	// first, so that leftovers that cannot be removed do not block every start
-	if err := os.Remove(filepath.Join(returning, asideFile)); err != nil {
+	if err := os.Remove(filepath.Join(restoring, asideFile)); err != nil {
 		return err
 	}
 	return RemoveCopy(data)

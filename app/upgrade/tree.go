@@ -36,6 +36,7 @@ func copyTree(ctx context.Context, from, to string) error {
 	return diskfile.SyncFolder(to)
 }
 
+// copyFile copies a file, replacing the target, and syncs it to disk.
 func copyFile(from, to string) error {
 	source, err := os.Open(from)
 	if err != nil {

@@ -100,22 +100,25 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 
 const skipVariable = "HOLDFAST_UPGRADE_WITHOUT_COPY"
 
+// makeCopy replaces the pre-upgrade copy with a new one of copiedParts, labelled with release. The copy only gets its final name once
+// it is complete.
 func makeCopy(ctx context.Context, data, release string) error {
 	if err := RemoveCopy(data); err != nil {
 		return err
 	}
-	making := filepath.Join(data, Folder, partialCopyName)
+	partial := filepath.Join(data, Folder, partialCopyName)
 	for _, part := range copiedParts {
-		if err := copyTree(ctx, filepath.Join(data, part), filepath.Join(making, part)); err != nil {
+		if err := copyTree(ctx, filepath.Join(data, part), filepath.Join(partial, part)); err != nil {
 			return errors.Join(err, RemoveCopy(data))
 		}
 	}
-	if err := writeRelease(making, release); err != nil {
+	if err := writeRelease(partial, release); err != nil {
 		return err
 	}
-	return diskfile.Rename(making, filepath.Join(data, Folder, copyName))
+	return diskfile.Rename(partial, filepath.Join(data, Folder, copyName))
 }
 
+// readRelease returns the release that last opened a folder, or firstRelease if none is recorded.
 func readRelease(folder string) string {
 	raw, err := os.ReadFile(filepath.Join(folder, releaseFile))
 	if release := strings.TrimSpace(string(raw)); err == nil && semver.IsValid("v"+release) {

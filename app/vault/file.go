@@ -43,6 +43,7 @@ type passphraseSeal struct {
 
 func vaultPath(folder string) string { return filepath.Join(folder, "device", "vault.json") }
 
+// checksum returns the SHA-256 of the file's JSON without its Checksum field.
 func (f vaultFile) checksum() ([]byte, error) {
 	f.Checksum = nil
 	raw, err := json.Marshal(f)
@@ -53,6 +54,7 @@ func (f vaultFile) checksum() ([]byte, error) {
 	return sum[:], nil
 }
 
+// encode updates Checksum and returns the file's JSON.
 func (f *vaultFile) encode() ([]byte, error) {
 	sum, err := f.checksum()
 	if err != nil {
@@ -106,6 +108,8 @@ func decode(raw []byte, path string) (*vaultFile, error) {
 	return &f, nil
 }
 
+// isValid reports whether the file has a format, an id, a recovery seal and exactly one of a keyring seal and a passphrase seal with
+// safe parameters.
 func (f *vaultFile) isValid() bool {
 	if f.Format < 1 || len(f.ID) != idBytes || f.Recovery == nil || (f.Keyring == nil) == (f.Passphrase == nil) {
 		return false

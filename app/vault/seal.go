@@ -86,6 +86,8 @@ func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Options) error {
 // keyringName returns the name of the folder's secret in the keyring.
 func (f *vaultFile) keyringName() string { return "data folder " + hex.EncodeToString(f.ID) }
 
+// sealWithPassphrase seals key with an Argon2id key from the passphrase and a new salt, replacing any keyring seal. A passphrase that
+// is too short is fault.Invalid.
 func (s *sealer) sealWithPassphrase(f *vaultFile, key []byte, passphrase string) error {
 	if utf8.RuneCountInString(passphrase) < PassphraseRunesMin {
 		return fault.Newf(
@@ -111,11 +113,11 @@ func (s *sealer) sealWithRecoveryCode(f *vaultFile, key []byte) (string, error) 
 	if err := fillRandom(s.random, code); err != nil {
 		return "", err
 	}
-	own, err := deriveRecoveryKey(code, f.ID)
+	wrappingKey, err := deriveRecoveryKey(code, f.ID)
 	if err != nil {
 		return "", err
 	}
-	box, err := s.seal(own, key, f.ID, purposeRecovery)
+	box, err := s.seal(wrappingKey, key, f.ID, purposeRecovery)
 	f.Recovery = &sealedKey{Key: box}
 	return formatRecoveryCode(code), err
 }
@@ -136,8 +138,9 @@ func deriveRecoveryKey(code, id []byte) ([]byte, error) {
 	return hkdf.Key(sha256.New, code, id, purposeRecovery, KeyBytes)
 }
 
-func (s *sealer) seal(with, key, id []byte, purpose string) ([]byte, error) {
-	box, err := newAEAD(with)
+// seal encrypts key with wrappingKey, bound to the vault's id and the purpose, and returns the nonce followed by the ciphertext.
+func (s *sealer) seal(wrappingKey, key, id []byte, purpose string) ([]byte, error) {
+	box, err := newAEAD(wrappingKey)
 	if err != nil {
 		return nil, err
 	}
@@ -148,8 +151,9 @@ func (s *sealer) seal(with, key, id []byte, purpose string) ([]byte, error) {
 	return box.Seal(nonce, nonce, key, append([]byte(purpose), id...)), nil
 }
 
-func unseal(with, content, id []byte, purpose string) ([]byte, error) {
-	box, err := newAEAD(with)
+// unseal reverses seal. It returns errUnseal for a wrong wrapping key, id or purpose, or damaged content.
+func unseal(wrappingKey, content, id []byte, purpose string) ([]byte, error) {
+	box, err := newAEAD(wrappingKey)
 	if err != nil {
 		return nil, err
 	}
@@ -163,6 +167,7 @@ func unseal(with, content, id []byte, purpose string) ([]byte, error) {
 	return key, nil
 }
 
+// newAEAD returns an AES-GCM cipher for the key.
 func newAEAD(key []byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key)
 	if err != nil {
@@ -212,6 +217,7 @@ func (f *vaultFile) unsealPrimary(credentials Credentials) ([]byte, error) {
 	)
 }
 
+// unsealWithKeyringSecret returns the folder's key, decrypted with the base64 secret from the keyring.
 func unsealWithKeyringSecret(text string, f *vaultFile) ([]byte, error) {
 	secret, err := base64.RawStdEncoding.DecodeString(text)
 	if err != nil || len(secret) != secretBytes {
@@ -220,6 +226,7 @@ func unsealWithKeyringSecret(text string, f *vaultFile) ([]byte, error) {
 	return unseal(secret, f.Keyring.Key, f.ID, purposeKeyring)
 }
 
+// unsealWithRecoveryCode returns the folder's key, decrypted with a typed recovery code. A mistyped or foreign code is RecoveryWrong.
 func (f *vaultFile) unsealWithRecoveryCode(text string) ([]byte, error) {
 	const op = "vault.Open"
 	code, err := parseRecoveryCode(text)
@@ -231,11 +238,11 @@ func (f *vaultFile) unsealWithRecoveryCode(text string) ([]byte, error) {
 			"The recovery code has a typing mistake. Compare it with your note: eight groups of four letters and digits. Nothing was changed.",
 		)
 	}
-	own, err := deriveRecoveryKey(code, f.ID)
+	wrappingKey, err := deriveRecoveryKey(code, f.ID)
 	if err != nil {
 		return nil, err
 	}
-	key, err := unseal(own, f.Recovery.Key, f.ID, purposeRecovery)
+	key, err := unseal(wrappingKey, f.Recovery.Key, f.ID, purposeRecovery)
 	return key, fault.Wrap(
 		err,
 		RecoveryWrong,

@@ -109,8 +109,8 @@ func alreadyEncryptedFault(op string) error {
 	return fault.New(fault.Conflict, op, "This data folder is encrypted already. Use another folder, or open this one.")
 }
 
-// Open returns a data folder's key and changes nothing. It fails with the codes of this package, fault.NotFound if there is no vault,
-// fault.Corrupt, fault.NewerFormat or fault.ReadOnly.
+// Open returns a data folder's key. Its only write is to refresh the vault file's backup copy, or to restore the file from it. It fails
+// with the codes of this package, fault.NotFound if there is no vault, fault.Corrupt, fault.NewerFormat or fault.ReadOnly.
 func Open(folder string, credentials Credentials) ([]byte, error) {
 	content, err := read(folder)
 	if err != nil {
@@ -147,6 +147,7 @@ func Reseal(folder string, credentials Credentials, random io.Reader) error {
 	return write(folder, content)
 }
 
+// unconfirmedPassphraseFault returns the error for a new passphrase that was not given twice.
 func unconfirmedPassphraseFault(hasPassphrase bool) error {
 	found := "The passphrase in HOLDFAST_PASSPHRASE does not open this data folder"
 	if !hasPassphrase {
@@ -186,6 +187,7 @@ func Discard(folder string) error {
 	return fault.Wrap(err, diskfile.Code(err), "vault.Discard", "The data folder "+folder+" cannot be written. Check its permissions.")
 }
 
+// write replaces the vault file and its backup copy.
 func write(folder string, content *vaultFile) error {
 	raw, err := content.encode()
 	if err != nil {
@@ -194,6 +196,7 @@ func write(folder string, content *vaultFile) error {
 	return diskfile.ReplaceWithBackup(vaultPath(folder), raw, fileMode)
 }
 
+// read loads and verifies the vault file and refreshes its backup copy. A damaged or missing file is restored from that copy.
 func read(folder string) (*vaultFile, error) {
 	return diskfile.Load(vaultPath(folder), fileMode, func(path string) (*vaultFile, error) {
 		raw, err := os.ReadFile(path)
@@ -204,6 +207,7 @@ func read(folder string) (*vaultFile, error) {
 	})
 }
 
+// readFault wraps an error from reading the vault file with advice for the user. It returns nil for nil.
 func readFault(err error, op, folder string) error {
 	return fault.Wrap(
 		err,
@@ -214,6 +218,7 @@ func readFault(err error, op, folder string) error {
 	)
 }
 
+// fillRandom fills each part with random bytes, or fails with fault.Unavailable.
 func fillRandom(random io.Reader, parts ...[]byte) error {
 	for _, part := range parts {
 		if _, err := io.ReadFull(random, part); err != nil {

@@ -30,6 +30,7 @@ func (s *IMAP) Proxy(t testing.TB, respond func(command string) string) string {
 	return listener.Addr().String()
 }
 
+// relay forwards one client's IMAP session to the server, except for the commands that respond answers itself.
 func (s *IMAP) relay(client net.Conn, respond func(command string) string) {
 	defer client.Close()
 	server, err := net.Dial("tcp", s.Address)

@@ -37,6 +37,8 @@ func must(t testing.TB, err error) {
 	}
 }
 
+// newServer reserves a temporary folder and a free loopback port without starting anything. The test's cleanup stops the server and
+// removes the folder.
 func newServer(t testing.TB) *Server {
 	folder, err := os.MkdirTemp("", "server") // t.TempDir is too long for socket paths, and the servers' own users cannot access it
 	must(t, err)
