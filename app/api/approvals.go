@@ -127,27 +127,28 @@ func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[PendingApp
 }
 
 // PendingApprovals returns the records that await the actor's vote, earliest deadline first.
-func (v *Services) PendingApprovals() (PendingApprovals, error) {
+func (se *Services) PendingApprovals() (PendingApprovals, error) {
 	all := PendingApprovals{Records: []PendingApproval{}}
-	r := v.NewReadContext()
+	r := se.NewReadContext()
 	var tables []*query.Table
-	for _, kind := range v.Kinds {
-		if table := v.Tables.For(kind.Name); kind.Has(trait.HasApprovals) && table != nil && !slices.Contains(tables, table) {
+	for _, kind := range se.Kinds {
+		if table := se.Tables.For(kind.Name); kind.Has(trait.HasApprovals) && table != nil && !slices.Contains(tables, table) {
 			tables = append(tables, table)
 		}
 	}
 	for _, table := range tables {
-		for _, id := range approvalCandidates(v, table) {
-			state, err := v.Store.View(id)
+		for _, id := range approvalCandidates(se, table) {
+			state, err := se.Store.View(id)
 			if err != nil {
 				return all, err
 			}
 			if state == nil {
 				continue
 			}
-			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(v.Actor.Person.String())) {
-				pending := PendingApproval{Record: *v.Ref(id), Approval: *view}
-				if summarise := v.presenter(state.Kind).ApprovalSummary; summarise != nil {
+			if view := se.ApprovalView(state); view != nil && view.May &&
+				(view.Escalated || view.awaitsVoteFrom(se.Actor.Person.String())) {
+				pending := PendingApproval{Record: *se.Ref(id), Approval: *view}
+				if summarise := se.presenter(state.Kind).ApprovalSummary; summarise != nil {
 					pending.Change = summarise(r, state)
 				}
 				all.Records = append(all.Records, pending)
@@ -260,8 +261,8 @@ func dismissLateVotes(ctx context.Context, v *Services, state *record.State) err
 }
 
 // ApprovalView returns the approval status of a record for the actor, or nil if no approval was requested.
-func (v *Services) ApprovalView(state *record.State) *ApprovalView {
-	status := v.Desk.Approvals().ApprovalOf(state, v.Actor.Person)
+func (se *Services) ApprovalView(state *record.State) *ApprovalView {
+	status := se.Desk.Approvals().ApprovalOf(state, se.Actor.Person)
 	if status == nil {
 		return nil
 	}
@@ -284,14 +285,14 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	}
 	if status.Seat != (record.ID{}) && voteOf(status.Seat) == nil {
 		view.May = true
-		if status.Seat != v.Actor.Person {
-			view.For = v.Ref(status.Seat)
+		if status.Seat != se.Actor.Person {
+			view.For = se.Ref(status.Seat)
 		}
 	}
-	if status.Open && status.Result.Outcome == approval.Waiting && v.Desk.Approvals().IsEscalated(state, v.Actor.Person, v.Now()) {
+	if status.Open && status.Result.Outcome == approval.Waiting && se.Desk.Approvals().IsEscalated(state, se.Actor.Person, se.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
-	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] &&
+	if may, err := se.Desk.May(se.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] &&
 		status.Open {
 		view.Assignable = status.NoApprover
 		for _, seat := range status.Result.PendingSeats() {
@@ -299,7 +300,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 		}
 	}
 	tentative := map[string]bool{}
-	for _, edit := range v.Store.PendingOf(state.ID) {
+	for _, edit := range se.Store.PendingOf(state.ID) {
 		tentative[edit.ID.String()] = true
 	}
 	for _, group := range status.Result.Groups {
@@ -308,7 +309,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 			People: []Voter{},
 		}
 		for _, seat := range group.Seats {
-			voter := Voter{Person: *v.Ref(seat)}
+			voter := Voter{Person: *se.Ref(seat)}
 			if vote := voteOf(seat); vote != nil {
 				at := vote.At.Time()
 				voter.Vote, voter.Reason, voter.At, voter.Pending = "no", vote.Reason, &at, tentative[vote.Tie]
@@ -316,7 +317,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 					voter.Vote = "yes"
 				}
 				if vote.By != seat {
-					voter.By = v.Ref(vote.By)
+					voter.By = se.Ref(vote.By)
 				}
 			}
 			groupView.People = append(groupView.People, voter)

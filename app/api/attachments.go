@@ -208,8 +208,8 @@ func (s attachmentRoutes) loadUploadTarget(ctx context.Context, op string, in *B
 }
 
 // toFile converts the request to an attachment with a sanitised name and media type.
-func (w *UploadRequest) toFile(item record.ID) attachment.File {
-	return attachment.File{ID: item, Name: attachment.SanitiseName(w.Name), Size: w.Size, Media: attachment.NormaliseMediaType(w.Media)}
+func (r *UploadRequest) toFile(item record.ID) attachment.File {
+	return attachment.File{ID: item, Name: attachment.SanitiseName(r.Name), Size: r.Size, Media: attachment.NormaliseMediaType(r.Media)}
 }
 
 // beginUpload checks that the actor may attach a file and that it fits on the disk, and responds with the offset at which to start or

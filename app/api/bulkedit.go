@@ -161,7 +161,7 @@ func (s *Server) bulkEdit(ctx context.Context, in *bulkEditInput) (*Body[BulkEdi
 
 // SelectedIDs returns the record ids for a bulk operation: those in named, or those on all pages of list. It fails with fault.Invalid
 // unless exactly one of the two is given.
-func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
+func (se *Services) SelectedIDs(ctx context.Context, op string, named []string, list *BulkSelection) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
 	}
@@ -169,12 +169,12 @@ func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, l
 		return ParseIDs(named)
 	}
 	selection := RecordSelection{Kind: list.Kind, View: list.View, Filter: list.Filter, Q: list.Q, Zone: list.Zone}
-	kind, q, _, err := v.BuildQuery(ctx, op, &selection)
+	kind, q, _, err := se.BuildQuery(ctx, op, &selection)
 	if err != nil {
 		return nil, err
 	}
 	q.Order = "changedAt"
-	return AllIDs(v.Tables.For(kind.Name), q)
+	return AllIDs(se.Tables.For(kind.Name), q)
 }
 
 // ParseIDs parses record ids. It fails with fault.Invalid at the first malformed one.
@@ -193,12 +193,12 @@ func ParseIDs(texts []string) ([]record.ID, error) {
 const maxRejectedShown = 20
 
 // BulkResult converts the desk's result to its JSON form, grouping the rejected records by reason.
-func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
+func (se *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 	view := BulkEditResult{
 		Changed: len(result.Changed), Unchanged: result.Unchanged, Refused: len(result.Refused), Reasons: []BulkRejection{},
 		Edits: []RecordEditRef{},
 	}
-	view.Fields = fieldEffects(v, result.Fields)
+	view.Fields = fieldEffects(se, result.Fields)
 	indexByReason := map[string]int{}
 	for _, rejected := range result.Refused {
 		sentence := fault.SentenceOf(rejected.Why)
@@ -212,7 +212,7 @@ func (v *Services) BulkResult(result *desk.BulkResult) BulkEditResult {
 		}
 		reason := &view.Reasons[at]
 		reason.Count++
-		if ref := v.Ref(rejected.Record); ref != nil && len(reason.Records) < maxRejectedShown {
+		if ref := se.Ref(rejected.Record); ref != nil && len(reason.Records) < maxRejectedShown {
 			reason.Records = append(reason.Records, *ref)
 		}
 	}

@@ -232,7 +232,7 @@ func deviceChecks(health *store.Health) []Check {
 		disk.Sentence = "The disk is full, and changes are refused until there is room. Free some space."
 	}
 	checks = append(checks, disk)
-	if health.Decayed {
+	if health.TablesDamaged {
 		checks = append(checks, corruptionCheck)
 	}
 	return checks

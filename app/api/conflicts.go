@@ -127,8 +127,8 @@ func conflictView(v *Services, conflict conflictedField) ConflictView {
 }
 
 // ParkedEdits returns the parked edits of a record, except quarantined ones.
-func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]ParkedEdit, error) {
-	return parkedViews(ctx, v, func(p store.ParkedEdit) bool {
+func (se *Services) ParkedEdits(ctx context.Context, id record.ID) ([]ParkedEdit, error) {
+	return parkedViews(ctx, se, func(p store.ParkedEdit) bool {
 		return !isQuarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
 	})
 }
@@ -241,21 +241,21 @@ func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput
 
 // EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it
 // uses the last applied one. It returns nil for a kind without approval fields.
-func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
-	if !v.Desk.Approvals().HasApprovalFields(kind) {
+func (se *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
+	if !se.Desk.Approvals().HasApprovalFields(kind) {
 		return nil, nil
 	}
-	changes, err := v.Store.History(ctx, id)
+	changes, err := se.Store.History(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	var views []DifferenceView
-	for _, conflict := range v.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
+	for _, conflict := range se.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
 		views = append(
 			views,
 			DifferenceView{
 				Field: conflict.Field.Name, Label: conflict.Field.Label, Day: conflict.Field.Day,
-				Then: v.display(kind, conflict.Field, conflict.Then), Now: v.display(kind, conflict.Field, conflict.Now),
+				Then: se.display(kind, conflict.Field, conflict.Then), Now: se.display(kind, conflict.Field, conflict.Now),
 			},
 		)
 	}

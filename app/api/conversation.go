@@ -11,10 +11,10 @@ import (
 )
 
 // MergedConversation returns the conversation entries of merged tickets, each marked with its ticket.
-func (v *Services) MergedConversation(merged []*record.State) (entries []ConversationEntry) {
+func (se *Services) MergedConversation(merged []*record.State) (entries []ConversationEntry) {
 	for _, other := range merged {
-		on := v.Ref(other.ID)
-		for _, entry := range v.Conversation(other) {
+		on := se.Ref(other.ID)
+		for _, entry := range se.Conversation(other) {
 			entry.On = on
 			entries = append(entries, entry)
 		}
@@ -41,10 +41,10 @@ type ConversationEntry struct {
 
 // Conversation returns a record's replies and internal notes in chronological order, rendered as HTML. Retracted entries are included
 // and marked.
-func (v *Services) Conversation(state *record.State) []ConversationEntry {
+func (se *Services) Conversation(state *record.State) []ConversationEntry {
 	entries, files := []ConversationEntry{}, entryfile.Of(state)
 	tentative := map[record.EditID]bool{}
-	for _, edit := range v.Store.PendingOf(state.ID) {
+	for _, edit := range se.Store.PendingOf(state.ID) {
 		tentative[edit.ID] = true
 	}
 	for _, list := range []struct{ field, kind string }{{trait.FieldReplies, "reply"}, {trait.FieldNotes, "note"}} {
@@ -58,9 +58,9 @@ func (v *Services) Conversation(state *record.State) []ConversationEntry {
 			text, quoted := trait.SplitComment(item.Value)
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
-				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author),
-				At: OriginTime(item.Origin), Pending: tentative[item.Edit], Device: v.deviceName(item.Edit.Device).Name,
-				TakenBack: takenBack, Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
+				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: se.RenderMarkdown(text), By: se.Ref(item.Author),
+				At: OriginTime(item.Origin), Pending: tentative[item.Edit], Device: se.deviceName(item.Edit.Device).Name,
+				TakenBack: takenBack, Quoted: markdown.Unescape(quoted), QuotedHTML: se.RenderMarkdown(quoted),
 			})
 		}
 	}

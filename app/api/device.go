@@ -137,7 +137,7 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[DoctorReport],
 		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
 	}
 	health := v.Store.Health()
-	health.Decayed = false // the findings already report it
+	health.TablesDamaged = false // the findings already report it
 	report.Checks = append(report.Checks, deviceChecks(&health)...)
 	configuration, err := v.Config.Verify(ctx)
 	report.Checks = append(report.Checks, configuration...)

@@ -63,19 +63,19 @@ func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 }
 
 // NewTable returns an empty table with translated headings.
-func (s Localizer) NewTable(headings ...string) pdf.Table {
+func (l Localizer) NewTable(headings ...string) pdf.Table {
 	for i := range headings {
-		headings[i] = s.Translate(headings[i])
+		headings[i] = l.Translate(headings[i])
 	}
 	return pdf.Table{Headings: headings}
 }
 
 // Labelled returns "name: value" with the name translated, or "" if value is empty.
-func (s Localizer) Labelled(name, value string) string {
+func (l Localizer) Labelled(name, value string) string {
 	if value == "" {
 		return ""
 	}
-	return s.Translate(name) + ": " + value
+	return l.Translate(name) + ": " + value
 }
 
 // JoinNonEmpty joins the texts that are not empty with a separator.

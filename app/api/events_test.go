@@ -13,9 +13,9 @@ type subscriptionSpy struct {
 	heard   bool
 }
 
-func (l *subscriptionSpy) Changes(context.Context) <-chan ChangeEvent {
-	l.heard = true
-	return l.changes
+func (s *subscriptionSpy) Changes(context.Context) <-chan ChangeEvent {
+	s.heard = true
+	return s.changes
 }
 
 // flushSpy is a response writer that observes when the client sees the stream open.
@@ -24,9 +24,9 @@ type flushSpy struct {
 	opened func()
 }
 
-func (o flushSpy) Flush() {
-	o.ResponseRecorder.Flush()
-	o.opened()
+func (s flushSpy) Flush() {
+	s.ResponseRecorder.Flush()
+	s.opened()
 }
 
 // A client loads the current data when the stream opens, and must receive every event after that.

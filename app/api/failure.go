@@ -39,13 +39,13 @@ type FailureDetail struct {
 }
 
 // Error returns the detail.
-func (p *Failure) Error() string { return p.Detail }
+func (f *Failure) Error() string { return f.Detail }
 
 // GetStatus returns the HTTP status.
-func (p *Failure) GetStatus() int { return p.Status }
+func (f *Failure) GetStatus() int { return f.Status }
 
 // ContentType sets the response's media type to application/problem+json.
-func (p *Failure) ContentType(string) string { return "application/problem+json" }
+func (f *Failure) ContentType(string) string { return "application/problem+json" }
 
 // httpStatusByCode maps fault codes to HTTP statuses. Any other code means that a rule forbids the request in the current state, and
 // maps to 409.

@@ -10,7 +10,7 @@ import (
 
 // parseValue converts a JSON value to the field's type. Null and the empty string become no value. It fails with fault.Invalid if the
 // value does not fit.
-func (v *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
+func (se *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s does not take this value.", definition.Label)
 	}
@@ -39,11 +39,11 @@ func (v *Services) parseValue(definition record.Definition, input any) (record.V
 	if !ok {
 		return refuse()
 	}
-	return v.parseTextValue(definition, text)
+	return se.parseTextValue(definition, text)
 }
 
 // parseTextValue converts a string to a field's value: a reference, an instant, or otherwise text. The empty string becomes no value.
-func (v *Services) parseTextValue(definition record.Definition, text string) (record.Value, error) {
+func (se *Services) parseTextValue(definition record.Definition, text string) (record.Value, error) {
 	if text == "" {
 		return nil, nil
 	}
@@ -52,7 +52,7 @@ func (v *Services) parseTextValue(definition record.Definition, text string) (re
 		id, err := ParseID(text)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		return v.parseInstant(definition, text)
+		return se.parseInstant(definition, text)
 	}
 	return record.Text(text), nil
 }

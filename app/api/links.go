@@ -138,14 +138,14 @@ func typicalLinkTargets(v *Services, name string) map[string][]string {
 
 // RecordSummary returns a record's summary from its list row. An archived record gets no status or icon, and for a record that is not
 // on this device only the id is set.
-func (v *Services) RecordSummary(id record.ID) RecordSummary {
+func (se *Services) RecordSummary(id record.ID) RecordSummary {
 	view := RecordSummary{ID: id.String()}
-	row, ok := v.LookupRow(id)
+	row, ok := se.LookupRow(id)
 	if !ok {
 		return view
 	}
 	view.Kind, view.Number, view.Provisional, view.Title = row.Kind, row.Number, row.Provisional, row.Title
-	table := v.Tables.For(row.Kind)
+	table := se.Tables.For(row.Kind)
 	if _, listed := table.Row(id); !listed {
 		return view
 	}
@@ -157,22 +157,22 @@ func (v *Services) RecordSummary(id record.ID) RecordSummary {
 	}
 	view.Status, view.StatusPhase = cmp.Or(first("status"), first("stage")), first(query.FacetPhase)
 	if view.Status != "" {
-		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
+		view.StatusLabel = se.Label(row.Kind, "status", view.Status)
 	}
-	if field := v.presenter(row.Kind).IconField; field != "" && first(field) != "" {
-		view.Icon = v.choiceIcon(row.Kind, field, first(field))
+	if field := se.presenter(row.Kind).IconField; field != "" && first(field) != "" {
+		view.Icon = se.choiceIcon(row.Kind, field, first(field))
 	}
 	return view
 }
 
 // describeLink returns the display text of a link for the history.
-func (v *Services) describeLink(value record.Value) string {
+func (se *Services) describeLink(value record.Value) string {
 	stored, ok := record.LinkIn(value)
 	if !ok {
 		return ""
 	}
 	linkType, _ := link.Of(stored.As)
-	other := v.Ref(stored.To)
+	other := se.Ref(stored.To)
 	return linkType.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
 }
 

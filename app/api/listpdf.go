@@ -26,31 +26,31 @@ type pdfTableWriter struct {
 }
 
 // Write adds a row, formatting dates and decimals for the reader's language. The first row holds the headings.
-func (s *pdfTableWriter) Write(cells []tabular.Cell) error {
+func (w *pdfTableWriter) Write(cells []tabular.Cell) error {
 	row := make([]string, len(cells))
 	for i, cell := range cells {
 		switch {
 		case cell.At.IsZero():
 			row[i] = cell.Text
-			if cell.Number && s.localizer.German {
+			if cell.Number && w.localizer.German {
 				row[i] = strings.Replace(cell.Text, ".", ",", 1)
 			}
 		case cell.At.Hour() == 0 && cell.At.Minute() == 0:
-			row[i] = s.localizer.Date(cell.At)
+			row[i] = w.localizer.Date(cell.At)
 		default:
-			row[i] = s.localizer.DateTime(cell.At)
+			row[i] = w.localizer.DateTime(cell.At)
 		}
 	}
-	if s.table.Headings == nil {
-		s.table.Headings = row
+	if w.table.Headings == nil {
+		w.table.Headings = row
 	} else {
-		s.table.Rows = append(s.table.Rows, row)
+		w.table.Rows = append(w.table.Rows, row)
 	}
 	return nil
 }
 
 // Close does nothing, because the caller renders the table.
-func (s *pdfTableWriter) Close() error { return nil }
+func (w *pdfTableWriter) Close() error { return nil }
 
 // exportListPDF responds with the given records and columns as a PDF. It fails with fault.Invalid above maxPDFRows.
 func exportListPDF(

@@ -228,20 +228,20 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 }
 
 // MyTeams returns the ids of the actor's teams. If there are none, it returns the zero id, so that a filter matches nothing.
-func (v *Services) MyTeams() []string {
+func (se *Services) MyTeams() []string {
 	mine := []string{}
-	if me, err := v.Store.View(v.Actor.Person); err == nil && me != nil {
+	if me, err := se.Store.View(se.Actor.Person); err == nil && me != nil {
 		if team := me.Shown("team").AsRef(); team != (record.ID{}) {
 			mine = append(mine, team.String())
 		}
 	}
-	for _, id := range v.Tables.For(identity.Team).Matching(nil) {
-		team, err := v.Store.View(id)
+	for _, id := range se.Tables.For(identity.Team).Matching(nil) {
+		team, err := se.Store.View(id)
 		if err != nil || team == nil || slices.Contains(mine, id.String()) {
 			continue
 		}
 		if slices.ContainsFunc(team.Fields[identity.FieldMembers].Elements, func(member record.Element) bool {
-			return member.Value.AsRef() == v.Actor.Person
+			return member.Value.AsRef() == se.Actor.Person
 		}) {
 			mine = append(mine, id.String())
 		}
@@ -254,13 +254,13 @@ func (v *Services) MyTeams() []string {
 
 // pageView converts a page of a table query to its JSON form, with the next page's cursor and at most limit.PageRowsMax labelled counts
 // per facet.
-func (v *Services) pageView(table *query.Table, kind string, q query.Request, page *query.Page) Page {
+func (se *Services) pageView(table *query.Table, kind string, q query.Request, page *query.Page) Page {
 	view := Page{
 		Rows: make([]Row, 0, len(page.Rows)), Total: page.Total, Offset: page.Offset, Revision: strconv.FormatUint(page.Revision, 10),
 		Facets: make(map[string][]FacetCount, len(page.Facets)),
 	}
 	for i := range page.Rows {
-		view.Rows = append(view.Rows, v.rowView(table, &page.Rows[i]))
+		view.Rows = append(view.Rows, se.rowView(table, &page.Rows[i]))
 	}
 	if end := page.Offset + len(page.Rows); end < page.Total {
 		next := strconv.Itoa(end)
@@ -269,7 +269,7 @@ func (v *Services) pageView(table *query.Table, kind string, q query.Request, pa
 	for name, counts := range page.Facets {
 		shown := make([]FacetCount, 0, min(len(counts), limit.PageRowsMax))
 		for _, count := range counts[:min(len(counts), limit.PageRowsMax)] {
-			shown = append(shown, FacetCount{Key: count.Key, Label: v.facetLabel(kind, name, count.Key), Count: count.Count})
+			shown = append(shown, FacetCount{Key: count.Key, Label: se.facetLabel(kind, name, count.Key), Count: count.Count})
 		}
 		view.Facets[name] = shown
 	}
@@ -277,7 +277,7 @@ func (v *Services) pageView(table *query.Table, kind string, q query.Request, pa
 }
 
 // rowView converts a list row to its JSON form, resolving references and labels from the tables.
-func (v *Services) rowView(table *query.Table, row *query.Row) Row {
+func (se *Services) rowView(table *query.Table, row *query.Row) Row {
 	first := func(facet string) string {
 		if keys := table.Values(row, facet); len(keys) > 0 && keys[0] != query.None {
 			return keys[0]
@@ -289,7 +289,7 @@ func (v *Services) rowView(table *query.Table, row *query.Row) Row {
 		if err != nil {
 			return nil
 		}
-		return v.Ref(id)
+		return se.Ref(id)
 	}
 	view := Row{
 		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Site: cmp.Or(row.Space.Site(), first("site")),
@@ -298,21 +298,21 @@ func (v *Services) rowView(table *query.Table, row *query.Row) Row {
 		Tags:      withoutNone(table.Values(row, "tags")),
 		CreatedAt: row.Created.Time(), ChangedAt: row.Changed.Time(), Pending: row.Pending, Conflicts: row.Conflicts, Parked: row.Parked,
 	}
-	if field := v.presenter(row.Kind).UserField; field != "" {
+	if field := se.presenter(row.Kind).UserField; field != "" {
 		view.User = refTo(field)
 	}
 	if row.Number != "" {
 		view.Number = &row.Number
 	}
 	if priority := first("priority"); priority != "" {
-		view.Priority, view.PriorityLabel = &priority, v.Label(row.Kind, "priority", priority)
+		view.Priority, view.PriorityLabel = &priority, se.Label(row.Kind, "priority", priority)
 	}
 	if view.Status != "" {
-		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
+		view.StatusLabel = se.Label(row.Kind, "status", view.Status)
 	}
 	view.Inactive = first(identity.FieldActive) == query.No
 	for _, role := range withoutNone(table.Values(row, "roles")) {
-		view.Roles = append(view.Roles, cmp.Or(v.Label(row.Kind, "roles", role), role))
+		view.Roles = append(view.Roles, cmp.Or(se.Label(row.Kind, "roles", role), role))
 	}
 	if row.Due != 0 {
 		due := row.Due.Time()
@@ -326,17 +326,17 @@ func withoutNone(keys []string) []string {
 }
 
 // facetLabel returns the display label of a facet value.
-func (v *Services) facetLabel(kind, facet, key string) string {
+func (se *Services) facetLabel(kind, facet, key string) string {
 	if key == query.None {
 		return "None"
 	}
 	if id, err := ParseID(key); err == nil {
-		return cmp.Or(v.Ref(id).Title, key)
+		return cmp.Or(se.Ref(id).Title, key)
 	}
 	if facet == "kind" {
-		if definition, ok := v.Kinds.Kind(key); ok {
+		if definition, ok := se.Kinds.Kind(key); ok {
 			return definition.Label
 		}
 	}
-	return v.Label(kind, facet, key)
+	return se.Label(kind, facet, key)
 }

@@ -30,9 +30,9 @@ type Localizer struct {
 }
 
 // Localizer returns a Localizer for the requested language, time zone and label overrides. It fails for an unknown time zone.
-func (in *LocaleParams) Localizer(v *Services) (Localizer, error) {
-	zone, err := v.ZoneByName(in.Zone)
-	s := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
+func (p *LocaleParams) Localizer(v *Services) (Localizer, error) {
+	zone, err := v.ZoneByName(p.Zone)
+	s := Localizer{German: p.Language == "de", Location: zone, Overrides: ParseOverrides(p.Words)}
 	return s, err
 }
 
@@ -48,36 +48,36 @@ func ParseOverrides(pairs []string) map[string]string {
 }
 
 // Translate returns the override or translation of a built-in text, or the text itself if there is none.
-func (s Localizer) Translate(word string) string {
-	if override := s.Overrides[word]; override != "" {
+func (l Localizer) Translate(word string) string {
+	if override := l.Overrides[word]; override != "" {
 		return override
 	}
-	if s.German {
+	if l.German {
 		return cmp.Or(germanMessages[word], word)
 	}
 	return word
 }
 
 // Override applies only the requested overrides and does not translate, because programs read exported tables back.
-func (s Localizer) Override(word string) string { return cmp.Or(s.Overrides[word], word) }
+func (l Localizer) Override(word string) string { return cmp.Or(l.Overrides[word], word) }
 
-func (s Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(s.Location), s.German) }
+func (l Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(l.Location), l.German) }
 
-func (s Localizer) Date(at time.Time) string { return pdf.FormatDate(at.In(s.Location), s.German) }
+func (l Localizer) Date(at time.Time) string { return pdf.FormatDate(at.In(l.Location), l.German) }
 
 // TimeOfDay formats a time of day. It adds the date if that differs from day, and returns a dash for no time.
-func (s Localizer) TimeOfDay(at *time.Time, day time.Time) string {
+func (l Localizer) TimeOfDay(at *time.Time, day time.Time) string {
 	switch {
 	case at == nil || at.IsZero():
 		return "–"
-	case s.Date(*at) != s.Date(day):
-		return s.DateTime(*at)
+	case l.Date(*at) != l.Date(day):
+		return l.DateTime(*at)
 	}
-	return at.In(s.Location).Format("15:04")
+	return at.In(l.Location).Format("15:04")
 }
 
 // Duration formats minutes, such as "1 h 30 min". It returns a dash for zero.
-func (s Localizer) Duration(minutes int64) string {
+func (l Localizer) Duration(minutes int64) string {
 	if minutes == 0 {
 		return "–"
 	}
@@ -89,48 +89,48 @@ func (s Localizer) Duration(minutes int64) string {
 }
 
 // Minutes is like Duration, but formats zero as "0 min".
-func (s Localizer) Minutes(minutes int) string {
+func (l Localizer) Minutes(minutes int) string {
 	if minutes == 0 {
 		return "0 min"
 	}
-	return s.Duration(int64(minutes))
+	return l.Duration(int64(minutes))
 }
 
 // Number formats a value with the given number of decimals and the language's decimal and thousands separators.
-func (s Localizer) Number(value float64, decimals int) string {
+func (l Localizer) Number(value float64, decimals int) string {
 	tag := language.English
-	if s.German {
+	if l.German {
 		tag = language.German
 	}
 	return message.NewPrinter(tag).Sprintf("%.*f", decimals, value)
 }
 
 // Translatef translates a format string and fills in its arguments.
-func (s Localizer) Translatef(format string, args ...any) string {
-	return fmt.Sprintf(s.Translate(format), args...)
+func (l Localizer) Translatef(format string, args ...any) string {
+	return fmt.Sprintf(l.Translate(format), args...)
 }
 
 // Period formats a period with its first and last included days.
-func (s Localizer) Period(p metrics.Period) string {
-	last := s.Date(p.To.Add(-time.Millisecond))
+func (l Localizer) Period(p metrics.Period) string {
+	last := l.Date(p.To.Add(-time.Millisecond))
 	if p.From.IsZero() {
-		return s.Translate("until") + " " + last
+		return l.Translate("until") + " " + last
 	}
-	return strings.Join(slices.Compact([]string{s.Date(p.From), last}), " – ")
+	return strings.Join(slices.Compact([]string{l.Date(p.From), last}), " – ")
 }
 
 // DateTimeWithZone is like DateTime and adds the time zone, for readers in other zones.
-func (s Localizer) DateTimeWithZone(at time.Time) string {
-	return s.DateTime(at) + " " + s.Location.String()
+func (l Localizer) DateTimeWithZone(at time.Time) string {
+	return l.DateTime(at) + " " + l.Location.String()
 }
 
 // Percent formats a value that is already a percentage with three decimals, such as "99.950 %". It returns a dash for nil.
-func (s Localizer) Percent(percentage *float64) string {
+func (l Localizer) Percent(percentage *float64) string {
 	if percentage == nil {
 		return "–"
 	}
 	text := strconv.FormatFloat(*percentage, 'f', 3, 64) + " %"
-	if s.German {
+	if l.German {
 		return strings.Replace(text, ".", ",", 1)
 	}
 	return text

@@ -15,14 +15,14 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 	for _, blob := range damaged {
 		findings = append(findings, store.Finding{What: fmt.Sprintf(
 			"%s is missing. Its damaged copy is %s. Connect a device that has the file, or attach it again.",
-			attachmentLabel(v, blob.Missing), blob.Path,
+			attachmentLabel(v, blob.BlobRef), blob.Path,
 		)})
 	}
 	return findings, err
 }
 
 // attachmentLabel names a file and its record, as far as they can still be read.
-func attachmentLabel(v *Services, blob store.Missing) string {
+func attachmentLabel(v *Services, blob store.BlobRef) string {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {

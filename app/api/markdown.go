@@ -3,8 +3,8 @@ package api
 import "context"
 
 // RenderMarkdown converts Markdown to sanitised HTML and links record numbers.
-func (v *Services) RenderMarkdown(text string) string {
-	return v.linkRecordNumbers(v.Markdown.HTML(text))
+func (se *Services) RenderMarkdown(text string) string {
+	return se.linkRecordNumbers(se.Markdown.HTML(text))
 }
 
 type previewInput struct {

@@ -127,4 +127,4 @@ func (e *Extensions) isImportable(kind *record.Kind) bool {
 }
 
 // presenter returns the presenter of a kind, or the zero value if it has none.
-func (v *Services) presenter(kind string) Presenter { return v.Extensions.kinds[kind] }
+func (se *Services) presenter(kind string) Presenter { return se.Extensions.kinds[kind] }

@@ -21,7 +21,7 @@ const maxLinkedNumbers = 50
 
 // linkRecordNumbers turns record numbers in rendered HTML into links that show title and status. It skips code, existing links and
 // unknown numbers, and looks up at most maxLinkedNumbers different ones.
-func (v *Services) linkRecordNumbers(rendered string) string {
+func (se *Services) linkRecordNumbers(rendered string) string {
 	if !recordNumberPattern.MatchString(rendered) {
 		return rendered
 	}
@@ -29,7 +29,7 @@ func (v *Services) linkRecordNumbers(rendered string) string {
 	link := func(number string) string {
 		written, known := links[number]
 		if !known && len(links) < maxLinkedNumbers {
-			written = v.recordLinkHTML(number)
+			written = se.recordLinkHTML(number)
 			links[number] = written
 		}
 		if written == "" {
@@ -62,13 +62,13 @@ func (v *Services) linkRecordNumbers(rendered string) string {
 }
 
 // recordLinkHTML returns an HTML link to the record with a number, or "" if it is not on this device.
-func (v *Services) recordLinkHTML(number string) string {
-	row, found := v.RowByNumber(number)
+func (se *Services) recordLinkHTML(number string) string {
+	row, found := se.RowByNumber(number)
 	if !found {
 		return ""
 	}
 	tooltip := row.Title
-	linked := v.RecordSummary(row.ID)
+	linked := se.RecordSummary(row.ID)
 	if linked.StatusLabel != "" {
 		tooltip += " · " + linked.StatusLabel
 	}
@@ -78,13 +78,13 @@ func (v *Services) recordLinkHTML(number string) string {
 }
 
 // RowByNumber returns the list row of the record with exactly this number, and whether the search index found it on this device.
-func (v *Services) RowByNumber(number string) (query.Row, bool) {
-	hits, err := v.Search.Search(context.Background(), search.Request{Text: number, Limit: 5})
+func (se *Services) RowByNumber(number string) (query.Row, bool) {
+	hits, err := se.Search.Search(context.Background(), search.Request{Text: number, Limit: 5})
 	if err != nil {
 		return query.Row{}, false
 	}
 	for _, hit := range hits {
-		if row, found := v.Tables.Row(hit.ID); found && row.Number == number {
+		if row, found := se.Tables.Row(hit.ID); found && row.Number == number {
 			return row, true
 		}
 	}

@@ -53,13 +53,13 @@ func DownloadPDF(name string, p *pdf.Document) (*huma.StreamResponse, error) {
 
 // Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
 // the site, which defaults to the actor's.
-func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
-	letterhead := pdf.Options{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
-	if letterhead.Organisation, letterhead.Address = v.Config.Published().Letterhead(); letterhead.Organisation != "" &&
+func (se *Services) Letterhead(title, site string, localizer Localizer) (pdf.Options, error) {
+	letterhead := pdf.Options{Title: title, German: localizer.German, Printed: se.Now().In(localizer.Location)}
+	if letterhead.Organisation, letterhead.Address = se.Config.Published().Letterhead(); letterhead.Organisation != "" &&
 		len(letterhead.Address) > 0 {
 		return letterhead, nil
 	}
-	state, err := v.SiteByCode(cmp.Or(site, v.Actor.Site))
+	state, err := se.SiteByCode(cmp.Or(site, se.Actor.Site))
 	if err != nil || state == nil {
 		return letterhead, err
 	}
@@ -207,8 +207,8 @@ func localizeFieldValue(v *Services, localizer Localizer, definition record.Defi
 
 // PrintTasks adds a record's tasks to a PDF as a checklist, in which finished and cancelled tasks are ticked. It adds nothing if there
 // are none.
-func (v *Services) PrintTasks(p *pdf.Document, state *record.State, localizer Localizer) error {
-	list, err := taskList(v, state.ID)
+func (se *Services) PrintTasks(p *pdf.Document, state *record.State, localizer Localizer) error {
+	list, err := taskList(se, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
 	}
@@ -293,8 +293,8 @@ func LabelSheet(key string) pdf.Sheet {
 }
 
 // Picture loads an attached image for a PDF. If the file is not on this device, it returns only a caption that says so.
-func (v *Services) Picture(file *attachment.File, caption string, localizer Localizer) pdf.Picture {
-	content, err := v.Files.Open(file.Blob)
+func (se *Services) Picture(file *attachment.File, caption string, localizer Localizer) pdf.Picture {
+	content, err := se.Files.Open(file.Blob)
 	if err == nil {
 		defer content.Close()
 		if all, err := io.ReadAll(content); err == nil {

@@ -84,8 +84,8 @@ func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 }
 
 // isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
-func (v *Services) isFromNewerVersion(edit *record.Edit) bool {
-	return record.NeedsNewerRelease(edit) || !v.Kinds.Understands(edit)
+func (se *Services) isFromNewerVersion(edit *record.Edit) bool {
+	return record.NeedsNewerRelease(edit) || !se.Kinds.Understands(edit)
 }
 
 // missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.

@@ -14,13 +14,13 @@ type PriorityView struct {
 }
 
 // PriorityView returns a ticket's priority and how it was determined.
-func (v *Services) PriorityView(state *record.State) PriorityView {
+func (se *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{
-		Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText(),
+		Key: key, Label: se.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText(),
 	}
 	if view.Overridden = view.Reason != ""; !view.Overridden {
-		view.Reason = priorityReason(v, state)
+		view.Reason = priorityReason(se, state)
 	}
 	return view
 }

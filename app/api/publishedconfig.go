@@ -44,13 +44,13 @@ type PublishedConfig interface {
 
 // Choices returns a field's options: the workflow states for a state field, and otherwise the configured choices, followed by any
 // categories that the site maintains as records.
-func (v *Services) Choices(kind, field string) []Choice {
-	choices := slices.Clone(v.Config.Published().Choices(kind, field))
-	if states, ok := v.stateChoices(kind, field); ok {
+func (se *Services) Choices(kind, field string) []Choice {
+	choices := slices.Clone(se.Config.Published().Choices(kind, field))
+	if states, ok := se.stateChoices(kind, field); ok {
 		return states
 	}
-	if source := v.presenter(kind).ChoiceKinds[field]; source != "" {
-		for _, title := range v.recordTitles(source) {
+	if source := se.presenter(kind).ChoiceKinds[field]; source != "" {
+		for _, title := range se.recordTitles(source) {
 			if !slices.ContainsFunc(choices, func(c Choice) bool { return c.Key == title }) {
 				choices = append(choices, Choice{Key: title, Label: title})
 			}
@@ -69,11 +69,11 @@ func isStateField(v *Services, kind, field string) bool {
 }
 
 // stateChoices returns the workflow states as choices, and whether field holds the workflow state.
-func (v *Services) stateChoices(kind, field string) ([]Choice, bool) {
-	if !isStateField(v, kind, field) {
+func (se *Services) stateChoices(kind, field string) ([]Choice, bool) {
+	if !isStateField(se, kind, field) {
 		return nil, false
 	}
-	machine, ok := v.Desk.Workflow(kind)
+	machine, ok := se.Desk.Workflow(kind)
 	if !ok {
 		return nil, false
 	}
@@ -85,8 +85,8 @@ func (v *Services) stateChoices(kind, field string) ([]Choice, bool) {
 }
 
 // recordTitles returns the titles of the first 200 records of a kind in title order, or nil if they cannot be listed.
-func (v *Services) recordTitles(kind string) []string {
-	page, err := v.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Limit: 200})
+func (se *Services) recordTitles(kind string) []string {
+	page, err := se.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
 		return nil
 	}
@@ -98,11 +98,11 @@ func (v *Services) recordTitles(kind string) []string {
 }
 
 // Label returns the label of a choice or state, or the key itself if it has none.
-func (v *Services) Label(kind, field, key string) string {
-	if machine, ok := v.Desk.Workflow(kind); ok && isStateField(v, kind, field) {
+func (se *Services) Label(kind, field, key string) string {
+	if machine, ok := se.Desk.Workflow(kind); ok && isStateField(se, kind, field) {
 		return cmp.Or(machine.Label(key), key)
 	}
-	for _, choice := range v.Config.Published().Choices(kind, field) {
+	for _, choice := range se.Config.Published().Choices(kind, field) {
 		if choice.Key == key {
 			return choice.Label
 		}
@@ -111,22 +111,22 @@ func (v *Services) Label(kind, field, key string) string {
 }
 
 // Templates returns the published templates for new records of a kind, with the record names in their fields resolved to ids.
-func (v *Services) Templates(kind string) []FormTemplate {
-	templates := append([]FormTemplate{}, v.Config.Published().Templates(kind)...)
+func (se *Services) Templates(kind string) []FormTemplate {
+	templates := append([]FormTemplate{}, se.Config.Published().Templates(kind)...)
 	for _, template := range templates {
-		resolveRecordIDs(v, kind, template.File, template.Fields)
+		resolveRecordIDs(se, kind, template.File, template.Fields)
 	}
 	return templates
 }
 
 // SiteName returns the name of the site with a code, or the code itself if no such site is found.
-func (v *Services) SiteName(code string) string {
-	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: 200})
+func (se *Services) SiteName(code string) string {
+	page, err := se.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
 		return code
 	}
 	for _, row := range page.Rows {
-		if state, err := v.Store.View(row.ID); err == nil && state != nil && state.Shown("code").AsText() == code {
+		if state, err := se.Store.View(row.ID); err == nil && state != nil && state.Shown("code").AsText() == code {
 			return row.Title
 		}
 	}
@@ -134,8 +134,8 @@ func (v *Services) SiteName(code string) string {
 }
 
 // choiceIcon returns the icon name of a choice, or "" if it has none.
-func (v *Services) choiceIcon(kind, field, key string) string {
-	for _, choice := range v.Config.Published().Choices(kind, field) {
+func (se *Services) choiceIcon(kind, field, key string) string {
+	for _, choice := range se.Config.Published().Choices(kind, field) {
 		if choice.Key == key {
 			return choice.Icon
 		}

@@ -27,8 +27,8 @@ type ReadContext struct {
 }
 
 // NewReadContext returns a ReadContext with an empty record cache, fixed at the current time.
-func (v *Services) NewReadContext() *ReadContext {
-	return &ReadContext{Services: v, Cache: v.Desk.Records(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
+func (se *Services) NewReadContext() *ReadContext {
+	return &ReadContext{Services: se, Cache: se.Desk.Records(), AsOf: se.Now(), memos: map[reflect.Type]any{}}
 }
 
 // Memo returns the context's single value of type T, which create builds on first use. An area uses a type of its own to cache results

@@ -248,13 +248,13 @@ func localizeExportValue(v *Services, localizer Localizer, kind *record.Kind, de
 
 // ExportValue returns a value as text. A reference is written so that it identifies one record: people and services by name, tickets
 // and similar records by number.
-func (v *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
-	target, known := v.Kinds.Kind(definition.Target)
-	isNumbered := known && target.Prefix != "" && !v.presenter(target.Name).ExportedByTitle
+func (se *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
+	target, known := se.Kinds.Kind(definition.Target)
+	isNumbered := known && target.Prefix != "" && !se.presenter(target.Name).ExportedByTitle
 	if definition.Type == record.TypeRef && (isNumbered || definition.Target == "") {
-		if other := v.Ref(value.AsRef()); other != nil && other.Number != "" {
+		if other := se.Ref(value.AsRef()); other != nil && other.Number != "" {
 			return other.Number
 		}
 	}
-	return v.display(kind.Name, definition, value)
+	return se.display(kind.Name, definition, value)
 }

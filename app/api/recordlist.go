@@ -118,24 +118,24 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 
 // BuildQuery converts a selection to a table query. It also returns the first selected kind and, if in.Loose is set, the invalid
 // filters that it ignored.
-func (v *Services) BuildQuery(
+func (se *Services) BuildQuery(
 	ctx context.Context, op string, in *RecordSelection,
 ) (first *record.Kind, q query.Request, ignored []string, err error) {
 	for _, name := range in.Kind {
-		kind, known := v.Kinds.Kind(name)
+		kind, known := se.Kinds.Kind(name)
 		if !known {
-			return nil, q, nil, unknownKindError(v, op, name)
+			return nil, q, nil, unknownKindError(se, op, name)
 		}
 		if first == nil {
 			first = kind
 		}
-		if !v.Tables.For(first.Name).Holds(name) {
+		if !se.Tables.For(first.Name).Holds(name) {
 			return nil, q, nil, fault.Newf(
 				fault.Invalid, op, "%s and %s have no list together. Ask for one after the other.", first.Label, kind.Label,
 			)
 		}
 	}
-	zone, err := v.ZoneByName(in.Zone)
+	zone, err := se.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, q, nil, err
 	}
@@ -143,9 +143,9 @@ func (v *Services) BuildQuery(
 	for _, filter := range in.Filter {
 		var err error
 		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
-			err = addImportFilter(v, &q, id)
+			err = addImportFilter(se, &q, id)
 		} else {
-			err = addFilter(v, &q, first, filter, zone)
+			err = addFilter(se, &q, first, filter, zone)
 		}
 		if err != nil && !in.Loose {
 			return nil, q, nil, err
@@ -157,9 +157,9 @@ func (v *Services) BuildQuery(
 	if len(q.Filters[query.FacetKind]) == 0 {
 		q.Filters[query.FacetKind] = in.Kind // some kinds share a table
 	}
-	applyView(v, v.Tables.For(first.Name), in.View, &q)
+	applyView(se, se.Tables.For(first.Name), in.View, &q)
 	if strings.TrimSpace(in.Q) != "" {
-		found, err := searchIDs(ctx, v, in.Q, in.Kind...)
+		found, err := searchIDs(ctx, se, in.Q, in.Kind...)
 		if err != nil {
 			return nil, q, nil, err
 		}
@@ -343,28 +343,28 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 
 // FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". "me" stands
 // for the actor or the actor's teams. It fails with fault.Invalid if none match.
-func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
+func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
 	definition, _ := kind.Field(facet)
 	if word == "me" && definition.Target == identity.Person {
-		return []string{v.Actor.Person.String()}, nil
+		return []string{se.Actor.Person.String()}, nil
 	}
 	if word == "me" && definition.Target == identity.Team {
-		return v.MyTeams(), nil
+		return se.MyTeams(), nil
 	}
 	flag := definition.Type == record.TypeFlag && (word == query.Yes || word == query.No)
 	refers := definition.Type == record.TypeRef || definition.Type == record.TypeLink
 	phase := facet == query.FacetPhase &&
 		slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
-	if flag || phase || v.Tables.For(kind.Name).Has(facet, word) || refers && v.HasRecord(word) {
+	if flag || phase || se.Tables.For(kind.Name).Has(facet, word) || refers && se.HasRecord(word) {
 		return []string{word}, nil
 	}
-	page, err := v.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})
+	page, err := se.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})
 	if err != nil {
 		return nil, err
 	}
-	choices := v.Choices(kind.Name, facet)
+	choices := se.Choices(kind.Name, facet)
 	for _, count := range page.Facets[facet] {
-		choices = append(choices, Choice{Key: count.Key, Label: v.facetLabel(kind.Name, facet, count.Key)})
+		choices = append(choices, Choice{Key: count.Key, Label: se.facetLabel(kind.Name, facet, count.Key)})
 	}
 	var keys, labels []string
 	for _, choice := range choices {
@@ -378,7 +378,7 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 			labels = append(labels, choice.Label)
 		}
 	}
-	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(v, numbers) {
+	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(se, numbers) {
 		return nil, fault.Newf(fault.Invalid, "api.keysOf", importedSiteHint, word)
 	}
 	if len(keys) == 0 && word != query.None {

@@ -282,8 +282,8 @@ func (s *Server) LoadRecord(ctx context.Context, op, text string) (*Services, *r
 }
 
 // NotFoundError returns the error for a missing record: CodeNeverCreated if its creation was parked, and otherwise fault.NotFound.
-func (v *Services) NotFoundError(ctx context.Context, op string, id record.ID) error {
-	parked, err := v.ParkedEdits(ctx, id)
+func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) error {
+	parked, err := se.ParkedEdits(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -365,7 +365,7 @@ func extractSetAdditions(v *Services, kind *record.Kind, request *MutationReques
 
 // parseMutation converts one requested operation to a mutation, parsing its values by the kind's field types. It replaces an alias in
 // request.Field with the field's name. An unknown field or unsuitable value is fault.Invalid.
-func (v *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
+func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
 	request.Field = kind.ResolveFieldName(request.Field)
 	m := record.Mutation{Op: record.Op(request.Op), Field: request.Field, Delta: request.Delta, From: request.From}
 	if request.Field == record.FieldArchived {
@@ -379,7 +379,7 @@ func (v *Services) parseMutation(kind *record.Kind, request *MutationRequest) (r
 	if m.Seen, err = parseEditIDs(request.Seen); err != nil {
 		return m, err
 	}
-	if m.Value, err = v.parseValue(definition, request.Value); err != nil {
+	if m.Value, err = se.parseValue(definition, request.Value); err != nil {
 		return m, err
 	}
 	if err := checkSiteZone(kind.Name, m.Field, m.Value); err != nil {
@@ -400,10 +400,10 @@ func (v *Services) parseMutation(kind *record.Kind, request *MutationRequest) (r
 				"What was shown to the author of this step cannot be read. Hand back the record's sight as it came, or leave it out.",
 			)
 		}
-		m.With, err = v.ParseFieldValues(kind, request.With)
+		m.With, err = se.ParseFieldValues(kind, request.With)
 	case record.OpClaim:
 		if request.Expected != nil {
-			m.Base, err = v.parseTextValue(definition, *request.Expected)
+			m.Base, err = se.parseTextValue(definition, *request.Expected)
 		}
 	case record.OpAppend:
 		if request.Item != "" {
@@ -439,7 +439,7 @@ func stateField(kind *record.Kind) string {
 
 // ParseFieldValues parses values by field name, and fails with fault.Invalid for an unknown field. It returns them in the kind's field
 // order, so that equal requests produce equal edits.
-func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
+func (se *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]record.Pair, error) {
 	byName := make(map[string]any, len(with))
 	for name, input := range with {
 		byName[kind.ResolveFieldName(name)] = input
@@ -450,7 +450,7 @@ func (v *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]r
 		if !ok {
 			continue
 		}
-		value, err := v.parseValue(definition, input)
+		value, err := se.parseValue(definition, input)
 		if err != nil {
 			return nil, err
 		}
@@ -510,18 +510,18 @@ func historyEntry(v *Services, kindName string, change *record.Change) HistoryEn
 }
 
 // Edit saves one edit and responds with the updated record.
-func (v *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
-	state, err := v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
+func (se *Services) Edit(ctx context.Context, id record.ID, action string, mutations ...record.Mutation) (*Body[RecordView], error) {
+	state, err := se.Desk.Edit(ctx, se.Actor, desk.Intent{Record: id, Action: action, Mutations: mutations})
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), nil)
+	return Respond(se.RecordView(state), nil)
 }
 
 // EditAtomically edits several records at once. If a dry run rejects any edit, it saves nothing and returns the first reason.
-func (v *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
+func (se *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
 	for _, dry := range []bool{true, false} {
-		result, err := v.Desk.BulkEdit(ctx, v.Actor, intents, dry)
+		result, err := se.Desk.BulkEdit(ctx, se.Actor, intents, dry)
 		if err != nil {
 			return err
 		}

@@ -18,13 +18,13 @@ import (
 )
 
 // Ref returns a reference to a record, or nil for the zero id. For a record that is not on this device, only the id is set.
-func (v *Services) Ref(id record.ID) *Ref {
+func (se *Services) Ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
-	row, ok := v.LookupRow(id)
-	if !ok && id == v.Actor.Person { // a rebuilt database may not have the actor's record yet
-		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: identity.Person}
+	row, ok := se.LookupRow(id)
+	if !ok && id == se.Actor.Person { // a rebuilt database may not have the actor's record yet
+		return &Ref{ID: id.String(), Title: se.Desk.NameOf(id), Kind: identity.Person}
 	}
 	if !ok {
 		return &Ref{ID: id.String()}
@@ -34,45 +34,45 @@ func (v *Services) Ref(id record.ID) *Ref {
 
 // LookupRow returns a record's list row. An archived record is in no list, so it gets a minimal row that lets references still show its
 // name.
-func (v *Services) LookupRow(id record.ID) (query.Row, bool) {
-	if row, listed := v.Tables.Row(id); listed {
+func (se *Services) LookupRow(id record.ID) (query.Row, bool) {
+	if row, listed := se.Tables.Row(id); listed {
 		return row, true
 	}
-	state, err := v.Store.View(id)
+	state, err := se.Store.View(id)
 	if err != nil || state == nil || !state.Archived {
 		return query.Row{}, false
 	}
-	kind, known := v.Kinds.Kind(state.Kind)
+	kind, known := se.Kinds.Kind(state.Kind)
 	if !known {
 		return query.Row{}, false
 	}
 	return query.Row{
 		ID: id, Kind: state.Kind, Title: state.Shown(kind.Title).AsText(), Number: state.Shown(record.FieldNumber).AsText(),
-		Provisional: v.Provisional(state),
+		Provisional: se.Provisional(state),
 	}, true
 }
 
 // deviceName returns a device's id with the name from its record.
-func (v *Services) deviceName(id record.DeviceID) NamedID {
+func (se *Services) deviceName(id record.DeviceID) NamedID {
 	name := ""
-	if row, ok := v.LookupRow(record.ID(id)); ok {
+	if row, ok := se.LookupRow(record.ID(id)); ok {
 		name = row.Title
 	}
 	return NamedID{ID: id.String(), Name: name}
 }
 
 // RecordView returns a record with all its fields except lists and the number.
-func (v *Services) RecordView(state *record.State) RecordView {
-	kind, known := v.Kinds.Kind(state.Kind)
+func (se *Services) RecordView(state *record.State) RecordView {
+	kind, known := se.Kinds.Kind(state.Kind)
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
-		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
-		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.needsNewerVersion(kind, state),
-		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Approvals().SubjectVersion(state)),
+		Provisional: se.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
+		CreatedAt: OriginTime(state.Created), CreatedBy: se.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
+		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
+		Sight: base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number
@@ -82,36 +82,36 @@ func (v *Services) RecordView(state *record.State) RecordView {
 			continue
 		}
 		field := state.Fields[definition.Name]
-		view.Fields = append(view.Fields, v.fieldView(state.Kind, definition, &field))
+		view.Fields = append(view.Fields, se.fieldView(state.Kind, definition, &field))
 		for _, written := range field.Values {
-			if other := v.Ref(written.Duplicate); other != nil {
+			if other := se.Ref(written.Duplicate); other != nil {
 				view.DuplicateOf = append(view.DuplicateOf, *other)
 			}
 		}
 	}
 	if conflicted := kind.ConflictedFields(state); len(conflicted) > 0 && conflicted[len(conflicted)-1].Name == record.FieldArchived {
 		field := state.Fields[record.FieldArchived]
-		view.Fields = append(view.Fields, v.fieldView(state.Kind, conflicted[len(conflicted)-1], &field))
+		view.Fields = append(view.Fields, se.fieldView(state.Kind, conflicted[len(conflicted)-1], &field))
 	}
 	return view
 }
 
 // needsNewerVersion reports whether a record has fields or tentative edits that only a newer version of Holdfast understands.
-func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
+func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
 		if _, defined := kind.Field(name); !defined && name != record.FieldArchived && !strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return true
 		}
 	}
-	return state.Pending > 0 && slices.ContainsFunc(v.Store.PendingOf(state.ID), v.isFromNewerVersion)
+	return state.Pending > 0 && slices.ContainsFunc(se.Store.PendingOf(state.ID), se.isFromNewerVersion)
 }
 
 // fieldView returns a field's JSON value and display text, with the edit ids that a client sends back as seen. A single-valued field
 // also gets its author, time and conflicting values.
-func (v *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
+func (se *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition),
+		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: se.isReadOnly(kind, definition),
 		Conflicts: []ConcurrentValue{},
 	}
 	switch definition.Rule {
@@ -120,7 +120,7 @@ func (v *Services) fieldView(kind string, definition record.Definition, field *r
 		texts := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
 			members = append(members, jsonValue(definition.Type, element.Value))
-			texts = append(texts, v.display(kind, definition, element.Value))
+			texts = append(texts, se.display(kind, definition, element.Value))
 			view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
 		}
 		view.Value, view.Display = members, strings.Join(texts, ", ")
@@ -132,49 +132,49 @@ func (v *Services) fieldView(kind string, definition record.Definition, field *r
 		}
 		shown := field.Values[0]
 		at := OriginTime(shown.Origin)
-		view.Value, view.Display = jsonValue(definition.Type, shown.Value), v.display(kind, definition, shown.Value)
-		view.By, view.At = v.Ref(shown.Author), &at
+		view.Value, view.Display = jsonValue(definition.Type, shown.Value), se.display(kind, definition, shown.Value)
+		view.By, view.At = se.Ref(shown.Author), &at
 		if definition.Type == record.TypeText && definition.Target != "" {
-			view.Names = v.refByTitle(definition.Target, shown.Value.AsText())
+			view.Names = se.refByTitle(definition.Target, shown.Value.AsText())
 		}
 		for _, other := range field.Conflicts() {
-			view.Conflicts = append(view.Conflicts, v.concurrentValue(kind, definition, other))
+			view.Conflicts = append(view.Conflicts, se.concurrentValue(kind, definition, other))
 		}
 	}
 	return view
 }
 
 // refByTitle returns the record of a kind with a title, or nil unless exactly one matches.
-func (v *Services) refByTitle(kind, title string) *Ref {
-	table := v.Tables.For(kind)
+func (se *Services) refByTitle(kind, title string) *Ref {
+	table := se.Tables.For(kind)
 	if table == nil || title == "" {
 		return nil
 	}
 	if found := table.FindByTitle(title); len(found) == 1 {
-		return v.Ref(found[0])
+		return se.Ref(found[0])
 	}
 	return nil
 }
 
 // concurrentValue returns the JSON form of one of a field's conflicting values, with its author, time and device, and for a text the
 // version that it started from.
-func (v *Services) concurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
-	written.Origin = v.resolveOrigin(written)
+func (se *Services) concurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
+	written.Origin = se.resolveOrigin(written)
 	return ConcurrentValue{
-		Base: v.baseText(definition, written),
-		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: v.display(kind, definition, written.Value),
-		By: v.Ref(written.Author), At: OriginTime(written.Origin),
-		Device: cmp.Or(v.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
+		Base: se.baseText(definition, written),
+		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: se.display(kind, definition, written.Value),
+		By: se.Ref(written.Author), At: OriginTime(written.Origin),
+		Device: cmp.Or(se.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
 	}
 }
 
 // resolveOrigin returns who wrote a value and when. An edit that keeps a concurrently archived record live is stored by its id alone,
 // so it is looked up.
-func (v *Services) resolveOrigin(written record.Held) record.Origin {
+func (se *Services) resolveOrigin(written record.Held) record.Origin {
 	if written.At != 0 {
 		return written.Origin
 	}
-	edit, err := v.Store.Edit(written.Edit)
+	edit, err := se.Store.Edit(written.Edit)
 	if err != nil || edit == nil {
 		return written.Origin // the log entry is no longer retained
 	}
@@ -183,11 +183,11 @@ func (v *Services) resolveOrigin(written record.Held) record.Origin {
 
 // baseText returns the text that the author of a value started from. It returns nil if the field is not a text or the edit is no longer
 // retained.
-func (v *Services) baseText(definition record.Definition, written record.Held) *string {
+func (se *Services) baseText(definition record.Definition, written record.Held) *string {
 	if definition.Rule != record.RuleText {
 		return nil
 	}
-	edit, err := v.Store.Edit(written.Edit)
+	edit, err := se.Store.Edit(written.Edit)
 	if err != nil || edit == nil {
 		return nil
 	}
@@ -209,25 +209,25 @@ func OriginTime(origin record.Origin) time.Time {
 }
 
 // isReadOnly reports whether the program maintains a field, so that users cannot set it.
-func (v *Services) isReadOnly(kind string, definition record.Definition) bool {
-	presenter := v.presenter(kind)
-	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed
+func (se *Services) isReadOnly(kind string, definition record.Definition) bool {
+	presenter := se.presenter(kind)
+	if presenter.MachineWritten || se.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
-	if v.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) {
+	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) {
 		return true
 	}
 	switch definition.Name {
 	case record.FieldFormerNumbers, trait.FieldMentioned, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
 		return true
 	case trait.FieldPriority:
-		return v.Kinds.Has(kind, trait.Prioritised)
+		return se.Kinds.Has(kind, trait.Prioritised)
 	case trait.FieldResolvedAt, trait.FieldClosedAt, trait.FieldReopenCount:
-		return v.Kinds.Has(kind, trait.HasWorkflow)
+		return se.Kinds.Has(kind, trait.HasWorkflow)
 	case trait.FieldSource, trait.FieldSourceNumber:
-		return v.Kinds.Has(kind, trait.Imported)
+		return se.Kinds.Has(kind, trait.Imported)
 	case trait.FieldForm, trait.FieldDeciders:
-		return v.Kinds.Has(kind, trait.HasApprovals)
+		return se.Kinds.Has(kind, trait.HasApprovals)
 	case "key", "certificate", "role":
 		return kind == "device"
 	}
@@ -273,15 +273,15 @@ func jsonEntry(value record.Value) map[string]any {
 }
 
 // display returns a value as text, such as the label of a choice or the title of a referenced record.
-func (v *Services) display(kind string, definition record.Definition, value record.Value) string {
+func (se *Services) display(kind string, definition record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""
 	}
 	switch definition.Type {
 	case record.TypeRef:
-		return v.Ref(value.AsRef()).Title
+		return se.Ref(value.AsRef()).Title
 	case record.TypeChoice:
-		return v.Label(kind, definition.Name, value.AsText())
+		return se.Label(kind, definition.Name, value.AsText())
 	case record.TypeInteger:
 		return strconv.FormatInt(value.AsInteger(), 10)
 	case record.TypeMoney:
@@ -291,14 +291,14 @@ func (v *Services) display(kind string, definition record.Definition, value reco
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry:
-		if text, known := v.Extensions.describeEntry(v, definition.Name, value); known {
+		if text, known := se.Extensions.describeEntry(se, definition.Name, value); known {
 			return text
 		}
 		return describeEntry(value)
 	case record.TypeLink:
-		return v.describeLink(value)
+		return se.describeLink(value)
 	}
-	return v.Label(kind, definition.Name, value.AsText())
+	return se.Label(kind, definition.Name, value.AsText())
 }
 
 // describeEntry returns the display text of an automation run, an attachment or a site move.

@@ -29,13 +29,13 @@ func resolveRecordID(v *Services, kind, file, field string, value any) any {
 }
 
 // resolveReference returns the record that a configuration file names for a field, and whether exactly one matches.
-func (v *Services) resolveReference(kind, file, field, name string) (record.ID, bool) {
-	definition, known := v.Kinds.Kind(kind)
+func (se *Services) resolveReference(kind, file, field, name string) (record.ID, bool) {
+	definition, known := se.Kinds.Kind(kind)
 	if !known {
 		return record.ID{}, false
 	}
 	if target, _ := definition.Field(field); target.Type == record.TypeRef {
-		if found := v.Desk.Referenced(target.Target, file, name); len(found) == 1 {
+		if found := se.Desk.Referenced(target.Target, file, name); len(found) == 1 {
 			return found[0], true
 		}
 	}
@@ -55,15 +55,15 @@ func cannedResponses(v *Services, kind string) []CannedResponse {
 	return replies
 }
 
-func (v *Services) InPhase(state *record.State, phase workflow.Phase) bool {
-	return v.Desk.PhaseOf(state) == string(phase)
+func (se *Services) InPhase(state *record.State, phase workflow.Phase) bool {
+	return se.Desk.PhaseOf(state) == string(phase)
 }
 
 // Refs returns references to the records, skipping zero ids.
-func (v *Services) Refs(ids []record.ID) []Ref {
+func (se *Services) Refs(ids []record.ID) []Ref {
 	refs := []Ref{}
 	for _, id := range ids {
-		if ref := v.Ref(id); ref != nil {
+		if ref := se.Ref(id); ref != nil {
 			refs = append(refs, *ref)
 		}
 	}
@@ -71,17 +71,17 @@ func (v *Services) Refs(ids []record.ID) []Ref {
 }
 
 // NumberOf returns a record's number, or its provisional number if it has none yet.
-func (v *Services) NumberOf(state *record.State) string {
-	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
+func (se *Services) NumberOf(state *record.State) string {
+	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), se.Provisional(state))
 }
 
 // HasRecord reports whether text is the id of a record in this device's lists, which do not hold archived records.
-func (v *Services) HasRecord(text string) bool {
+func (se *Services) HasRecord(text string) bool {
 	id, err := ParseID(text)
 	if err != nil {
 		return false
 	}
-	_, found := v.Tables.Row(id)
+	_, found := se.Tables.Row(id)
 	return found
 }
 
@@ -94,15 +94,15 @@ func IDOrEmpty(id record.ID) string {
 }
 
 // KindOf returns the kind of a record, or "" if it is in no list on this device.
-func (v *Services) KindOf(id record.ID) string {
-	row, _ := v.Tables.Row(id)
+func (se *Services) KindOf(id record.ID) string {
+	row, _ := se.Tables.Row(id)
 	return row.Kind
 }
 
 // CompareCreated orders records by creation time, oldest first, and then by id.
-func (v *Services) CompareCreated(a, b record.ID) int {
-	x, _ := v.Tables.Row(a)
-	y, _ := v.Tables.Row(b)
+func (se *Services) CompareCreated(a, b record.ID) int {
+	x, _ := se.Tables.Row(a)
+	y, _ := se.Tables.Row(b)
 	return cmp.Or(cmp.Compare(x.Created, y.Created), bytes.Compare(a[:], b[:]))
 }
 

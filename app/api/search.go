@@ -209,9 +209,9 @@ func typedTexts(v *Services, edit *record.Edit) []TypedText {
 
 // mutationKind returns the kind of a mutation's record. If the record is not on this device, it uses the kind that the edit creates, or
 // else the first kind with the mutation's field.
-func (v *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
+func (se *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
 	name := ""
-	if row, here := v.Tables.Row(m.Record); here {
+	if row, here := se.Tables.Row(m.Record); here {
 		name = row.Kind
 	}
 	for i := range edit.Mutations {
@@ -219,12 +219,12 @@ func (v *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.K
 			name = creation.Kind
 		}
 	}
-	if kind, known := v.Kinds.Kind(name); known || name != "" {
+	if kind, known := se.Kinds.Kind(name); known || name != "" {
 		return kind
 	}
-	for i := range v.Kinds {
-		if _, has := v.Kinds[i].Field(m.Field); has {
-			return &v.Kinds[i]
+	for i := range se.Kinds {
+		if _, has := se.Kinds[i].Field(m.Field); has {
+			return &se.Kinds[i]
 		}
 	}
 	return nil

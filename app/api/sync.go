@@ -213,7 +213,7 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	if health.ClockSuspicion != "" {
 		status.Clock = ClockStatus{true, health.ClockSuspicion}
 	}
-	if health.Decayed {
+	if health.TablesDamaged {
 		status.Notices = append(status.Notices, corruptionCheck)
 	}
 	// incomplete data is not restored automatically

@@ -20,12 +20,12 @@ type ZoneParam struct {
 }
 
 // Today returns the current date in the requested time zone, and that zone.
-func (v *Services) Today(in ZoneParam) (sla.Date, *time.Location, error) {
-	zone, err := v.ZoneByName(in.Zone)
+func (se *Services) Today(in ZoneParam) (sla.Date, *time.Location, error) {
+	zone, err := se.ZoneByName(in.Zone)
 	if err != nil {
 		return sla.Date{}, nil, err
 	}
-	return sla.DateOf(v.Now().In(zone)), zone, nil
+	return sla.DateOf(se.Now().In(zone)), zone, nil
 }
 
 // FormatDate formats a date as 2026-12-31. It returns "" for the zero date.
@@ -62,30 +62,30 @@ type TableFile struct {
 }
 
 // Download returns a response that contains the table as a file. name has no extension.
-func (in *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
-	return Download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error {
-		return in.Write(w, name, headings, rows)
+func (f *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
+	return Download(f.MediaType(), name+"."+f.Format, func(_ context.Context, w io.Writer) error {
+		return f.Write(w, name, headings, rows)
 	})
 }
 
-func (in *TableFile) MediaType() string {
-	if in.Format == "xlsx" {
+func (f *TableFile) MediaType() string {
+	if f.Format == "xlsx" {
 		return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
 	return "text/csv; charset=utf-8"
 }
 
 // Write writes the table in the requested format. Headings from the request replace the default ones.
-func (in *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
+func (f *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
 	newWriter := tabular.NewCSVWriter
-	if in.Format == "xlsx" {
+	if f.Format == "xlsx" {
 		newWriter = func(to io.Writer) (tabular.Writer, error) { return tabular.NewWorkbookWriter(to, name) }
 	}
 	head := make([]tabular.Cell, len(headings))
 	for i := range headings {
 		head[i].Text = headings[i]
-		if i < len(in.Headings) {
-			head[i].Text = in.Headings[i]
+		if i < len(f.Headings) {
+			head[i].Text = f.Headings[i]
 		}
 	}
 	table, err := newWriter(to)

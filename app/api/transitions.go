@@ -61,7 +61,7 @@ type FormTemplate struct {
 
 // TransitionViews converts the offered workflow transitions to their JSON form, with their required and optional form fields and what
 // the kind's presenter adds.
-func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) []Transition {
+func (se *Services) TransitionViews(kind string, steps []desk.OfferedTransition) []Transition {
 	views := make([]Transition, 0, len(steps))
 	for _, step := range steps {
 		view := Transition{
@@ -70,26 +70,26 @@ func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) 
 			Allowed:  step.Allowed,
 			Reason:   step.Why,
 			Required: []FormField{},
-			Phase:    v.Desk.Phase(kind, step.To),
+			Phase:    se.Desk.Phase(kind, step.To),
 			Tasks:    step.OpenTasks,
 		}
-		if machine, ok := v.Desk.Workflow(kind); ok {
+		if machine, ok := se.Desk.Workflow(kind); ok {
 			for _, between := range step.Through {
 				view.Through = append(view.Through, machine.Label(between))
 			}
 		}
 		for _, definition := range step.Required {
-			field := v.FormField(kind, definition, true)
+			field := se.FormField(kind, definition, true)
 			if preset := step.Defaults[definition.Name]; len(preset) > 0 {
 				field.Default = preset.AsText()
 			}
 			view.Required = append(view.Required, field)
 		}
-		if describe := v.presenter(kind).DescribeTransition; describe != nil {
-			describe(v, &step, &view)
+		if describe := se.presenter(kind).DescribeTransition; describe != nil {
+			describe(se, &step, &view)
 		}
 		for _, definition := range step.Optional {
-			view.Offered = append(view.Offered, v.FormField(kind, definition, false))
+			view.Offered = append(view.Offered, se.FormField(kind, definition, false))
 		}
 		views = append(views, view)
 	}
@@ -97,9 +97,9 @@ func (v *Services) TransitionViews(kind string, steps []desk.OfferedTransition) 
 }
 
 // FormField describes a field as a form input, with its choices and visibility conditions.
-func (v *Services) FormField(kind string, definition record.Definition, required bool) FormField {
+func (se *Services) FormField(kind string, definition record.Definition, required bool) FormField {
 	return FormField{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Required: required,
-		Choices: v.Choices(kind, definition.Name), ShownWhen: visibilityConditions(definition),
+		Choices: se.Choices(kind, definition.Name), ShownWhen: visibilityConditions(definition),
 	}
 }

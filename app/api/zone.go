@@ -15,44 +15,44 @@ import (
 
 // Zone returns the time zone in which this device shows and reads times: that of its site. A site from an earlier release may have none;
 // this computer's zone applies until an administrator sets one.
-func (v *Services) Zone() *time.Location { return v.ZoneOfSite(v.Actor.Site) }
+func (se *Services) Zone() *time.Location { return se.ZoneOfSite(se.Actor.Site) }
 
 // ZoneOfSite returns the time zone of the site with that code, or this computer's if the site has none.
-func (v *Services) ZoneOfSite(code string) *time.Location {
-	if zone, set := v.Desk.SiteZone(code); set {
+func (se *Services) ZoneOfSite(code string) *time.Location {
+	if zone, set := se.Desk.SiteZone(code); set {
 		return zone
 	}
-	return v.ComputerZone
+	return se.ComputerZone
 }
 
 // ZoneByName returns the zone that a request names, or the site's if it names none.
-func (v *Services) ZoneByName(name string) (*time.Location, error) {
+func (se *Services) ZoneByName(name string) (*time.Location, error) {
 	switch name {
 	case "":
-		return v.Zone(), nil
+		return se.Zone(), nil
 	case "Local":
-		return v.ComputerZone, nil
+		return se.ComputerZone, nil
 	}
 	return sla.ZoneNamed(name)
 }
 
 // parseInstant reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
-func (v *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
+func (se *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
 	if isBefore1970(text) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes no date before 1970. Check the year.", definition.Label)
 	}
 	if day, err := sla.ParseDate(text); err == nil {
 		if definition.Day {
-			return DateValue(day, v.Zone()), nil
+			return DateValue(day, se.Zone()), nil
 		}
-		return record.Instant(clock.At(day.Midnight(v.Zone()))), nil
+		return record.Instant(clock.At(day.Midnight(se.Zone()))), nil
 	}
 	at, err := time.Parse(time.RFC3339, text)
 	switch {
 	case err != nil:
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes a date and time such as 2026-03-10T14:00:00Z.", definition.Label)
 	case definition.Day:
-		return v.DateValueFrom(at), nil
+		return se.DateValueFrom(at), nil
 	}
 	return record.Instant(clock.At(at)), nil
 }
@@ -65,8 +65,8 @@ func isBefore1970(text string) bool {
 }
 
 // DateValueFrom returns the value of a date-only field for which a client sent an instant.
-func (v *Services) DateValueFrom(at time.Time) record.Value {
-	return record.Instant(clock.At(sla.StoredFrom(at, v.Zone())))
+func (se *Services) DateValueFrom(at time.Time) record.Value {
+	return record.Instant(clock.At(sla.StoredFrom(at, se.Zone())))
 }
 
 // checkSiteZone refuses a site's time zone that no device could load.
@@ -101,6 +101,6 @@ func withZoneHeader(zone *time.Location, file *huma.StreamResponse) *huma.Stream
 }
 
 // StoredDate formats the stored value of a date-only field.
-func (s Localizer) StoredDate(stored time.Time) string {
-	return s.Date(sla.DateFromStored(stored, s.Location).Midnight(s.Location))
+func (l Localizer) StoredDate(stored time.Time) string {
+	return l.Date(sla.DateFromStored(stored, l.Location).Midnight(l.Location))
 }

@@ -33,12 +33,12 @@ const MaxIDs = 100
 const AllKinds = "*"
 
 // Send numbers an event and queues it for every subscriber, merged with one that the subscriber has not received yet. It never blocks.
-func (b *Hub) Send(event api.ChangeEvent) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.revision++
-	event.Revision = strconv.FormatUint(b.revision, 10)
-	for l := range b.listeners {
+func (h *Hub) Send(event api.ChangeEvent) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.revision++
+	event.Revision = strconv.FormatUint(h.revision, 10)
+	for l := range h.listeners {
 		if l.waiting == nil {
 			copied := event
 			l.waiting = &copied
@@ -66,30 +66,30 @@ func mergeEvents(into, from *api.ChangeEvent) {
 }
 
 // Subscribe returns a channel of events that is closed when ctx ends or the hub closes.
-func (b *Hub) Subscribe(ctx context.Context) <-chan api.ChangeEvent {
+func (h *Hub) Subscribe(ctx context.Context) <-chan api.ChangeEvent {
 	l := &listener{out: make(chan api.ChangeEvent), wake: make(chan struct{}, 1)}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.closed {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.closed {
 		close(l.out)
 		return l.out
 	}
-	b.listeners[l] = struct{}{}
-	go b.deliver(ctx, l)
+	h.listeners[l] = struct{}{}
+	go h.deliver(ctx, l)
 	return l.out
 }
 
 // deliver passes events to one subscriber until its ctx ends or the hub closes, which wakes it a last time.
-func (b *Hub) deliver(ctx context.Context, l *listener) {
+func (h *Hub) deliver(ctx context.Context, l *listener) {
 	defer close(l.out)
-	defer b.unsubscribe(l)
+	defer h.unsubscribe(l)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-l.wake:
 		}
-		event, closed := b.takeWaiting(l)
+		event, closed := h.takeWaiting(l)
 		if closed {
 			return
 		}
@@ -105,26 +105,26 @@ func (b *Hub) deliver(ctx context.Context, l *listener) {
 }
 
 // takeWaiting removes and returns a subscriber's waiting event, if any, and reports whether the hub is closed.
-func (b *Hub) takeWaiting(l *listener) (*api.ChangeEvent, bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+func (h *Hub) takeWaiting(l *listener) (*api.ChangeEvent, bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	event := l.waiting
 	l.waiting = nil
-	return event, b.closed
+	return event, h.closed
 }
 
-func (b *Hub) unsubscribe(l *listener) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	delete(b.listeners, l)
+func (h *Hub) unsubscribe(l *listener) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	delete(h.listeners, l)
 }
 
 // Close ends all subscriptions.
-func (b *Hub) Close() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.closed = true
-	for l := range b.listeners {
+func (h *Hub) Close() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.closed = true
+	for l := range h.listeners {
 		select {
 		case l.wake <- struct{}{}:
 		default:

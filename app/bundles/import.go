@@ -143,38 +143,38 @@ type importer struct {
 
 // addToInbox checks a file, moves it into the inbox and notes its bundle for importAll. An invalid file is recorded as refused and does
 // not end the job.
-func (r *importer) addToInbox(ctx context.Context, a *upload) error {
+func (i *importer) addToInbox(ctx context.Context, a *upload) error {
 	part, fresh, err := bundle.Part{}, false, a.checkComplete()
 	if err == nil {
-		part, fresh, err = r.bundles.inbox.Add(ctx, a.path, r.bundles.config.Bundle.Credentials.Identity().Cluster.String())
+		part, fresh, err = i.bundles.inbox.Add(ctx, a.path, i.bundles.config.Bundle.Credentials.Identity().Cluster.String())
 	}
 	if err != nil {
-		return r.recordRefusal(ctx, a, err)
+		return i.recordRefusal(ctx, a, err)
 	}
 	fileResult := fileView(a, &part)
 	if !fresh {
 		fileResult.State = "known"
 	}
-	r.result.Files = append(r.result.Files, fileResult)
-	if !slices.Contains(r.found, part.Bundle) {
-		r.found = append(r.found, part.Bundle)
+	i.result.Files = append(i.result.Files, fileResult)
+	if !slices.Contains(i.found, part.Bundle) {
+		i.found = append(i.found, part.Bundle)
 	}
 	return nil
 }
 
 // checkComplete returns an error if the upload is truncated or empty.
-func (a *upload) checkComplete() error {
-	if a.bytes != a.file.Size {
+func (u *upload) checkComplete() error {
+	if u.bytes != u.file.Size {
 		return fault.New(bundle.Truncated, "bundles.Read", "The file did not arrive whole. Choose it again.")
 	}
-	if a.chunks == 0 {
+	if u.chunks == 0 {
 		return fault.New(bundle.NotABundle, "bundles.Read", "This file is empty.")
 	}
 	return nil
 }
 
 // recordRefusal notes that a file cannot be read. It returns the error instead if that would affect every file, which ends the job.
-func (r *importer) recordRefusal(ctx context.Context, a *upload, err error) error {
+func (i *importer) recordRefusal(ctx context.Context, a *upload, err error) error {
 	switch fault.CodeOf(err) {
 	case fault.DiskFull, fault.ReadOnly, fault.Internal:
 		return err
@@ -182,7 +182,7 @@ func (r *importer) recordRefusal(ctx context.Context, a *upload, err error) erro
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	r.result.Files = append(r.result.Files, api.BundleFileResult{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
+	i.result.Files = append(i.result.Files, api.BundleFileResult{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
 	return nil
 }
 
@@ -191,50 +191,50 @@ func fileView(a *upload, part *bundle.Part) api.BundleFileResult {
 }
 
 // importAll imports, from the inbox, the bundles that the files belong to.
-func (r *importer) importAll(ctx context.Context) error {
+func (i *importer) importAll(ctx context.Context) error {
 	done := int64(0)
-	for _, id := range r.found {
-		result, err := bundle.Read(ctx, r.bundles.config.Bundle, r.bundles.inbox, id, func(int) {
+	for _, id := range i.found {
+		result, err := bundle.Read(ctx, i.bundles.config.Bundle, i.bundles.inbox, id, func(int) {
 			done++
-			r.bundles.update(r.job, func(view *api.BundleJob) { view.Done = done })
+			i.bundles.update(i.job, func(view *api.BundleJob) { view.Done = done })
 		})
 		if err != nil && (ctx.Err() != nil || fault.CodeOf(err) == fault.Internal) {
 			return err
 		}
-		info := r.bundles.importView(&result)
+		info := i.bundles.importView(&result)
 		if err != nil {
 			info.Trouble = errorView(err)
 		}
-		r.result.Bundles = append(r.result.Bundles, info)
+		i.result.Bundles = append(i.result.Bundles, info)
 	}
 	return nil
 }
 
 // inspect describes a file's content without importing it.
-func (r *importer) inspect(ctx context.Context, a *upload) error {
+func (i *importer) inspect(ctx context.Context, a *upload) error {
 	if err := a.checkComplete(); err != nil {
-		return r.recordRefusal(ctx, a, err)
+		return i.recordRefusal(ctx, a, err)
 	}
 	file, err := os.Open(a.path)
 	if err != nil {
 		return folderFault(err, "bundles.look")
 	}
 	defer file.Close()
-	part, inside, err := bundle.Inspect(ctx, r.bundles.config.Bundle, file)
+	part, inside, err := bundle.Inspect(ctx, i.bundles.config.Bundle, file)
 	if part.Parts == 0 {
-		return r.recordRefusal(ctx, a, err)
+		return i.recordRefusal(ctx, a, err)
 	}
-	r.result.Files = append(r.result.Files, fileView(a, &part))
-	at := slices.IndexFunc(r.result.Bundles, func(info api.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
+	i.result.Files = append(i.result.Files, fileView(a, &part))
+	at := slices.IndexFunc(i.result.Bundles, func(info api.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
 	if at < 0 {
-		at = len(r.result.Bundles)
-		info := r.bundles.info(&bundle.PendingBundle{Part: part})
+		at = len(i.result.Bundles)
+		info := i.bundles.info(&bundle.PendingBundle{Part: part})
 		for number := 1; number <= part.Parts; number++ {
 			info.Missing = append(info.Missing, number)
 		}
-		r.result.Bundles = append(r.result.Bundles, info)
+		i.result.Bundles = append(i.result.Bundles, info)
 	}
-	info := &r.result.Bundles[at]
+	info := &i.result.Bundles[at]
 	info.Missing = slices.DeleteFunc(info.Missing, func(n int) bool { return n == part.Number })
 	info.Here = append(info.Here, part.Number)
 	slices.Sort(info.Here)
@@ -243,6 +243,6 @@ func (r *importer) inspect(ctx context.Context, a *upload) error {
 		return nil
 	}
 	info.Closed += inside.Closed
-	r.bundles.addInspected(info, &inside)
+	i.bundles.addInspected(info, &inside)
 	return nil
 }

@@ -11,8 +11,8 @@ import (
 type Admin struct{ *Service }
 
 // checkMayManage fails with fault.Forbidden unless the operator may manage nodes, devices and backups.
-func (s Admin) checkMayManage(op string) error {
-	may, err := s.canManage()
+func (a Admin) checkMayManage(op string) error {
+	may, err := a.canManage()
 	if err == nil && !may {
 		err = fault.New(fault.Forbidden, op, "Your roles do not allow you to look after nodes, devices and backups. Ask an administrator.")
 	}
@@ -20,11 +20,11 @@ func (s Admin) checkMayManage(op string) error {
 }
 
 // canManage reports whether the operator may manage the cluster. A node that belongs to no person always may.
-func (s Admin) canManage() (bool, error) {
-	person := s.replica.operator().Person
+func (a Admin) canManage() (bool, error) {
+	person := a.replica.operator().Person
 	if person == (record.ID{}) {
 		return true, nil
 	}
-	may, err := s.replica.Desk.May(person, []string{policy.ClusterManage})
+	may, err := a.replica.Desk.May(person, []string{policy.ClusterManage})
 	return may[policy.ClusterManage], err
 }

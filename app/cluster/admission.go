@@ -116,22 +116,22 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 
 // Invite creates an invite for one device, with its text and QR code; the site defaults to the operator's. It fails unless this is a
 // sync node and the operator may invite, or if the invited person is inactive.
-func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
+func (a Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invite, error) {
 	const op = "program.Invite"
-	if s.issuer == nil {
+	if a.issuer == nil {
 		return api.Invite{}, fault.New(
 			fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.",
 		)
 	}
-	if err := s.checkMayInvite(op); err != nil {
+	if err := a.checkMayInvite(op); err != nil {
 		return api.Invite{}, err
 	}
-	actor := s.replica.operator()
+	actor := a.replica.operator()
 	requested := enrol.InviteRequest{
 		Site: cmp.Or(
 			request.Site,
 			actor.Site,
-		), Role: enrol.Role(request.Role), Addresses: s.Addresses(), IssuedBy: actor.Person,
+		), Role: enrol.Role(request.Role), Addresses: a.Addresses(), IssuedBy: actor.Person,
 		ValidFor: time.Duration(request.Hours) * time.Hour,
 	}
 	if request.Person != "" {
@@ -139,12 +139,12 @@ func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 		if err != nil {
 			return api.Invite{}, err
 		}
-		if s.replica.Desk.IsInactive(id) {
+		if a.replica.Desk.IsInactive(id) {
 			return api.Invite{}, errInactiveInvitee(op)
 		}
 		requested.Person = id
 	}
-	invite, err := s.issuer.Invite(ctx, requested)
+	invite, err := a.issuer.Invite(ctx, requested)
 	if err != nil {
 		return api.Invite{}, err
 	}
@@ -164,36 +164,36 @@ func (s Admin) Invite(ctx context.Context, request api.InviteRequest) (api.Invit
 }
 
 // checkMayInvite fails with fault.Forbidden unless the operator may invite devices. A node that belongs to no person always may.
-func (s Admin) checkMayInvite(op string) error {
-	person := s.replica.operator().Person
+func (a Admin) checkMayInvite(op string) error {
+	person := a.replica.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	if may, err := s.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
+	if may, err := a.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
 		return fault.New(fault.Forbidden, op, "Your roles do not allow you to invite devices. Ask an administrator of your site.")
 	}
 	return nil
 }
 
 // WithdrawInvite withdraws an unused invite that this device created.
-func (s Admin) WithdrawInvite(ctx context.Context, id string) error {
+func (a Admin) WithdrawInvite(ctx context.Context, id string) error {
 	const op = "program.WithdrawInvite"
 	raw, err := hex.DecodeString(id)
-	if err != nil || len(raw) != len(enrol.InviteID{}) || s.ledger == nil {
+	if err != nil || len(raw) != len(enrol.InviteID{}) || a.ledger == nil {
 		return fault.New(enrol.InviteUnknown, op, "This device made no such invite. Take it back where it was made.")
 	}
-	if err := s.checkMayInvite(op); err != nil {
+	if err := a.checkMayInvite(op); err != nil {
 		return err
 	}
-	return s.ledger.Withdraw(ctx, enrol.InviteID(raw))
+	return a.ledger.Withdraw(ctx, enrol.InviteID(raw))
 }
 
 // Invites returns the invites that this device created and has not withdrawn, newest first.
-func (s Admin) Invites(ctx context.Context) ([]api.Invite, error) {
-	if s.ledger == nil {
+func (a Admin) Invites(ctx context.Context) ([]api.Invite, error) {
+	if a.ledger == nil {
 		return []api.Invite{}, nil
 	}
-	issued, err := s.ledger.List(ctx)
+	issued, err := a.ledger.List(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -203,7 +203,7 @@ func (s Admin) Invites(ctx context.Context) ([]api.Invite, error) {
 			continue
 		}
 		view := api.Invite{
-			ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
+			ID: hex.EncodeToString(i.ID[:]), Person: a.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
 			Addresses: []string{},
 		}
 		if !i.UsedAt.IsZero() {

@@ -18,10 +18,10 @@ const lastBackupKey = "backup/last"
 // Backup writes everything that this device holds to a file, encrypted to the recovery key, and verifies the file by restoring it. It
 // then saves it as the newest backup and tells the cluster which commits it covers. It fails for a relative path, without a recovery
 // key, or while another backup runs.
-func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
+func (a Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	const op = "program.Backup"
-	replica := s.replica
-	if err := s.checkMayManage(op); err != nil {
+	replica := a.replica
+	if err := a.checkMayManage(op); err != nil {
 		return api.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
@@ -38,16 +38,16 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 			"Backups are encrypted to the cluster's recovery key, and none was made yet. Make one with holdfast recovery-key, on a node.",
 		)
 	}
-	if !s.backupMu.TryLock() {
+	if !a.backupMu.TryLock() {
 		return api.Backup{}, fault.New(fault.Unavailable, op, "A backup is being made already. Wait until it is done.")
 	}
-	defer s.backupMu.Unlock()
+	defer a.backupMu.Unlock()
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
 	result, err := backup.Create(ctx, backup.Request{
 		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Header{
 			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
-			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Book.Statements(),
+			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Generations.Statements(),
 		},
 	})
 	if err != nil {
@@ -65,7 +65,7 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	if err := replica.Store.SetMeta(ctx, lastBackupKey, raw); err != nil {
 		return view, err
 	}
-	s.warnOnError(
+	a.warnOnError(
 		ctx, "how far the backup goes could not be told to the others; the next one tells",
 		replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
 	)
@@ -76,8 +76,8 @@ func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 const BackupTrialFolder = "backup-trial"
 
 // lastBackup returns this device's newest verified backup, or nil.
-func (s Admin) lastBackup() *api.Backup {
-	raw, err := s.replica.Store.Meta(lastBackupKey)
+func (a Admin) lastBackup() *api.Backup {
+	raw, err := a.replica.Store.Meta(lastBackupKey)
 	if err != nil || raw == nil {
 		return nil
 	}

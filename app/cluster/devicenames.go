@@ -14,9 +14,9 @@ import (
 
 // Rename changes the name in a device's record, which is the name that is shown. Its certificate keeps the name that it was enrolled
 // with.
-func (s Admin) Rename(ctx context.Context, id, name string) error {
+func (a Admin) Rename(ctx context.Context, id, name string) error {
 	const op = "program.Rename"
-	if err := s.checkMayManage(op); err != nil {
+	if err := a.checkMayManage(op); err != nil {
 		return err
 	}
 	device, err := record.ParseDevice(id)
@@ -29,7 +29,7 @@ func (s Admin) Rename(ctx context.Context, id, name string) error {
 	if name == "" {
 		return fault.New(fault.Invalid, op, "A device needs a name.")
 	}
-	state, err := s.replica.Store.View(identity.DeviceRecord(device))
+	state, err := a.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func (s Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
 	}}})
 	return err

@@ -16,14 +16,14 @@ import (
 )
 
 // Devices returns all devices of the cluster, sorted by name.
-func (s Admin) Devices(context.Context) ([]api.Device, error) {
-	rows, err := s.replica.deviceRows()
+func (a Admin) Devices(context.Context) ([]api.Device, error) {
+	rows, err := a.replica.deviceRows()
 	if err != nil {
 		return nil, err
 	}
-	devices, behind := make([]api.Device, 0, len(rows)), s.replica.leftBehindGenerations()
+	devices, behind := make([]api.Device, 0, len(rows)), a.replica.leftBehindGenerations()
 	for _, row := range rows {
-		state, err := s.replica.Store.View(row.ID)
+		state, err := a.replica.Store.View(row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -32,10 +32,10 @@ func (s Admin) Devices(context.Context) ([]api.Device, error) {
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
 			Revoked:   state.Shown(identity.FieldRevoked).AsText(),
 			RevokedAs: state.Shown(identity.FieldRevokedAs).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(),
-			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
-			LastSeen: s.lastSeen(record.DeviceID(row.ID)), LeftBehind: behind[record.DeviceID(row.ID)],
+			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: a.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
+			LastSeen: a.lastSeen(record.DeviceID(row.ID)), LeftBehind: behind[record.DeviceID(row.ID)],
 			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
-			Version:     s.versionOf(state),
+			Version:     a.versionOf(state),
 		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[identity.FieldSites].Elements {
@@ -71,8 +71,8 @@ func (r *Replica) PersonRef(id record.ID) *api.Ref {
 }
 
 // lastSeen returns when a device last synced with this one, or nil.
-func (s Admin) lastSeen(device record.DeviceID) *time.Time {
-	peers := s.Status().Peers
+func (a Admin) lastSeen(device record.DeviceID) *time.Time {
+	peers := a.Status().Peers
 	at := slices.IndexFunc(peers, func(p api.Peer) bool { return p.Device == device.String() })
 	if at < 0 {
 		return nil
@@ -82,43 +82,43 @@ func (s Admin) lastSeen(device record.DeviceID) *time.Time {
 
 // Revoke saves the edit that revokes a device; it takes effect when committed. It fails for this device itself, or if the operator may
 // not revoke devices.
-func (s Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRequest) error {
+func (a Admin) Revoke(ctx context.Context, id string, request api.RevokeDeviceRequest) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if device == s.replica.Trust.Identity().Device {
+	if device == a.replica.Trust.Identity().Device {
 		return fault.New(fault.Invalid, op, "This is the device that you work on. Shut it out from another one.")
 	}
-	if err := s.checkMayRevoke(op); err != nil {
+	if err := a.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, desk.Revocation{
+	return a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, desk.Revocation{
 		Why: request.Why, As: request.As, Wipe: request.Wipe,
 	})
 }
 
 // Reinstate reinstates a revoked device. It takes effect when the edit is committed.
-func (s Admin) Reinstate(ctx context.Context, id string) error {
+func (a Admin) Reinstate(ctx context.Context, id string) error {
 	const op = "program.LetIn"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if err := s.checkMayRevoke(op); err != nil {
+	if err := a.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Cluster().Readmit(ctx, s.replica.operator(), device)
+	return a.replica.Desk.Cluster().Readmit(ctx, a.replica.operator(), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.
-func (s Admin) checkMayRevoke(op string) error {
-	person := s.replica.operator().Person
+func (a Admin) checkMayRevoke(op string) error {
+	person := a.replica.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	may, err := s.replica.Desk.May(person, []string{policy.DeviceRevoke})
+	may, err := a.replica.Desk.May(person, []string{policy.DeviceRevoke})
 	if err == nil && !may[policy.DeviceRevoke] {
 		err = fault.New(
 			fault.Forbidden, op,

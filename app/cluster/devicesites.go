@@ -19,16 +19,16 @@ const maxSitesPerDevice = 8
 
 // SetSites assigns a device to sites. When the edit reaches the device, it renews its certificate and joins or leaves spaces without a
 // restart.
-func (s Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesRequest) error {
+func (a Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesRequest) error {
 	const op = "program.SetSites"
-	if err := s.checkMayManage(op); err != nil {
+	if err := a.checkMayManage(op); err != nil {
 		return err
 	}
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	state, err := s.replica.Store.View(identity.DeviceRecord(device))
+	state, err := a.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (s Admin) SetSites(ctx context.Context, id string, request api.DeviceSitesR
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
@@ -91,9 +91,9 @@ func siteMutations(state *record.State, site string, further []string) []record.
 
 // SetAddress changes the address of another Raft member, in the Raft configuration and in its device record, from which everybody else
 // learns it. It must be called on the leader.
-func (s Admin) SetAddress(ctx context.Context, id, address string) error {
+func (a Admin) SetAddress(ctx context.Context, id, address string) error {
 	const op = "program.SetAddress"
-	device, err := s.authorizeMemberChange(op, id)
+	device, err := a.authorizeMemberChange(op, id)
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 	if number, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || number == 0 || host == "" {
 		return fault.Newf(fault.Invalid, op, "%q is not an address. Write host and port, such as node2.example.org:7420.", address)
 	}
-	members, err := s.node.Members()
+	members, err := a.node.Members()
 	if err != nil {
 		return err
 	}
@@ -114,16 +114,16 @@ func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 			fault.Invalid, op, "This is the node that you ask. It says itself where it is reached: start it with --listen or --advertise.",
 		)
 	}
-	s.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
-	defer s.membershipMu.Unlock()
-	if err := s.node.Join(ctx, device, address); err != nil {
+	a.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
+	defer a.membershipMu.Unlock()
+	if err := a.node.Join(ctx, device, address); err != nil {
 		return err
 	}
-	state, err := s.replica.Store.View(identity.DeviceRecord(device))
+	state, err := a.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = s.replica.Desk.Edit(ctx, s.replica.operator(), desk.Intent{
+	_, err = a.replica.Desk.Edit(ctx, a.replica.operator(), desk.Intent{
 		Record: state.ID, Action: "set_address",
 		Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),

@@ -51,11 +51,11 @@ type divergence struct {
 }
 
 // nodesIn returns the diverged nodes if they were found in the given generation. A recovery ends every earlier divergence.
-func (r *divergence) nodesIn(generation uint64) []record.DeviceID {
-	if r == nil || r.generation != generation {
+func (d *divergence) nodesIn(generation uint64) []record.DeviceID {
+	if d == nil || d.generation != generation {
 		return nil
 	}
-	return r.nodes
+	return d.nodes
 }
 
 func newDivergenceDetector() *divergenceDetector {
@@ -65,22 +65,22 @@ func newDivergenceDetector() *divergenceDetector {
 // hasDiverged reports whether a device has stayed at different commits for divergedAfter, or recently ended a session because the
 // histories differ. It remembers what it sees, so it must be called repeatedly. spaces holds both sides' frontiers during a session;
 // ended is the reason why the last session ended.
-func (c *divergenceDetector) hasDiverged(now time.Time, device record.DeviceID, spaces []session.SpaceStatus, ended fault.Code) bool {
+func (d *divergenceDetector) hasDiverged(now time.Time, device record.DeviceID, spaces []session.SpaceStatus, ended fault.Code) bool {
 	if ended == session.CodeHistoryDiffers {
-		c.refused[device] = now
+		d.refused[device] = now
 	}
-	at, refused := c.refused[device]
+	at, refused := d.refused[device]
 	found := refused && now.Sub(at) < divergedAfter
 	for i := range spaces {
 		space := &spaces[i]
 		at := peerSpace{device, space.Space}
 		if !frontiersDiffer(&space.Mine, &space.Theirs) {
-			delete(c.stalled, at)
+			delete(d.stalled, at)
 			continue
 		}
-		before, known := c.stalled[at]
+		before, known := d.stalled[at]
 		if !known || !sameCommit(&before.mine, &space.Mine) || !sameCommit(&before.theirs, &space.Theirs) {
-			c.stalled[at] = stalledFrontiers{space.Mine, space.Theirs, now}
+			d.stalled[at] = stalledFrontiers{space.Mine, space.Theirs, now}
 			continue
 		}
 		found = found || now.Sub(before.since) >= divergedAfter
@@ -105,7 +105,7 @@ func (s *Service) watchDivergence(ctx context.Context) {
 			return
 		case <-time.After(healthCheckInterval):
 		}
-		before, found := s.diverged.Load(), &divergence{generation: s.replica.Book.Generation()}
+		before, found := s.diverged.Load(), &divergence{generation: s.replica.Generations.Generation()}
 		if before != nil && before.generation != found.generation {
 			detector = newDivergenceDetector()
 		}
@@ -160,7 +160,7 @@ func (s *Service) comparisonFilter() func(*syncer.PeerStatus) bool {
 
 // divergenceChecks returns a warning if nodes have diverged from this device.
 func (s *Service) divergenceChecks() []api.Check {
-	found := s.diverged.Load().nodesIn(s.replica.Book.Generation())
+	found := s.diverged.Load().nodesIn(s.replica.Generations.Generation())
 	if len(found) == 0 {
 		return nil
 	}

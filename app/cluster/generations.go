@@ -11,9 +11,9 @@ import (
 	"holdfast/sync/generation"
 )
 
-// OpenBook loads the history of the cluster's recoveries into Book, and adds the recovery statement that came with this device's
+// OpenGenerations loads the history of the cluster's recoveries into Book, and adds the recovery statement that came with this device's
 // membership, if any.
-func (r *Replica) OpenBook(ctx context.Context) error {
+func (r *Replica) OpenGenerations(ctx context.Context) error {
 	var err error
 	r.recovered = make(chan struct{}, 1)
 	notify := func(generation.Lineage) {
@@ -23,25 +23,25 @@ func (r *Replica) OpenBook(ctx context.Context) error {
 		}
 	}
 	membership := r.Trust.Membership()
-	if r.Book, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, notify); err != nil {
+	if r.Generations, err = generation.OpenHistory(r.Store, membership.Cluster.String(), r.Trust.VerifyStatement, notify); err != nil {
 		return err
 	}
 	if membership.Recovery == nil {
 		return nil
 	}
-	return r.Book.Learn(ctx, [][]byte{membership.Recovery})
+	return r.Generations.Learn(ctx, [][]byte{membership.Recovery})
 }
 
 // IsLatestFounder reports whether the device carried out the cluster's latest recovery.
 func (r *Replica) IsLatestFounder(device record.DeviceID) bool {
-	latest := r.Book.Lineage().Latest()
+	latest := r.Generations.Lineage().Latest()
 	return latest != nil && latest.Founder == device
 }
 
 // latestRecoveryStatement returns the signed statement of the latest recovery for a joining device, or nil if there is none or it is
 // too large.
 func (r *Replica) latestRecoveryStatement() []byte {
-	all := r.Book.Statements()
+	all := r.Generations.Statements()
 	if len(all) == 0 || len(all[len(all)-1]) > maxEnrolmentStatementBytes {
 		return nil
 	}
@@ -53,7 +53,7 @@ const maxEnrolmentStatementBytes = 32 << 10
 
 // IsFenced reports whether this node belongs to a Raft cluster that a recovery has replaced. Such a node decides nothing.
 func (s *Service) IsFenced() bool {
-	return s.replica.IsNode() && s.replica.Book.Generation() > s.place.Generation
+	return s.replica.IsNode() && s.replica.Generations.Generation() > s.place.Generation
 }
 
 // followRecoveries reacts when a recovery becomes known: a node of the replaced Raft cluster stands down, and any other device restarts
@@ -69,7 +69,7 @@ func (s *Service) followRecoveries(ctx context.Context) {
 			s.log.Warn(
 				"The cluster was recovered without this node. It stands down.",
 				"generation",
-				generation.Name(s.replica.Book.Generation()),
+				generation.Name(s.replica.Generations.Generation()),
 			)
 			s.config.StandDown()
 			return
@@ -104,7 +104,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 }
 
 // formerNodes returns the nodes that recoveries have left behind.
-func (r *Replica) formerNodes() map[record.DeviceID]bool { return FormerNodes(r.Book) }
+func (r *Replica) formerNodes() map[record.DeviceID]bool { return FormerNodes(r.Generations) }
 
 // IsExcluded reports whether a device is revoked, or is a node that a recovery has left behind.
 func (r *Replica) IsExcluded(device record.DeviceID) bool {
@@ -114,7 +114,7 @@ func (r *Replica) IsExcluded(device record.DeviceID) bool {
 // leftBehindGenerations maps each node that was left behind to the name of the first generation without it.
 func (r *Replica) leftBehindGenerations() map[record.DeviceID]string {
 	behind := map[record.DeviceID]string{}
-	for _, statement := range r.Book.Lineage() {
+	for _, statement := range r.Generations.Lineage() {
 		for _, device := range statement.Former {
 			if behind[device] == "" {
 				behind[device] = generation.Name(statement.Generation)
@@ -166,15 +166,15 @@ func (r *Replica) saveFormerNumbers(ctx context.Context) (again bool) {
 
 // RecoveryKey creates a recovery key that replaces the cluster's previous one, waits for the commit and returns the key's text. Only a
 // sync node can. The key is not stored, except that with keep it is held until somebody confirms having written it down.
-func (s Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
+func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	const op = "program.RecoveryKey"
-	if s.issuer == nil {
+	if a.issuer == nil {
 		return "", fault.New(fault.Forbidden, op, "This device cannot make a recovery key: only a sync node can. Make it there.")
 	}
-	if err := s.checkMayManage(op); err != nil {
+	if err := a.checkMayManage(op); err != nil {
 		return "", err
 	}
-	key, err := enrol.NewRecoveryKey(s.random)
+	key, err := enrol.NewRecoveryKey(a.random)
 	if err != nil {
 		return "", err
 	}
@@ -186,20 +186,20 @@ func (s Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	sealed, err := s.issuer.Authority.Seal(box)
+	sealed, err := a.issuer.Authority.Seal(box)
 	if err != nil {
 		return "", err
 	}
 	if keep { // first, because the edit invalidates the previous key
-		if err := s.config.Drafts.SaveUnconfirmedSecrets(drafts.Secrets{RecoveryKey: key.Text()}, s.wall()); err != nil {
+		if err := a.config.Drafts.SaveUnconfirmedSecrets(drafts.Secrets{RecoveryKey: key.Text()}, a.wall()); err != nil {
 			return "", err
 		}
 	}
-	edit, err := s.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := a.replica.Desk.Cluster().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}
-	return key.Text(), s.replica.AwaitCommit(ctx, edit)
+	return key.Text(), a.replica.AwaitCommit(ctx, edit)
 }
 
 // FormerNodes returns the nodes that recoveries have left behind. They must never vote again under the same ids.

@@ -18,17 +18,17 @@ import (
 
 // ClusterHealth returns the past recoveries, the state of the recovery key and backup, and this service's warnings, such as a halted
 // node, diverged histories or cloned devices. The API adds the membership, backup-age and device checks.
-func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
-	replica := s.replica
+func (a Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
+	replica := a.replica
 	health := api.ClusterHealth{
 		Recoveries: []api.Recovery{},
-		MakesKeys:  s.issuer != nil,
-		Backup:     s.lastBackup(),
-		BackupFile: s.suggestBackupFile(),
-		Node:       s.node != nil,
-		Checks:     s.haltChecks(),
+		MakesKeys:  a.issuer != nil,
+		Backup:     a.lastBackup(),
+		BackupFile: a.suggestBackupFile(),
+		Node:       a.node != nil,
+		Checks:     a.haltChecks(),
 	}
-	for _, statement := range replica.Book.Lineage() {
+	for _, statement := range replica.Generations.Lineage() {
 		founder, _ := replica.Tables.Row(record.ID(statement.Founder))
 		health.Recoveries = append(
 			health.Recoveries,
@@ -43,23 +43,23 @@ func (s Admin) ClusterHealth(ctx context.Context) (api.ClusterHealth, error) {
 		createdAt := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
 		health.RecoveryKey = &createdAt
 	}
-	clones, err := s.cloneChecks()
+	clones, err := a.cloneChecks()
 	if err != nil {
 		return health, err
 	}
-	configuration, err := s.config.Configuration.Checks()
+	configuration, err := a.config.Configuration.Checks()
 	if err != nil {
 		return health, err
 	}
-	status := s.syncer.Status()
+	status := a.syncer.Status()
 	health.Checks = slices.Concat(
-		health.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), clones, s.config.CrashChecks,
+		health.Checks, a.incompleteDataChecks(), a.replica.rollbackChecks(), a.olderNodeChecks(status.Peers), clones, a.config.CrashChecks,
 		configuration,
 	)
 	health.Checks = slices.Concat(
-		s.historyChecks(&status), health.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
+		a.historyChecks(&status), health.Checks, a.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),
 	)
-	health.MayManage, err = s.canManage()
+	health.MayManage, err = a.canManage()
 	return health, err
 }
 
@@ -75,33 +75,33 @@ func (s *Service) haltChecks() []api.Check {
 }
 
 // suggestBackupFile returns a new file name beside the newest backup, or else in the user's home folder.
-func (s Admin) suggestBackupFile() string {
+func (a Admin) suggestBackupFile() string {
 	folder, err := os.UserHomeDir()
 	if err != nil {
 		folder = os.TempDir()
 	}
-	if last := s.lastBackup(); last != nil {
+	if last := a.lastBackup(); last != nil {
 		folder = filepath.Dir(last.File)
 	}
-	return filepath.Join(folder, "holdfast-"+s.replica.Actor().Site+"-"+s.wall().Format("2006-01-02-150405")+".age")
+	return filepath.Join(folder, "holdfast-"+a.replica.Actor().Site+"-"+a.wall().Format("2006-01-02-150405")+".age")
 }
 
 // nodesSeenFromOutside lists the nodes as a device without a Raft member sees them. Such a device stays connected to one node and tries
 // others only when it loses that one, so the others' health is marked as unknown.
-func (s Admin) nodesSeenFromOutside() (api.Members, error) {
+func (a Admin) nodesSeenFromOutside() (api.Members, error) {
 	view := api.Members{Members: []api.Member{}, ObservedOnly: true}
 	connected, reached := map[string]bool{}, false
-	for _, peer := range s.Status().Peers {
+	for _, peer := range a.Status().Peers {
 		connected[peer.Device] = peer.Connected
 		reached = reached || peer.Connected && peer.Role == string(enrol.Node)
 	}
-	nodes, err := s.replica.admittedNodes()
+	nodes, err := a.replica.admittedNodes()
 	if err != nil {
 		return view, err
 	}
 	for _, state := range nodes {
 		id, address := record.DeviceID(state.ID).String(), state.Shown(identity.FieldAddress).AsText()
-		row, _ := s.replica.Tables.Row(state.ID)
+		row, _ := a.replica.Tables.Row(state.ID)
 		view.Members = append(
 			view.Members,
 			api.Member{ID: id, Name: row.Title, Address: address, Voter: true, Healthy: connected[id], Unknown: reached && !connected[id]},

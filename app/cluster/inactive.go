@@ -19,9 +19,9 @@ type inactiveOverlay struct {
 
 // View returns a record with its tentative edits. Once a node has reported this device's person as inactive, it returns a copy of that
 // person with the active flag cleared.
-func (r inactiveOverlay) View(id record.ID) (*record.State, error) {
-	state, err := r.Store.View(id)
-	if state == nil || state.Kind != identity.Person || !r.replica.isReportedInactive() || id != r.replica.Actor().Person {
+func (o inactiveOverlay) View(id record.ID) (*record.State, error) {
+	state, err := o.Store.View(id)
+	if state == nil || state.Kind != identity.Person || !o.replica.isReportedInactive() || id != o.replica.Actor().Person {
 		return state, err
 	}
 	inactive := *state

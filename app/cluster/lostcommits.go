@@ -37,8 +37,9 @@ const (
 func (s *Service) openLostCommitTracker() (err error) {
 	replica := s.replica
 	s.lostCommits, err = lostcommit.Open(lostcommit.Config{
-		Store: replica.Store, Devices: replica.Roster, Generations: replica.Book, IsExcluded: replica.isUntrusted, Wall: replica.wall,
-		Log: replica.log,
+		Store: replica.Store, Devices: replica.Roster, Generations: replica.Generations, IsExcluded: replica.isUntrusted,
+		Wall: replica.wall,
+		Log:  replica.log,
 	})
 	return err
 }
@@ -76,7 +77,7 @@ func (s *Service) startLostCommitTracker(_, serviceCtx context.Context) error {
 // was made.
 func (s *Service) mayBeginGeneration() bool {
 	replica, recent := s.replica, 0
-	for _, statement := range replica.Book.Lineage() {
+	for _, statement := range replica.Generations.Lineage() {
 		if replica.wall().Sub(time.Unix(statement.Begun, 0)).Abs() < 24*time.Hour {
 			recent++
 		}
@@ -102,7 +103,7 @@ func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Fronti
 	next := NewGeneration{
 		Folder: replica.folder, Store: replica.Store, Cluster: replica.Trust.Membership().Cluster.String(), Authority: s.issuer.Authority,
 	}
-	signed, err := next.Sign(ctx, replica.Book, abandoned)
+	signed, err := next.Sign(ctx, replica.Generations, abandoned)
 	if err != nil {
 		return err
 	}
@@ -113,13 +114,13 @@ func (s *Service) beginGeneration(ctx context.Context, abandoned []record.Fronti
 		return err
 	}
 	replica.log.Warn("This node begins a new generation, in which desktops hand over the commits that it lacks.")
-	return replica.Book.Learn(ctx, [][]byte{signed.Statement})
+	return replica.Generations.Learn(ctx, [][]byte{signed.Statement})
 }
 
 // joinOwnGeneration sets the Raft log aside and marks this node to found a new Raft cluster, if it has just begun a generation itself.
 // Otherwise it does nothing.
 func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
-	newest := s.replica.Book.Generation()
+	newest := s.replica.Generations.Generation()
 	own, err := s.replica.Store.Meta(ownGenerationKey)
 	if err != nil || !s.IsFenced() || string(own) != strconv.FormatUint(newest, 10) {
 		return err
@@ -162,7 +163,7 @@ func (s *Service) caughtUpWithPeers() bool {
 		spaces = append(spaces, s.syncer.Spaces(peer.Device)...)
 	}
 	return len(spaces) > 0 && !slices.ContainsFunc(spaces, func(space session.SpaceStatus) bool {
-		return space.Theirs.Commit > space.Mine.Commit && !s.replica.Book.IsAbandoned(space.Mine)
+		return space.Theirs.Commit > space.Mine.Commit && !s.replica.Generations.IsAbandoned(space.Mine)
 	})
 }
 

@@ -184,27 +184,27 @@ func (r *Replica) admittedNodes() ([]*record.State, error) {
 const electionGracePeriod = 15 * time.Second
 
 // Members returns the Raft cluster as this device knows it.
-func (s Admin) Members(context.Context) (api.Members, error) {
-	if s.node == nil {
-		view, err := s.nodesSeenFromOutside()
-		view.Outside = s.exclusionMessage(nil)
+func (a Admin) Members(context.Context) (api.Members, error) {
+	if a.node == nil {
+		view, err := a.nodesSeenFromOutside()
+		view.Outside = a.exclusionMessage(nil)
 		return view, err
 	}
-	members, err := s.node.Members()
+	members, err := a.node.Members()
 	if err != nil {
 		return api.Members{}, err
 	}
 	view := api.Members{Members: make([]api.Member, 0, len(members))}
-	leader := s.node.Leader()
-	view.Starting = leader.Leader.IsZero() && s.wall().Sub(s.startedAt) < electionGracePeriod
+	leader := a.node.Leader()
+	view.Starting = leader.Leader.IsZero() && a.wall().Sub(a.startedAt) < electionGracePeriod
 	for _, m := range members {
-		row, _ := s.replica.Tables.Row(record.ID(m.Device))
+		row, _ := a.replica.Tables.Row(record.ID(m.Device))
 		view.Members = append(view.Members, api.Member{
 			ID: m.Device.String(), Name: row.Title, Address: m.Address, Voter: m.Voter, Leader: m.Leader, Healthy: m.Healthy,
 			Unknown: isHealthUnknown(&m, leader),
 		})
 	}
-	if view.Outside = s.exclusionMessage(members); view.Outside == "" {
+	if view.Outside = a.exclusionMessage(members); view.Outside == "" {
 		view.Warning = quorumWarning(view.Members)
 	}
 	return view, nil
@@ -212,19 +212,19 @@ func (s Admin) Members(context.Context) (api.Members, error) {
 
 // exclusionMessage explains why this node takes no part in the Raft cluster although the others may be healthy, and what to do. It
 // returns "" if the node takes part.
-func (s Admin) exclusionMessage(members []node.Member) string {
-	status := s.syncer.Status()
+func (a Admin) exclusionMessage(members []node.Member) string {
+	status := a.syncer.Status()
 	switch {
-	case !s.replica.IsNode():
+	case !a.replica.IsNode():
 		return ""
-	case s.IsFenced():
-		return s.fencedMessage(status.Waiting)
+	case a.IsFenced():
+		return a.fencedMessage(status.Waiting)
 	case isRefusedAsRevoked(&status):
-		return s.revokedMessage()
+		return a.revokedMessage()
 	}
-	own, isMember := findMember(members, s.device.ID())
-	here := s.Addresses()
-	if !isMember || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
+	own, isMember := findMember(members, a.device.ID())
+	here := a.Addresses()
+	if !isMember || len(members) < 2 || !a.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 ||
 		slices.Contains(here, own.Address) {
 		return ""
 	}
@@ -263,38 +263,38 @@ func quorumWarning(members []api.Member) string {
 }
 
 // Promote makes a node a voter. It fails with fault.Unavailable while the node has not caught up.
-func (s Admin) Promote(ctx context.Context, id string) error {
-	device, err := s.authorizeMemberChange("program.Promote", id)
+func (a Admin) Promote(ctx context.Context, id string) error {
+	device, err := a.authorizeMemberChange("program.Promote", id)
 	if err != nil {
 		return err
 	}
-	return s.node.Promote(ctx, device, func(space record.Space) uint64 { return s.commitHeldBy(device, space) })
+	return a.node.Promote(ctx, device, func(space record.Space) uint64 { return a.commitHeldBy(device, space) })
 }
 
 const noLeaderMessage = "No node leads the group, so none can be taken out. Try again in a minute. If it stays so, start the nodes that do not answer; if most of them are gone for good, begin the site anew with holdfast recover."
 
 // Remove revokes a node and removes it from the Raft cluster. It changes nothing without a quorum, and succeeds if the node was removed
 // before.
-func (s Admin) Remove(ctx context.Context, id string) error {
-	device, err := s.authorizeMemberChange("program.Remove", id)
+func (a Admin) Remove(ctx context.Context, id string) error {
+	device, err := a.authorizeMemberChange("program.Remove", id)
 	if err != nil {
 		return err
 	}
-	if err := s.checkIsNode(device); err != nil {
+	if err := a.checkIsNode(device); err != nil {
 		return err
 	}
 	// Without a quorum the node cannot be removed, and then it must not be revoked either.
-	if err := s.node.Barrier(ctx); err != nil {
-		if s.node.Leader().Address == "" {
+	if err := a.node.Barrier(ctx); err != nil {
+		if a.node.Leader().Address == "" {
 			err = fault.Wrap(err, node.NotLeader, "program.Remove", noLeaderMessage)
 		}
 		return err
 	}
 	revokedVoters := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
-	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, revokedVoters); err != nil {
+	if err := a.replica.Desk.Cluster().Revoke(ctx, a.replica.operator(), device, revokedVoters); err != nil {
 		return err
 	}
-	err = s.node.Remove(ctx, device)
+	err = a.node.Remove(ctx, device)
 	if fault.Is(err, fault.NotFound) {
 		return nil // it was removed before, perhaps by a caller who never got the answer
 	}
@@ -302,15 +302,15 @@ func (s Admin) Remove(ctx context.Context, id string) error {
 }
 
 // checkIsNode fails for a device that is neither a Raft member nor enrolled as a node. Desktops are revoked as devices instead.
-func (s Admin) checkIsNode(device record.DeviceID) error {
-	members, err := s.node.Members()
+func (a Admin) checkIsNode(device record.DeviceID) error {
+	members, err := a.node.Members()
 	if err != nil {
 		return err
 	}
 	if _, isMember := findMember(members, device); isMember {
 		return nil
 	}
-	state, err := s.replica.Store.View(identity.DeviceRecord(device))
+	state, err := a.replica.Store.View(identity.DeviceRecord(device))
 	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
 		err = fault.New(
 			fault.NotFound, "program.Remove",
@@ -321,15 +321,15 @@ func (s Admin) checkIsNode(device record.DeviceID) error {
 }
 
 // authorizeMemberChange parses a device id and checks that this device is a node and that its operator may change the Raft membership.
-func (s Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
+func (a Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return device, err
 	}
-	if s.node == nil {
+	if a.node == nil {
 		return device, fault.New(fault.Forbidden, op, "The group of nodes is changed on one of its nodes, not here.")
 	}
-	return device, s.checkMayManage(op)
+	return device, a.checkMayManage(op)
 }
 
 // parseID parses a record id, ignoring surrounding white space. It fails with fault.Invalid.

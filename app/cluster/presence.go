@@ -28,12 +28,12 @@ func newPresenceService(service *Service) *presenceService {
 
 // Say records that the user has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
 // who have the record open.
-func (c *presenceService) Say(state *record.State, signal presence.Signal) []api.Viewer {
-	now := c.service.wall()
-	c.announce(state.Space, state.ID, c.tracker.HandleLocal(state.ID, signal, now))
+func (s *presenceService) Say(state *record.State, signal presence.Signal) []api.Viewer {
+	now := s.service.wall()
+	s.announce(state.Space, state.ID, s.tracker.HandleLocal(state.ID, signal, now))
 	people := map[record.ID]bool{}
-	for _, viewer := range c.tracker.Others(state.ID, now) {
-		if person := c.personOf(viewer.Device); person != (record.ID{}) && person != c.service.replica.Actor().Person {
+	for _, viewer := range s.tracker.Others(state.ID, now) {
+		if person := s.personOf(viewer.Device); person != (record.ID{}) && person != s.service.replica.Actor().Person {
 			people[person] = people[person] || viewer.IsTyping
 		}
 	}
@@ -48,30 +48,30 @@ func (c *presenceService) Say(state *record.State, signal presence.Signal) []api
 }
 
 // announce sends this device's presence signal for a record to its peers. It sends nothing for presence.NoSignal.
-func (c *presenceService) announce(space record.Space, id record.ID, signal presence.Signal) {
+func (s *presenceService) announce(space record.Space, id record.ID, signal presence.Signal) {
 	if signal == presence.NoSignal {
 		return
 	}
-	c.service.syncer.Broadcast(session.Ephemeral{
-		Space: space, Record: id, Device: c.service.device.ID(), Number: c.number.Add(1), Signal: uint64(signal),
+	s.service.syncer.Broadcast(session.Ephemeral{
+		Space: space, Record: id, Device: s.service.device.ID(), Number: s.number.Add(1), Signal: uint64(signal),
 	})
 }
 
 // receive records another device's presence message, replies with this device's presence if needed, and notifies the interface of a
 // change.
-func (c *presenceService) receive(message session.Ephemeral) {
-	reply, changed := c.tracker.HandleRemote(message.Record, message.Device, presence.Signal(message.Signal), c.service.wall())
+func (s *presenceService) receive(message session.Ephemeral) {
+	reply, changed := s.tracker.HandleRemote(message.Record, message.Device, presence.Signal(message.Signal), s.service.wall())
 	if reply != presence.NoSignal {
-		go c.announce(message.Space, message.Record, reply) // the session that brought it must not wait
+		go s.announce(message.Space, message.Record, reply) // the session that brought it must not wait
 	}
 	if changed {
-		c.service.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{message.Record.String()}})
+		s.service.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{message.Record.String()}})
 	}
 }
 
 // personOf returns the person who works on a device, or the zero id.
-func (c *presenceService) personOf(device record.DeviceID) record.ID {
-	state, err := c.service.replica.Store.View(record.ID(device))
+func (s *presenceService) personOf(device record.DeviceID) record.ID {
+	state, err := s.service.replica.Store.View(record.ID(device))
 	if err != nil || state == nil {
 		return record.ID{}
 	}

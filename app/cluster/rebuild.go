@@ -116,7 +116,7 @@ func (s *Service) watchForDamage(ctx context.Context) {
 			}
 			s.leaveAndRebuild(ctx)
 			return
-		case fault.Is(damage, fault.Corrupt), s.replica.Store.Health().Decayed:
+		case fault.Is(damage, fault.Corrupt), s.replica.Store.Health().TablesDamaged:
 			s.log.Warn("the database is damaged; this node sets that part aside")
 			s.config.Restart()
 			return

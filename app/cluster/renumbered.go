@@ -40,7 +40,7 @@ func (r *Replica) renumberedChecks(ctx context.Context) []api.Check {
 // renumberedCount counts the records that recoveries renumbered in the last week.
 func (r *Replica) renumberedCount(ctx context.Context) (count int) {
 	cache := &r.renumbered
-	if r.Book.Generation() == 0 {
+	if r.Generations.Generation() == 0 {
 		return 0
 	}
 	cache.mu.Lock()

@@ -35,10 +35,10 @@ type environment struct {
 // other devices and the recoveries.
 type Replica struct {
 	environment
-	Store  *store.Store
-	Trust  *enrol.Credentials
-	Roster *Roster
-	Book   *generation.History // the cluster's recoveries; set by OpenBook
+	Store       *store.Store
+	Trust       *enrol.Credentials
+	Roster      *Roster
+	Generations *generation.History // the cluster's recoveries; set by OpenGenerations
 
 	// Desk and Tables are built on the replica. The program sets them before it calls Start.
 	Desk   *desk.Desk
@@ -96,7 +96,7 @@ func (r *Replica) DeskStore() (desk.Store, error) {
 
 // LastRecovery returns when the cluster was last recovered, or the zero time if it never was.
 func (r *Replica) LastRecovery() time.Time {
-	recoveries := r.Book.Lineage()
+	recoveries := r.Generations.Lineage()
 	if len(recoveries) == 0 {
 		return time.Time{}
 	}

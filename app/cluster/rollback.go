@@ -16,12 +16,12 @@ const restoreNoticePeriod = 7 * 24 * time.Hour
 // it.
 func (r *Replica) rollbackChecks() []api.Check {
 	found, err := r.Store.LastRollback()
-	if err != nil || found.Noticed == 0 || r.wall().Sub(found.Noticed.Time()) > restoreNoticePeriod {
+	if err != nil || found.DetectedAt == 0 || r.wall().Sub(found.DetectedAt.Time()) > restoreNoticePeriod {
 		return nil
 	}
 	return []api.Check{{
 		Name: checkRolledBack,
-		Sentence: "This device's data was put back to how it was on " + found.Stood.Time().
+		Sentence: "This device's data was put back to how it was on " + found.RestoredTo.Time().
 			Local().
 			Format("2006-01-02, 15:04") +
 			". What you had shared since then comes back " +

@@ -137,7 +137,7 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 func (s *Service) loadPlace() error {
 	at, err := s.folder.LoadPlace()
 	if errors.Is(err, fs.ErrNotExist) {
-		at = datafolder.Place{Embedded: !s.server, Generation: s.replica.Book.Generation()}
+		at = datafolder.Place{Embedded: !s.server, Generation: s.replica.Generations.Generation()}
 		err = nil
 	}
 	s.place = at

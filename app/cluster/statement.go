@@ -36,22 +36,22 @@ type SignedGeneration struct {
 
 // Sign returns the signed statement of a generation that continues from the store's current state and leaves all other nodes behind. It
 // does not save it.
-func (r *NewGeneration) Sign(
+func (g *NewGeneration) Sign(
 	ctx context.Context, book *generation.History, abandoned []record.Frontier,
 ) (signed SignedGeneration, err error) {
 	var salt [4]byte
-	if _, err := io.ReadFull(r.Folder.Random, salt[:]); err != nil {
+	if _, err := io.ReadFull(g.Folder.Random, salt[:]); err != nil {
 		return signed, fault.Wrap(
 			err, fault.Internal, "program.Recover", "This computer gave no random numbers. Nothing was changed; try again.",
 		)
 	}
 	statement := generation.Statement{
-		Cluster: r.Cluster, Founder: r.Folder.Device.ID(), Begun: r.Folder.Wall().Unix(), Abandoned: abandoned,
+		Cluster: g.Cluster, Founder: g.Folder.Device.ID(), Begun: g.Folder.Wall().Unix(), Abandoned: abandoned,
 	}
-	newest, remaining, all := max(book.Generation(), 1), generation.TailsMax, r.Store.Frontiers()
+	newest, remaining, all := max(book.Generation(), 1), generation.TailsMax, g.Store.Frontiers()
 	for i, f := range all {
 		newest = max(newest, f.Generation)
-		tail, err := r.chainTail(ctx, f, remaining/(len(all)-i), remaining)
+		tail, err := g.chainTail(ctx, f, remaining/(len(all)-i), remaining)
 		if err != nil {
 			return signed, err
 		}
@@ -60,30 +60,30 @@ func (r *NewGeneration) Sign(
 			Space: f.Space, Generation: f.Generation, Commit: f.Commit, Chain: f.Chain, Tail: tail,
 		})
 	}
-	if statement.Former, signed.LeftBehind, err = r.otherNodes(ctx); err != nil {
+	if statement.Former, signed.LeftBehind, err = g.otherNodes(ctx); err != nil {
 		return signed, err
 	}
 	statement.Generation = generation.After(newest, binary.BigEndian.Uint32(salt[:]))
 	signed.Number, signed.Frontiers = statement.Generation, all
-	signed.Statement, err = statement.Sign(r.Authority.Sign)
+	signed.Statement, err = statement.Sign(g.Authority.Sign)
 	return signed, err
 }
 
 // chainTail returns the chain hashes of a space's newest commits, by which a device can tell that it holds different ones. It returns
 // up to share hashes from the store's log. If those do not cover the salvaged commits, it returns the hashes of the newest salvaged
 // commits, up to maxHashes.
-func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, maxHashes int) ([]record.Hash, error) {
-	before := r.Before[now.Space]
-	proven, err := r.Store.Chains(ctx, now.Space, share)
+func (g *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, maxHashes int) ([]record.Hash, error) {
+	before := g.Before[now.Space]
+	proven, err := g.Store.Chains(ctx, now.Space, share)
 	if err != nil || len(proven) > 0 && uint64(len(proven)) >= now.Commit-min(before.Commit, now.Commit) {
 		return proven, err
 	}
-	if !r.Salvaged || before.Generation != now.Generation && before.Commit > 0 {
+	if !g.Salvaged || before.Generation != now.Generation && before.Commit > 0 {
 		return nil, nil
 	}
 	var tail []record.Hash
 	for at, chain := before.Commit+1, before.Chain; at <= now.Commit; {
-		commits, err := r.Store.Commits(now.Space, at, chainReadBytes)
+		commits, err := g.Store.Commits(now.Space, at, chainReadBytes)
 		if err != nil || len(commits) == 0 {
 			return nil, err
 		}
@@ -100,11 +100,11 @@ func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, shar
 const chainReadBytes = 1 << 20
 
 // otherNodes returns all nodes except this device, and how many of them are not revoked.
-func (r *NewGeneration) otherNodes(ctx context.Context) (others []record.DeviceID, active int, err error) {
-	err = r.Store.EachView(ctx, func(state *record.State) error {
+func (g *NewGeneration) otherNodes(ctx context.Context) (others []record.DeviceID, active int, err error) {
+	err = g.Store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
 		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode &&
-			device != r.Folder.Device.ID() {
+			device != g.Folder.Device.ID() {
 			others = append(others, device)
 			if len(state.Shown(identity.FieldRevoked)) == 0 { // revoked nodes take no part anyway
 				active++

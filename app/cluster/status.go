@@ -25,7 +25,7 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 	}
 	config.Version = s.config.Version
 	sessionStarted := make(chan struct{}, 1)
-	config.Generations, config.AbandonedNodes = s.replica.Book, s.replica.formerNodes
+	config.Generations, config.AbandonedNodes = s.replica.Generations, s.replica.formerNodes
 	if s.node != nil {
 		config.Raft, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}

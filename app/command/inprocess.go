@@ -10,7 +10,7 @@ import (
 type inProcessTransport struct{ handler http.Handler }
 
 // RoundTrip runs the handler in its own goroutine, which ends with the request, and streams the response.
-func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+func (t inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	reader, writer := io.Pipe()
 	w := &pipeResponseWriter{head: http.Header{}, body: writer, headerWritten: make(chan struct{})}
 	if r.Body == nil {
@@ -27,7 +27,7 @@ func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 			}
 			_ = writer.Close()
 		}()
-		d.handler.ServeHTTP(w, r)
+		t.handler.ServeHTTP(w, r)
 	}()
 	select {
 	case <-w.headerWritten:

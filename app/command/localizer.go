@@ -54,11 +54,11 @@ func detectLanguage(kinds []api.KindDetail) localizer {
 }
 
 // fieldLabel translates the label of a field. Custom fields keep the organisation's label.
-func (w localizer) fieldLabel(name, label string) string {
-	if !w.german {
+func (l localizer) fieldLabel(name, label string) string {
+	if !l.german {
 		return label
 	}
-	return cmp.Or(vocabulary.GermanField(name), w.translate(label))
+	return cmp.Or(vocabulary.GermanField(name), l.translate(label))
 }
 
 // germanWords translates the labels that are not field labels.
@@ -80,8 +80,8 @@ var germanWords = map[string]string{
 }
 
 // translate translates one of the program's own labels.
-func (w localizer) translate(english string) string {
-	if w.german {
+func (l localizer) translate(english string) string {
+	if l.german {
 		return cmp.Or(germanWords[strings.TrimSpace(english)], english)
 	}
 	return english

@@ -121,29 +121,29 @@ type timeParser struct {
 }
 
 // parse returns the instant for a text, recording the first error and any new warning in the parser.
-func (r *timeParser) parse(text string) time.Time {
-	at, warning, err := sla.ParseInstant(text, r.zone)
-	if err != nil && r.err == nil {
-		r.err = errors.New(fault.SentenceOf(err))
+func (p *timeParser) parse(text string) time.Time {
+	at, warning, err := sla.ParseInstant(text, p.zone)
+	if err != nil && p.err == nil {
+		p.err = errors.New(fault.SentenceOf(err))
 	}
-	if warning != "" && !slices.Contains(r.warnings, warning) {
-		r.warnings = append(r.warnings, warning)
+	if warning != "" && !slices.Contains(p.warnings, warning) {
+		p.warnings = append(p.warnings, warning)
 	}
 	return at
 }
 
 // parsePauses parses pauses of the form FROM/TO, where an empty TO means still paused. It records an error for one without a slash or
 // that ends before it starts.
-func (r *timeParser) parsePauses(texts []string) []sla.Span {
+func (p *timeParser) parsePauses(texts []string) []sla.Span {
 	var pauses []sla.Span
 	for _, text := range texts {
 		from, to, cut := strings.Cut(text, "/")
-		pause := sla.Span{From: r.parse(from)}
+		pause := sla.Span{From: p.parse(from)}
 		if to != "" {
-			pause.To = r.parse(to)
+			pause.To = p.parse(to)
 		}
-		if r.err == nil && (!cut || (to != "" && pause.To.Before(pause.From))) {
-			r.err = fmt.Errorf("%q is not a pause: write FROM/TO, and end it after it begins", text)
+		if p.err == nil && (!cut || (to != "" && pause.To.Before(pause.From))) {
+			p.err = fmt.Errorf("%q is not a pause: write FROM/TO, and end it after it begins", text)
 		}
 		pauses = append(pauses, pause)
 	}

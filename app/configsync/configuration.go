@@ -106,45 +106,45 @@ func Open(ctx context.Context, env Config) (*Service, error) {
 }
 
 // load puts the published version in force and checks that the draft can be read.
-func (c *Service) load(ctx context.Context) error {
-	head, err := c.initBranches(ctx)
+func (se *Service) load(ctx context.Context) error {
+	head, err := se.initBranches(ctx)
 	if err != nil {
 		return err
 	}
-	if err := c.activateNewestValid(ctx, head); err != nil {
+	if err := se.activateNewestValid(ctx, head); err != nil {
 		return err
 	}
-	if err := c.applyPublished(ctx); err != nil && !fault.Is(err, fault.Invalid) {
+	if err := se.applyPublished(ctx); err != nil && !fault.Is(err, fault.Invalid) {
 		return err
 	}
-	draft, err := c.repository.Head(branchDraft)
+	draft, err := se.repository.Head(branchDraft)
 	if err == nil {
-		_, err = c.repository.ReadTree(ctx, draft)
+		_, err = se.repository.ReadTree(ctx, draft)
 	}
 	return err
 }
 
 // activateNewestValid puts the newest version in force that this program understands, since a newer program may have published one that
 // it does not. If none of the last maxFallbackVersions is valid, it uses the starter configuration.
-func (c *Service) activateNewestValid(ctx context.Context, head config.Hash) error {
-	err := c.activate(ctx, head)
+func (se *Service) activateNewestValid(ctx context.Context, head config.Hash) error {
+	err := se.activate(ctx, head)
 	if !fault.Is(err, fault.Invalid) {
 		return err
 	}
-	versions, err := c.repository.Log(ctx, head, "", maxFallbackVersions)
+	versions, err := se.repository.Log(ctx, head, "", maxFallbackVersions)
 	if err != nil {
 		return err
 	}
 	for _, version := range versions {
-		if err := c.activate(ctx, version.Hash); !fault.Is(err, fault.Invalid) {
+		if err := se.activate(ctx, version.Hash); !fault.Is(err, fault.Invalid) {
 			return err
 		}
 	}
-	first, err := c.commitStarter(ctx)
+	first, err := se.commitStarter(ctx)
 	if err != nil {
 		return err
 	}
-	return c.activate(ctx, first)
+	return se.activate(ctx, first)
 }
 
 // maxFallbackVersions limits how far back a start searches for a version that it understands.
@@ -152,30 +152,30 @@ const maxFallbackVersions = 64
 
 // initBranches returns the head of the published branch, creating both branches in an empty repository. In any other repository a
 // missing branch is damage.
-func (c *Service) initBranches(ctx context.Context) (config.Hash, error) {
-	if fresh, err := c.repository.Empty(); err != nil || !fresh {
-		head, headErr := c.repository.Head(branchMain)
+func (se *Service) initBranches(ctx context.Context) (config.Hash, error) {
+	if fresh, err := se.repository.Empty(); err != nil || !fresh {
+		head, headErr := se.repository.Head(branchMain)
 		return head, errors.Join(err, headErr)
 	}
 	tree, err := config.Starter()
 	if err != nil {
 		return "", err
 	}
-	first, err := c.repository.Init(ctx, tree, starterEntry)
+	first, err := se.repository.Init(ctx, tree, starterEntry)
 	if err != nil {
 		return "", err
 	}
-	c.backUpBranch(ctx, branchMain)
-	return first, c.moveBranch(ctx, branchDraft, first)
+	se.backUpBranch(ctx, branchMain)
+	return first, se.moveBranch(ctx, branchDraft, first)
 }
 
 // commitStarter writes the starter configuration as a root commit, without moving a branch, and returns its hash.
-func (c *Service) commitStarter(ctx context.Context) (config.Hash, error) {
+func (se *Service) commitStarter(ctx context.Context) (config.Hash, error) {
 	tree, err := config.Starter()
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(ctx, nil, EditsBetween(nil, tree), starterEntry)
+	return se.repository.Commit(ctx, nil, EditsBetween(nil, tree), starterEntry)
 }
 
 // starterEntry is fixed so that the first commit has the same hash on every device.
@@ -188,7 +188,7 @@ const german = "de"
 
 // PublishStarter publishes the starter configuration in a new site's language and time zone. It is a second commit, because the first
 // must be the same everywhere; an English site with the Berlin calendar needs none.
-func (c *Service) PublishStarter(ctx context.Context, options api.SiteOptions, zone *time.Location) error {
+func (se *Service) PublishStarter(ctx context.Context, options api.SiteOptions, zone *time.Location) error {
 	starter, message := config.Starter, "Begin with office hours in "+zone.String()
 	switch {
 	case options.Language == german:
@@ -203,52 +203,52 @@ func (c *Service) PublishStarter(ctx context.Context, options api.SiteOptions, z
 	if !options.BerlinCalendar {
 		config.LocalizeCalendars(tree, zone, options.Language == german)
 	}
-	if err := c.replaceDraft(ctx, tree, message); err != nil {
+	if err := se.replaceDraft(ctx, tree, message); err != nil {
 		return err
 	}
-	_, err = c.publishDraft(ctx, message)
+	_, err = se.publishDraft(ctx, message)
 	return err
 }
 
 // replaceDraft commits exactly the files of tree to the draft.
-func (c *Service) replaceDraft(ctx context.Context, tree config.Tree, message string) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) replaceDraft(ctx context.Context, tree config.Tree, message string) error {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return err
 	}
-	before, err := c.repository.ReadTree(ctx, draft)
+	before, err := se.repository.ReadTree(ctx, draft)
 	if err != nil {
 		return err
 	}
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), c.commitInfo(message))
+	commit, err := se.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), se.commitInfo(message))
 	if err != nil {
 		return err
 	}
-	return c.moveBranch(ctx, branchDraft, commit)
+	return se.moveBranch(ctx, branchDraft, commit)
 }
 
 // activate puts a commit in force. An invalid one fails with fault.Invalid, and the previous version stays in force.
-func (c *Service) activate(ctx context.Context, commit config.Hash) error {
-	tree, err := c.repository.ReadTree(ctx, commit)
+func (se *Service) activate(ctx context.Context, commit config.Hash) error {
+	tree, err := se.repository.ReadTree(ctx, commit)
 	if err != nil {
 		return err
 	}
-	value, problems := c.env.Schema.Load(tree)
+	value, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return fault.Newf(fault.Invalid, "program.enforce",
 			"The published configuration has a mistake in %s, line %d: %s The one before it stays in force.", problems[0].File,
 			problems[0].Line, problems[0].What)
 	}
-	rules := c.rulebookOf(value, shortHash(commit))
-	rules.At = c.rulebookAt
-	before := c.current.Swap(&Version{
-		Commit: commit, at: c.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(c.listPublications),
+	rules := se.rulebookOf(value, shortHash(commit))
+	rules.At = se.rulebookAt
+	before := se.current.Swap(&Version{
+		Commit: commit, at: se.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(se.listPublications),
 	})
 	if before != nil && before.Commit != commit {
 		select {
-		case c.changed <- struct{}{}:
+		case se.changed <- struct{}{}:
 		default:
 		}
 	}
@@ -259,10 +259,10 @@ func (c *Service) activate(ctx context.Context, commit config.Hash) error {
 func shortHash(commit config.Hash) string { return string(commit[:min(len(commit), 8)]) }
 
 // Rulebook returns the desk's rules from the version in force.
-func (c *Service) Rulebook() *desk.Rulebook { return c.current.Load().rulebook }
+func (se *Service) Rulebook() *desk.Rulebook { return se.current.Load().rulebook }
 
 // Published returns the labels and lists of the version in force.
-func (c *Service) Published() api.PublishedConfig { return publishedConfig{c.current.Load().Value} }
+func (se *Service) Published() api.PublishedConfig { return publishedConfig{se.current.Load().Value} }
 
 // The key and path of the import mapping for incident logs.
 const (
@@ -272,14 +272,14 @@ const (
 
 // LogMapping parses an import mapping for incident logs against the version in force, and returns it with its text. An empty text
 // selects the configured mapping.
-func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
-	current := c.current.Load()
+func (se *Service) LogMapping(text string) (config.Mapping, string, error) {
+	current := se.current.Load()
 	if text == "" || text == current.Tree[logMappingFile] {
 		return current.Value.Mappings[logMappingKey], current.Tree[logMappingFile], nil
 	}
 	tree := maps.Clone(current.Tree)
 	tree[logMappingFile] = text
-	loaded, problems := c.env.Schema.Load(tree)
+	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return config.Mapping{}, text, fault.Newf(
 			fault.Invalid, "program.logMapping", "Line %d of the mapping: %s", problems[0].Line, problems[0].What,
@@ -290,70 +290,70 @@ func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
 
 // Follow applies what was published, repairing the repository if necessary, and retries overtaken publications. It is called when the
 // repository record may have changed.
-func (c *Service) Follow(ctx context.Context) {
-	err := c.applyPublished(ctx)
+func (se *Service) Follow(ctx context.Context) {
+	err := se.applyPublished(ctx)
 	if isDamage(err) {
-		c.unpackAll(ctx)
-		if err = c.VerifyAndRepair(ctx); err == nil {
-			err = c.applyPublished(ctx)
+		se.unpackAll(ctx)
+		if err = se.VerifyAndRepair(ctx); err == nil {
+			err = se.applyPublished(ctx)
 		}
 	}
 	if err != nil {
-		c.env.Log.Error("the configuration could not follow what was published", "error", err)
+		se.env.Log.Error("the configuration could not follow what was published", "error", err)
 	}
-	c.retryRequested.Store(true)
-	c.retryIfRequested(ctx)
+	se.retryRequested.Store(true)
+	se.retryIfRequested(ctx)
 }
 
 // applyPublished imports new publications and moves the published branch to the commit that the repository record names. An invalid
 // version is reported by Checks until another one arrives.
-func (c *Service) applyPublished(ctx context.Context) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	err := c.advancePublished(ctx)
+func (se *Service) applyPublished(ctx context.Context) error {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	err := se.advancePublished(ctx)
 	refused := ""
 	if fault.Is(err, fault.Invalid) {
 		refused = fault.SentenceOf(err)
 	}
-	c.refused.Store(&refused)
+	se.refused.Store(&refused)
 	return err
 }
 
 // advancePublished imports new publications, puts the published commit in force and moves the published branch to it. A draft without
 // changes of its own follows. The caller holds mu.
-func (c *Service) advancePublished(ctx context.Context) error {
-	published, err := c.importPublications(ctx)
+func (se *Service) advancePublished(ctx context.Context) error {
+	published, err := se.importPublications(ctx)
 	if err != nil {
 		return err
 	}
 	if published == "" {
 		return nil
 	}
-	if current := c.current.Load(); current != nil && current.Commit == published {
-		return c.fastForwardDraft(ctx, published, published)
+	if current := se.current.Load(); current != nil && current.Commit == published {
+		return se.fastForwardDraft(ctx, published, published)
 	}
-	before, err := c.repository.Head(branchMain)
+	before, err := se.repository.Head(branchMain)
 	if err != nil {
 		return err
 	}
-	if err := c.activate(ctx, published); err != nil {
+	if err := se.activate(ctx, published); err != nil {
 		return err
 	}
-	if err := c.moveBranch(ctx, branchMain, published); err != nil {
+	if err := se.moveBranch(ctx, branchMain, published); err != nil {
 		return err
 	}
-	return c.fastForwardDraft(ctx, before, published)
+	return se.fastForwardDraft(ctx, before, published)
 }
 
 // importPublications unpacks the committed publications and returns the published commit, or "" before the first publication.
-func (c *Service) importPublications(ctx context.Context) (config.Hash, error) {
-	table, err := c.env.Store.Committed(desk.RepositoryID)
+func (se *Service) importPublications(ctx context.Context) (config.Hash, error) {
+	table, err := se.env.Store.Committed(desk.RepositoryID)
 	if err != nil || table == nil {
 		return "", err
 	}
-	err = desk.EachVolume(c.env.Store, func(volume *record.State) error {
+	err = desk.EachVolume(se.env.Store, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
-			if err := c.unpack(ctx, item.Value); err != nil {
+			if err := se.unpack(ctx, item.Value); err != nil {
 				return err
 			}
 		}
@@ -363,39 +363,39 @@ func (c *Service) importPublications(ctx context.Context) (config.Hash, error) {
 }
 
 // unpack imports one publication's Git objects, unless its commit is here already.
-func (c *Service) unpack(ctx context.Context, item record.Value) error {
+func (se *Service) unpack(ctx context.Context, item record.Value) error {
 	named := item.AsNamed()
-	if _, err := c.repository.Version(config.Hash(named[desk.ItemCommit].AsText())); err == nil {
+	if _, err := se.repository.Version(config.Hash(named[desk.ItemCommit].AsText())); err == nil {
 		return nil
 	}
-	return c.repository.Unpack(ctx, named[desk.ItemPack].AsBytes())
+	return se.repository.Unpack(ctx, named[desk.ItemPack].AsBytes())
 }
 
 // fastForwardDraft moves a draft without changes of its own to the published commit. After a crash between the two branch moves, the
 // draft may be older than before.
-func (c *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return err
 	}
 	follows := draft == before
 	if !follows {
-		follows, err = c.repository.IsAncestor(draft, published)
+		follows, err = se.repository.IsAncestor(draft, published)
 	}
 	if err != nil || !follows {
 		return err
 	}
-	return c.moveBranch(ctx, branchDraft, published)
+	return se.moveBranch(ctx, branchDraft, published)
 }
 
 // InForce returns the version that the desk works by. The caller must not modify it.
-func (c *Service) InForce() *Version { return c.current.Load() }
+func (se *Service) InForce() *Version { return se.current.Load() }
 
 // Commit returns the hash of the version in force.
-func (c *Service) Commit() string { return string(c.current.Load().Commit) }
+func (se *Service) Commit() string { return string(se.current.Load().Commit) }
 
 // Changed holds a value after another version has come into force. It is meant for one receiver.
-func (c *Service) Changed() <-chan struct{} { return c.changed }
+func (se *Service) Changed() <-chan struct{} { return se.changed }
 
 // Repository returns the Git repository. Its branches must be moved only through the Service.
-func (c *Service) Repository() *config.Repository { return c.repository }
+func (se *Service) Repository() *config.Repository { return se.repository }

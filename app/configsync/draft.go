@@ -15,12 +15,12 @@ import (
 )
 
 // commitInfo returns the author, time and message for a commit that is made now.
-func (c *Service) commitInfo(message string) config.CommitInfo {
+func (se *Service) commitInfo(message string) config.CommitInfo {
 	name := "Holdfast"
-	if state, err := c.env.Store.View(c.env.Actor().Person); err == nil && state != nil {
+	if state, err := se.env.Store.View(se.env.Actor().Person); err == nil && state != nil {
 		name = state.Shown("title").AsText()
 	}
-	return config.CommitInfo{Author: name, At: c.env.Wall(), Message: message}
+	return config.CommitInfo{Author: name, At: se.env.Wall(), Message: message}
 }
 
 // problemViews converts configuration errors or warnings to their API form.
@@ -35,30 +35,30 @@ func problemViews(problems []config.Problem) []api.ConfigProblem {
 }
 
 // Status describes the published configuration and the draft on top of it.
-func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	current := c.current.Load()
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	current := se.current.Load()
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	version, err := c.repository.Version(current.Commit)
+	version, err := se.repository.Version(current.Commit)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	published := c.displayTime(version.At)
-	tree, err := c.repository.ReadTree(ctx, draft)
+	published := se.displayTime(version.At)
+	tree, err := se.repository.ReadTree(ctx, draft)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	_, problems, notices := c.env.Schema.Check(tree)
+	_, problems, notices := se.env.Schema.Check(tree)
 	status := api.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
 		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree),
 		Unused: []api.ConfigLocation{},
 	}
-	for _, place := range c.env.Schema.UnusedFiles(tree) {
+	for _, place := range se.env.Schema.UnusedFiles(tree) {
 		status.Unused = append(status.Unused, api.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
 	}
 	for _, file := range status.Files {
@@ -71,25 +71,25 @@ func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
 			status.Draft.Changed++
 		}
 	}
-	status.Draft.Waiting = c.hasPendingPublication()
+	status.Draft.Waiting = se.hasPendingPublication()
 	return status, nil
 }
 
 // displayTime returns the time to show for a commit. The starter commit has a fixed date, so the site's founding time is shown instead.
-func (c *Service) displayTime(at time.Time) time.Time {
+func (se *Service) displayTime(at time.Time) time.Time {
 	if !at.Equal(starterEntry.At) {
 		return at
 	}
-	if site, err := c.env.Store.View(desk.RepositoryID); err == nil && site != nil {
+	if site, err := se.env.Store.View(desk.RepositoryID); err == nil && site != nil {
 		return site.Created.At.Time()
 	}
 	return at
 }
 
 // hasPendingPublication reports whether a publication of this device is still tentative.
-func (c *Service) hasPendingPublication() bool {
-	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {
-		if edit.ID.Device == c.env.Device {
+func (se *Service) hasPendingPublication() bool {
+	for _, edit := range se.env.Store.PendingOf(desk.RepositoryID) {
+		if edit.ID.Device == se.env.Device {
 			return true
 		}
 	}
@@ -116,14 +116,14 @@ func fileGroup(name string) string {
 }
 
 // File returns one file of a commit, or of the draft if commit is empty.
-func (c *Service) File(ctx context.Context, name, commit string) (api.ConfigFile, error) {
+func (se *Service) File(ctx context.Context, name, commit string) (api.ConfigFile, error) {
 	const op = "program.File"
-	name = c.env.Schema.StoredPath(name)
-	from, err := c.resolveCommit(commit)
+	name = se.env.Schema.StoredPath(name)
+	from, err := se.resolveCommit(commit)
 	if err != nil {
 		return api.ConfigFile{}, err
 	}
-	tree, err := c.repository.ReadTree(ctx, from)
+	tree, err := se.repository.ReadTree(ctx, from)
 	if err != nil {
 		return api.ConfigFile{}, err
 	}
@@ -132,49 +132,49 @@ func (c *Service) File(ctx context.Context, name, commit string) (api.ConfigFile
 		return api.ConfigFile{}, fault.New(fault.NotFound, op, "This version of the configuration has no file "+name+".")
 	}
 	file := api.ConfigFile{Path: name, Text: text, Commit: string(from)}
-	if schema, ok := c.env.Schema.Describe(name); ok {
+	if schema, ok := se.env.Schema.Describe(name); ok {
 		file.Schema = schema.Means
 	}
 	return file, nil
 }
 
 // FileSchema describes what a file may contain.
-func (c *Service) FileSchema(name string) api.ConfigFileSchema {
-	schema, _ := c.env.Schema.Describe(c.env.Schema.StoredPath(name))
-	return api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: c.env.Schema.InitialText(name)}
+func (se *Service) FileSchema(name string) api.ConfigFileSchema {
+	schema, _ := se.env.Schema.Describe(se.env.Schema.StoredPath(name))
+	return api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}
 }
 
 // resolveCommit resolves a branch name or a hash. An empty name means the draft.
-func (c *Service) resolveCommit(commit string) (config.Hash, error) {
+func (se *Service) resolveCommit(commit string) (config.Hash, error) {
 	if commit == "" || commit == branchDraft {
-		return c.repository.Head(branchDraft)
+		return se.repository.Head(branchDraft)
 	}
 	if commit == branchMain {
-		return c.current.Load().Commit, nil
+		return se.current.Load().Commit, nil
 	}
 	return config.ParseHash(commit)
 }
 
 // Edit saves one file in the draft; an empty text deletes it. base is the commit that the author saw, or "" for a new file. It fails
 // with fault.Conflict if the file was changed or created since.
-func (c *Service) Edit(ctx context.Context, name, text, base string) (api.ConfigEditResult, error) {
+func (se *Service) Edit(ctx context.Context, name, text, base string) (api.ConfigEditResult, error) {
 	const op = "program.Edit"
-	name = c.env.Schema.StoredPath(name)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	draft, err := c.repository.Head(branchDraft)
+	name = se.env.Schema.StoredPath(name)
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
 	if base != string(draft) {
 		var seen api.ConfigFile
 		if base != "" {
-			seen, err = c.File(ctx, name, base)
+			seen, err = se.File(ctx, name, base)
 		}
 		if err != nil && !fault.Is(err, fault.NotFound) {
 			return api.ConfigEditResult{}, err
 		}
-		if now, err := c.File(ctx, name, ""); err == nil && now.Text != seen.Text {
+		if now, err := se.File(ctx, name, ""); err == nil && now.Text != seen.Text {
 			return api.ConfigEditResult{}, fault.New(
 				fault.Conflict,
 				op,
@@ -182,65 +182,65 @@ func (c *Service) Edit(ctx context.Context, name, text, base string) (api.Config
 			)
 		}
 	}
-	commit, err := c.repository.Commit(
-		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.commitInfo("Edit "+name),
+	commit, err := se.repository.Commit(
+		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, se.commitInfo("Edit "+name),
 	)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	return c.setDraft(ctx, commit)
+	return se.setDraft(ctx, commit)
 }
 
 // setDraft moves the draft to a commit and returns that commit's problems.
-func (c *Service) setDraft(ctx context.Context, commit config.Hash) (api.ConfigEditResult, error) {
-	if err := c.moveBranch(ctx, branchDraft, commit); err != nil {
+func (se *Service) setDraft(ctx context.Context, commit config.Hash) (api.ConfigEditResult, error) {
+	if err := se.moveBranch(ctx, branchDraft, commit); err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	tree, err := c.repository.ReadTree(ctx, commit)
+	tree, err := se.repository.ReadTree(ctx, commit)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	_, problems, notices := c.env.Schema.Check(tree)
+	_, problems, notices := se.env.Schema.Check(tree)
 	return api.ConfigEditResult{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
 }
 
 // Log returns the commits that led to the draft, newest first.
-func (c *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, error) {
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, error) {
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return nil, err
 	}
-	versions, err := c.repository.Log(ctx, draft, "", limit)
+	versions, err := se.repository.Log(ctx, draft, "", limit)
 	if err != nil {
 		return nil, err
 	}
 	commits := make([]api.ConfigCommit, 0, len(versions))
 	for _, v := range versions {
-		published, err := c.repository.IsAncestor(v.Hash, c.current.Load().Commit)
+		published, err := se.repository.IsAncestor(v.Hash, se.current.Load().Commit)
 		if err != nil {
 			return nil, err
 		}
 		commits = append(commits, api.ConfigCommit{
-			Hash: string(v.Hash), Author: v.Author, At: c.displayTime(v.At), Message: v.Message, Published: published,
+			Hash: string(v.Hash), Author: v.Author, At: se.displayTime(v.At), Message: v.Message, Published: published,
 		})
 	}
 	return commits, nil
 }
 
 // Diff compares two versions, by default the published one and the draft.
-func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDiff, error) {
+func (se *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDiff, error) {
 	if from == "" {
 		from = branchMain
 	}
-	old, err := c.resolveCommit(from)
+	old, err := se.resolveCommit(from)
 	if err != nil {
 		return nil, err
 	}
-	newer, err := c.resolveCommit(to)
+	newer, err := se.resolveCommit(to)
 	if err != nil {
 		return nil, err
 	}
-	diffs, err := c.repository.Diff(ctx, old, newer)
+	diffs, err := se.repository.Diff(ctx, old, newer)
 	if err != nil {
 		return nil, err
 	}
@@ -259,19 +259,19 @@ func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDi
 var diffMarkers = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
 
 // Revert adds a commit to the draft that undoes the given one. It fails with fault.Conflict if later versions changed the same lines.
-func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEditResult, error) {
+func (se *Service) Revert(ctx context.Context, commit string) (api.ConfigEditResult, error) {
 	const op = "program.Revert"
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	se.mu.Lock()
+	defer se.mu.Unlock()
 	hash, err := config.ParseHash(commit)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	draft, err := c.repository.Head(branchDraft)
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	reverted, err := c.repository.Revert(ctx, draft, hash, c.commitInfo("Take back "+shortHash(hash)))
+	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo("Take back "+shortHash(hash)))
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
@@ -282,22 +282,22 @@ func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEditResu
 			"Later versions changed the same lines of "+reverted.Conflicts[0].Path+". Edit the file by hand instead.",
 		)
 	}
-	return c.setDraft(ctx, reverted.Commit)
+	return se.setDraft(ctx, reverted.Commit)
 }
 
 // Discard resets the draft to the version in force.
-func (c *Service) Discard(ctx context.Context) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.moveBranch(ctx, branchDraft, c.current.Load().Commit)
+func (se *Service) Discard(ctx context.Context) error {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	return se.moveBranch(ctx, branchDraft, se.current.Load().Commit)
 }
 
 // Runbooks returns the published runbooks, rendered as HTML.
-func (c *Service) Runbooks(context.Context) ([]api.Runbook, error) {
+func (se *Service) Runbooks(context.Context) ([]api.Runbook, error) {
 	runbooks := []api.Runbook{}
-	for _, runbook := range c.current.Load().Value.Runbooks {
+	for _, runbook := range se.current.Load().Value.Runbooks {
 		runbooks = append(runbooks, api.Runbook{
-			Path: runbook.Path, Title: runbook.Title, HTML: c.markdown.HTML(runbook.Body), Text: runbook.Body,
+			Path: runbook.Path, Title: runbook.Title, HTML: se.markdown.HTML(runbook.Body), Text: runbook.Body,
 		})
 	}
 	return runbooks, nil

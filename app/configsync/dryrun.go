@@ -21,13 +21,13 @@ const maxDryRunExamples = 50
 // DryRunRule reports on which records the automation rule in the file name would have fired, using the draft with text as that file's
 // content. It changes nothing, and examines only the newest 5,000 records unless all is set. An invalid draft, or a file without a
 // rule, is fault.Invalid.
-func (c *Service) DryRunRule(ctx context.Context, name, text string, all bool) (api.RuleDryRun, error) {
+func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (api.RuleDryRun, error) {
 	const op = "program.Rehearse"
-	tree, err := c.draftTreeWith(ctx, name, text)
+	tree, err := se.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return api.RuleDryRun{}, err
 	}
-	loaded, problems := c.env.Schema.Load(tree)
+	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return api.RuleDryRun{}, fault.Newf(fault.Invalid, op, "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
 	}
@@ -36,15 +36,15 @@ func (c *Service) DryRunRule(ctx context.Context, name, text string, all bool) (
 	if at < 0 {
 		return api.RuleDryRun{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
 	}
-	return c.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
+	return se.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
 // dryRun replays the histories of the rule's records, newest first, and counts where the rule would have fired. If ctx ends, the
 // remaining records count as skipped.
-func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
-	now := c.env.Wall()
+func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.RuleDryRun, error) {
+	now := se.env.Wall()
 	result := api.RuleDryRun{Examples: []api.RuleDryRunMatch{}}
-	rows := c.rowsOf(rule.Kinds)
+	rows := se.rowsOf(rule.Kinds)
 	for _, row := range PreviewRows(rows, all) {
 		if ctx.Err() != nil {
 			break
@@ -53,13 +53,13 @@ func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds recor
 		if !known {
 			continue
 		}
-		changes, err := c.env.Store.History(ctx, row.ID)
+		changes, err := se.env.Store.History(ctx, row.ID)
 		if err != nil {
 			return result, err
 		}
 		result.Records++
 		result.Since = row.Created.Time()
-		times := automation.DryRun(rule, kind, changes, trait.FieldCaller, c.env.Desk().RefersByID(c.env.Store, rule.Do.File), now)
+		times := automation.DryRun(rule, kind, changes, trait.FieldCaller, se.env.Desk().RefersByID(se.env.Store, rule.Do.File), now)
 		if len(times) == 0 {
 			continue
 		}
@@ -77,11 +77,11 @@ func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds recor
 }
 
 // rowsOf returns the list rows of all records of the given kinds.
-func (c *Service) rowsOf(kinds []string) []query.Row {
+func (se *Service) rowsOf(kinds []string) []query.Row {
 	var rows []query.Row
 	var tables []*query.Table
 	for _, kind := range kinds {
-		table := c.env.Tables().For(kind)
+		table := se.env.Tables().For(kind)
 		if table == nil || slices.Contains(tables, table) {
 			continue
 		}

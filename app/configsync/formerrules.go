@@ -27,24 +27,24 @@ type publication struct {
 }
 
 // listPublications returns the published versions, oldest first.
-func (c *Service) listPublications() []publication {
+func (se *Service) listPublications() []publication {
 	var all []publication
-	err := desk.EachVolume(c.env.Store, func(volume *record.State) error {
+	err := desk.EachVolume(se.env.Store, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
 			all = append(all, publication{item.When(), config.Hash(item.Value.AsNamed()[desk.ItemCommit].AsText())})
 		}
 		return nil
 	})
 	if err != nil {
-		c.env.Log.Warn("the former versions of the configuration could not be listed", "error", err)
+		se.env.Log.Warn("the former versions of the configuration could not be listed", "error", err)
 	}
 	return all
 }
 
 // rulebookAt returns the rulebook that was in force at an instant, because a stopped SLA clock keeps the targets of its time. If that
 // version cannot be read, it returns the current rulebook.
-func (c *Service) rulebookAt(at time.Time) *desk.Rulebook {
-	current := c.current.Load()
+func (se *Service) rulebookAt(at time.Time) *desk.Rulebook {
+	current := se.current.Load()
 	versions := current.published()
 	if len(versions) == 0 || !at.Before(versions[len(versions)-1].stamp.Time()) {
 		return current.rulebook
@@ -56,33 +56,33 @@ func (c *Service) rulebookAt(at time.Time) *desk.Rulebook {
 		}
 		commit = version.commit
 	}
-	c.formerRulebooks.mu.Lock()
-	defer c.formerRulebooks.mu.Unlock()
-	if known := c.formerRulebooks.byCommit[commit]; known != nil {
+	se.formerRulebooks.mu.Lock()
+	defer se.formerRulebooks.mu.Unlock()
+	if known := se.formerRulebooks.byCommit[commit]; known != nil {
 		return known
 	}
-	loaded := c.readRulebook(commit)
+	loaded := se.readRulebook(commit)
 	if loaded == nil {
 		return current.rulebook
 	}
-	if c.formerRulebooks.byCommit == nil || len(c.formerRulebooks.byCommit) >= maxCachedRulebooks {
-		c.formerRulebooks.byCommit = map[config.Hash]*desk.Rulebook{}
+	if se.formerRulebooks.byCommit == nil || len(se.formerRulebooks.byCommit) >= maxCachedRulebooks {
+		se.formerRulebooks.byCommit = map[config.Hash]*desk.Rulebook{}
 	}
-	c.formerRulebooks.byCommit[commit] = loaded
+	se.formerRulebooks.byCommit[commit] = loaded
 	return loaded
 }
 
 // readRulebook loads the rulebook of a commit, or of the starter configuration for "". It returns nil if that fails.
-func (c *Service) readRulebook(commit config.Hash) *desk.Rulebook {
+func (se *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	tree, err := config.Starter()
 	if commit != "" {
-		tree, err = c.repository.ReadTree(context.Background(), commit)
+		tree, err = se.repository.ReadTree(context.Background(), commit)
 	}
 	if err != nil {
-		c.env.Log.Warn("a former version of the configuration cannot be read; clocks go by the present one", "error", err)
+		se.env.Log.Warn("a former version of the configuration cannot be read; clocks go by the present one", "error", err)
 		return nil
 	}
-	value, problems := c.env.Schema.Load(tree)
+	value, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return nil
 	}
@@ -90,5 +90,5 @@ func (c *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	if commit == "" {
 		name = "starter"
 	}
-	return c.rulebookOf(value, name)
+	return se.rulebookOf(value, name)
 }

@@ -25,8 +25,8 @@ type Occurrences func(loaded *config.Configuration, key string, now time.Time, l
 
 // Form parses a file for a form or, if value is set, first writes that value into the text. It also returns the file's errors and, for
 // a calendar or a schedule, the next times. Nothing is saved.
-func (c *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
-	schema, known := c.env.Schema.Describe(name)
+func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
+	schema, known := se.env.Schema.Describe(name)
 	if !known {
 		return api.ConfigForm{}, fault.Newf(fault.Invalid, "program.Form", "A file at %s has no meaning, so it has no form.", name)
 	}
@@ -36,7 +36,7 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 			return api.ConfigForm{}, err
 		}
 	}
-	tree, err := c.draftTreeWith(ctx, name, text)
+	tree, err := se.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return api.ConfigForm{}, err
 	}
@@ -46,13 +46,13 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 			form.Value = values
 		}
 	}
-	loaded, problems := c.env.Schema.Load(tree)
+	loaded, problems := se.env.Schema.Load(tree)
 	form.Problems = problemViews(slices.DeleteFunc(problems, func(p config.Problem) bool { return p.File != name }))
 	if path.Dir(name) == "recurring" && len(problems) == 0 {
-		form.Opens, form.Zone = nextRecurrences(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall())
+		form.Opens, form.Zone = nextRecurrences(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), se.env.Wall())
 	}
-	if preview := c.env.Occurrences[path.Dir(name)]; preview != nil && len(problems) == 0 {
-		form.Opens = preview(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall(), maxOccurrences)
+	if preview := se.env.Occurrences[path.Dir(name)]; preview != nil && len(problems) == 0 {
+		form.Opens = preview(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), se.env.Wall(), maxOccurrences)
 	}
 	if path.Dir(name) != "calendars" || len(form.Problems) > 0 {
 		return form, nil
@@ -61,7 +61,7 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 	if err != nil {
 		return form, err
 	}
-	for _, span := range calendar.Upcoming(c.env.Wall(), maxOccurrences) {
+	for _, span := range calendar.Upcoming(se.env.Wall(), maxOccurrences) {
 		form.Opens = append(form.Opens, api.TimeSpan{From: span.From, To: span.To})
 	}
 	return form, nil
@@ -82,21 +82,21 @@ func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (n
 }
 
 // draftTreeWith returns the draft's files with the file name replaced by text. An empty name replaces nothing.
-func (c *Service) draftTreeWith(ctx context.Context, name, text string) (config.Tree, error) {
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) draftTreeWith(ctx context.Context, name, text string) (config.Tree, error) {
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return nil, err
 	}
-	tree, err := c.repository.ReadTree(ctx, draft)
+	tree, err := se.repository.ReadTree(ctx, draft)
 	if err == nil && name != "" {
-		tree[c.env.Schema.StoredPath(name)] = text
+		tree[se.env.Schema.StoredPath(name)] = text
 	}
 	return tree, err
 }
 
 // Holidays reads the holidays in an iCalendar file.
-func (c *Service) Holidays(text string) (api.Holidays, error) {
-	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.env.Wall().In(c.env.Zone())))
+func (se *Service) Holidays(text string) (api.Holidays, error) {
+	found, err := icalendar.ReadHolidays(text, sla.DateOf(se.env.Wall().In(se.env.Zone())))
 	view := api.Holidays{Days: make([]api.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear}
 	for _, d := range found.Days {
 		view.Days = append(view.Days, api.Holiday{From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group})
@@ -122,22 +122,22 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 // DraftDesks returns preview desks that work by the draft, with the file name replaced by text. draft applies it from now on;
 // retroactive applies it to the past too, and is nil if no workflow or SLA changes. It fails with fault.Invalid if the draft has
 // errors.
-func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
-	tree, err := c.draftTreeWith(ctx, name, text)
+func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
+	tree, err := se.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return nil, nil, err
 	}
-	loaded, problems := c.env.Schema.Load(tree)
+	loaded, problems := se.env.Schema.Load(tree)
 	if len(problems) > 0 {
 		return nil, nil, fault.Newf(
 			fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What,
 		)
 	}
-	rules := c.rulebookOf(loaded, branchDraft)
-	rules.At = c.rulebookAt
-	if draft, err = c.env.NewDesk(rules); err != nil || loaded.SLAFingerprint == c.InForce().Value.SLAFingerprint {
+	rules := se.rulebookOf(loaded, branchDraft)
+	rules.At = se.rulebookAt
+	if draft, err = se.env.NewDesk(rules); err != nil || loaded.SLAFingerprint == se.InForce().Value.SLAFingerprint {
 		return draft, nil, err
 	}
-	retroactive, err = c.env.NewDesk(c.rulebookOf(loaded, branchDraft)) // without At, the rules hold for all times
+	retroactive, err = se.env.NewDesk(se.rulebookOf(loaded, branchDraft)) // without At, the rules hold for all times
 	return draft, retroactive, err
 }

@@ -10,34 +10,34 @@ import (
 
 // mergePublishedIntoDraft merges the published version into the draft; in a conflict the draft's lines win. The user has been told
 // about the conflicts, reviews them in the draft's diff, and publishes again.
-func (c *Service) mergePublishedIntoDraft(ctx context.Context, message string) (string, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	_, published, err := c.publicationBase(ctx)
+func (se *Service) mergePublishedIntoDraft(ctx context.Context, message string) (string, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	_, published, err := se.publicationBase(ctx)
 	if err != nil {
 		return "", err
 	}
-	draft, err := c.repository.Head(branchDraft)
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return "", err
 	}
-	merged, err := c.repository.MergePreferringOurs(ctx, draft, published, c.commitInfo(message))
+	merged, err := se.repository.MergePreferringOurs(ctx, draft, published, se.commitInfo(message))
 	if err != nil {
 		return "", err
 	}
-	return string(merged.Commit), c.moveBranch(ctx, branchDraft, merged.Commit)
+	return string(merged.Commit), se.moveBranch(ctx, branchDraft, merged.Commit)
 }
 
 // Merge merges an unpublished version, which another publication overtook, into the draft. In a conflict the draft's lines win, and the
 // result names the files.
-func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (se *Service) Merge(ctx context.Context, commit string) (api.Publication, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
 	hash, err := config.ParseHash(commit)
 	if err != nil {
 		return api.Publication{}, err
 	}
-	if _, err := c.repository.Version(hash); err != nil {
+	if _, err := se.repository.Version(hash); err != nil {
 		return api.Publication{}, fault.Wrap(
 			err,
 			fault.NotFound,
@@ -46,11 +46,11 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 				" of the configuration. It comes with the publication that it belongs to.",
 		)
 	}
-	draft, err := c.repository.Head(branchDraft)
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return api.Publication{}, err
 	}
-	merged, err := c.repository.MergePreferringOurs(ctx, draft, hash, c.commitInfo("Merge "+shortHash(hash)))
+	merged, err := se.repository.MergePreferringOurs(ctx, draft, hash, se.commitInfo("Merge "+shortHash(hash)))
 	if err != nil {
 		return api.Publication{}, err
 	}
@@ -58,25 +58,25 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 	if len(merged.Conflicts) > 0 {
 		result.State = "conflict"
 	}
-	return result, c.moveBranch(ctx, branchDraft, merged.Commit)
+	return result, se.moveBranch(ctx, branchDraft, merged.Commit)
 }
 
 // mergedParents returns the other versions that were merged into the draft since the published one. They remain parents of what is
 // published.
-func (c *Service) mergedParents(published, draft config.Hash) ([]config.Hash, error) {
+func (se *Service) mergedParents(published, draft config.Hash) ([]config.Hash, error) {
 	var others []config.Hash
 	for at := draft; at != published; {
-		version, err := c.repository.Version(at)
+		version, err := se.repository.Version(at)
 		if err != nil {
 			return nil, err
 		}
 		next := published
 		for _, parent := range version.Parents {
-			known, err := c.repository.IsAncestor(parent, published)
+			known, err := se.repository.IsAncestor(parent, published)
 			if err != nil {
 				return nil, err
 			}
-			above, err := c.repository.IsAncestor(published, parent)
+			above, err := se.repository.IsAncestor(published, parent)
 			switch {
 			case err != nil:
 				return nil, err

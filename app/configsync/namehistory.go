@@ -164,6 +164,6 @@ func cached[T any](cache *sync.Map, key any) (T, bool) {
 }
 
 // NameHistory returns the source of former names, with which the desk resolves the names of records in the configuration.
-func (c *Service) NameHistory() *NameHistory {
-	return &NameHistory{service: c}
+func (se *Service) NameHistory() *NameHistory {
+	return &NameHistory{service: se}
 }

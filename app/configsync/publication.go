@@ -18,9 +18,9 @@ import (
 // Publish validates the draft and submits it to the cluster, merging it first if the published branch has moved. The result's state
 // reports errors in the draft and merge conflicts; offline, the publication stays tentative. It fails with fault.Forbidden if the user
 // may not publish.
-func (c *Service) Publish(ctx context.Context, message string) (api.Publication, error) {
+func (se *Service) Publish(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
-	may, err := c.env.Desk().May(c.env.Actor().Person, []string{policy.ConfigPublish})
+	may, err := se.env.Desk().May(se.env.Actor().Person, []string{policy.ConfigPublish})
 	if err != nil {
 		return api.Publication{}, err
 	}
@@ -31,33 +31,33 @@ func (c *Service) Publish(ctx context.Context, message string) (api.Publication,
 			"Your roles do not allow you to publish configuration. Your draft is kept; ask an administrator to publish it.",
 		)
 	}
-	return c.publishDraft(ctx, message)
+	return se.publishDraft(ctx, message)
 }
 
 // publishDraft publishes without checking permissions. The leader checks a person's permissions again, and a node may publish when it
 // founds a cluster.
-func (c *Service) publishDraft(ctx context.Context, message string) (api.Publication, error) {
-	c.publishMu.Lock()
-	publication, err := c.submitAndAwait(ctx, message)
-	c.publishMu.Unlock()
-	c.retryIfRequested(ctx)
+func (se *Service) publishDraft(ctx context.Context, message string) (api.Publication, error) {
+	se.publishMu.Lock()
+	publication, err := se.submitAndAwait(ctx, message)
+	se.publishMu.Unlock()
+	se.retryIfRequested(ctx)
 	return publication, err
 }
 
 // submitAndAwait submits the draft and waits up to outcomeTimeout for the outcome. If another publication wins, it merges and submits
 // again, at most maxPublishAttempts times. After a conflict, the published version is merged into the draft for review.
-func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publication, error) {
+func (se *Service) submitAndAwait(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	merged := false
 	for range maxPublishAttempts {
-		publication, edit, err := c.submit(ctx, message)
+		publication, edit, err := se.submit(ctx, message)
 		if err == nil && publication.State == "conflict" {
-			publication.Commit, err = c.mergePublishedIntoDraft(ctx, message)
+			publication.Commit, err = se.mergePublishedIntoDraft(ctx, message)
 		}
 		if err != nil || edit.IsZero() {
 			return publication, err
 		}
-		outcome := c.awaitOutcome(ctx, edit)
+		outcome := se.awaitOutcome(ctx, edit)
 		switch {
 		case outcome == nil:
 			publication.State = "waiting"
@@ -67,12 +67,12 @@ func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publi
 			if merged {
 				publication.State = "merged"
 			}
-			return publication, c.applyPublished(ctx)
+			return publication, se.applyPublished(ctx)
 		case outcome.Reason.Code != record.ReasonClaimed:
 			return publication, fault.New(fault.Forbidden, op, outcome.Reason.Sentence)
 		}
 		merged = true
-		if _, err := c.dismissOvertaken(ctx); err != nil {
+		if _, err := se.dismissOvertaken(ctx); err != nil {
 			return publication, err
 		}
 	}
@@ -85,37 +85,37 @@ func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publi
 const maxPublishAttempts = 5
 
 // submit appends the edit that publishes the draft. If it returns a zero edit id, the result's state says why nothing was submitted.
-func (c *Service) submit(ctx context.Context, message string) (api.Publication, record.EditID, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (se *Service) submit(ctx context.Context, message string) (api.Publication, record.EditID, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
 	var none record.EditID
-	from, published, err := c.publicationBase(ctx)
+	from, published, err := se.publicationBase(ctx)
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	draft, conflicts, err := c.rebaseDraft(ctx, published, message)
+	draft, conflicts, err := se.rebaseDraft(ctx, published, message)
 	if err != nil || len(conflicts) > 0 {
 		return api.Publication{State: "conflict", Commit: string(draft), Conflicts: conflicts}, none, err
 	}
 	if draft == published {
 		state := "nothing"
-		if c.pendingCommit() == published {
+		if se.pendingCommit() == published {
 			state = "waiting"
 		}
 		return api.Publication{State: state, Commit: string(published)}, none, nil
 	}
-	tree, err := c.repository.ReadTree(ctx, draft)
+	tree, err := se.repository.ReadTree(ctx, draft)
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	if _, problems := c.env.Schema.Load(tree); len(problems) > 0 {
+	if _, problems := se.env.Schema.Load(tree); len(problems) > 0 {
 		return api.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
-	pack, err := c.repository.Pack(ctx, commitsKnownEverywhere(from), []config.Hash{draft})
+	pack, err := se.repository.Pack(ctx, commitsKnownEverywhere(from), []config.Hash{draft})
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	edit, err := c.env.Desk().Cluster().Publish(ctx, c.env.Actor(), string(from), string(draft), pack)
+	edit, err := se.env.Desk().Cluster().Publish(ctx, se.env.Actor(), string(from), string(draft), pack)
 	return api.Publication{Commit: string(draft)}, edit, err
 }
 
@@ -123,39 +123,39 @@ func (c *Service) submit(ctx context.Context, message string) (api.Publication, 
 // expects must be the same, however the branch moves meanwhile. A tentative publication of this device counts if the draft contains it,
 // so that publishing twice in a row does not conflict with itself. Before the first publication, from is "" and published is the
 // starter.
-func (c *Service) publicationBase(ctx context.Context) (from, published config.Hash, err error) {
-	if from, err = c.importPublications(ctx); err != nil {
+func (se *Service) publicationBase(ctx context.Context) (from, published config.Hash, err error) {
+	if from, err = se.importPublications(ctx); err != nil {
 		return "", "", err
 	}
-	if pending := c.pendingCommit(); pending != "" {
-		contained, err := c.draftContains(pending)
+	if pending := se.pendingCommit(); pending != "" {
+		contained, err := se.draftContains(pending)
 		if err != nil || contained {
 			return pending, pending, err
 		}
 	}
 	if from == "" {
-		return from, c.current.Load().Commit, nil
+		return from, se.current.Load().Commit, nil
 	}
 	return from, from, nil
 }
 
 // draftContains reports whether a version is an ancestor of the draft. A version that is not in the repository is not.
-func (c *Service) draftContains(version config.Hash) (bool, error) {
-	if _, err := c.repository.Version(version); fault.Is(err, fault.NotFound) {
+func (se *Service) draftContains(version config.Hash) (bool, error) {
+	if _, err := se.repository.Version(version); fault.Is(err, fault.NotFound) {
 		return false, nil
 	}
-	draft, err := c.repository.Head(branchDraft)
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return false, err
 	}
-	return c.repository.IsAncestor(version, draft)
+	return se.repository.IsAncestor(version, draft)
 }
 
 // pendingCommit returns the commit of this device's latest tentative publication, or "".
-func (c *Service) pendingCommit() (to config.Hash) {
-	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {
+func (se *Service) pendingCommit() (to config.Hash) {
+	for _, edit := range se.env.Store.PendingOf(desk.RepositoryID) {
 		for _, m := range edit.Mutations {
-			if edit.ID.Device == c.env.Device && m.Op == record.OpClaim {
+			if edit.ID.Device == se.env.Device && m.Op == record.OpClaim {
 				to = config.Hash(m.Value.AsText()) // the latest wins, because the edits are in time order
 			}
 		}
@@ -165,21 +165,21 @@ func (c *Service) pendingCommit() (to config.Hash) {
 
 // rebaseDraft turns the draft into one commit whose parent is the published commit: a squash, or a merge if the published branch has
 // moved. It moves the draft there, or returns the conflicting paths.
-func (c *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
-	draft, err := c.repository.Head(branchDraft)
+func (se *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
+	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return draft, nil, err
 	}
-	containsPublished, err := c.repository.IsAncestor(published, draft)
+	containsPublished, err := se.repository.IsAncestor(published, draft)
 	if err != nil {
 		return "", nil, err
 	}
 	var rebased config.Hash
 	if containsPublished {
-		rebased, err = c.squash(ctx, published, draft, message)
+		rebased, err = se.squash(ctx, published, draft, message)
 	} else {
 		var merged config.MergeResult
-		merged, err = c.repository.Merge(ctx, "", published, draft, c.commitInfo(message))
+		merged, err = se.repository.Merge(ctx, "", published, draft, se.commitInfo(message))
 		if rebased = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
 			return draft, conflictPaths(merged.Conflicts), nil
 		}
@@ -187,24 +187,24 @@ func (c *Service) rebaseDraft(ctx context.Context, published config.Hash, messag
 	if err != nil {
 		return "", nil, err
 	}
-	return rebased, nil, c.moveBranch(ctx, branchDraft, rebased)
+	return rebased, nil, se.moveBranch(ctx, branchDraft, rebased)
 }
 
 // squash makes one commit of all the draft's changes, with the versions that it merged as further parents.
-func (c *Service) squash(ctx context.Context, published, draft config.Hash, message string) (config.Hash, error) {
-	before, err := c.repository.ReadTree(ctx, published)
+func (se *Service) squash(ctx context.Context, published, draft config.Hash, message string) (config.Hash, error) {
+	before, err := se.repository.ReadTree(ctx, published)
 	if err != nil {
 		return "", err
 	}
-	after, err := c.repository.ReadTree(ctx, draft)
+	after, err := se.repository.ReadTree(ctx, draft)
 	if err != nil {
 		return "", err
 	}
-	others, err := c.mergedParents(published, draft)
+	others, err := se.mergedParents(published, draft)
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), c.commitInfo(message))
+	return se.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), se.commitInfo(message))
 }
 
 // EditsBetween returns the file edits that turn one tree into another, sorted by path.
@@ -245,12 +245,12 @@ func commitsKnownEverywhere(from config.Hash) []config.Hash {
 const outcomeTimeout = 3 * time.Second
 
 // awaitOutcome returns an edit's outcome, or nil if it is not decided in time.
-func (c *Service) awaitOutcome(ctx context.Context, edit record.EditID) *record.Outcome {
+func (se *Service) awaitOutcome(ctx context.Context, edit record.EditID) *record.Outcome {
 	ctx, cancel := context.WithTimeout(ctx, outcomeTimeout)
 	defer cancel()
 	var outcome *record.Outcome
-	err := storewatch.Until(ctx, c.env.Store, func() (decided bool, err error) {
-		outcome, decided = c.env.Store.Outcome(edit)
+	err := storewatch.Until(ctx, se.env.Store, func() (decided bool, err error) {
+		outcome, decided = se.env.Store.Outcome(edit)
 		return decided, nil
 	})
 	if err != nil {
@@ -261,33 +261,33 @@ func (c *Service) awaitOutcome(ctx context.Context, edit record.EditID) *record.
 
 // retryIfRequested resubmits overtaken publications if Follow has asked for it. If a publication is in progress, that one does so when
 // it ends.
-func (c *Service) retryIfRequested(ctx context.Context) {
-	for c.retryRequested.Load() && c.publishMu.TryLock() {
-		c.retryRequested.Store(false)
-		err := c.resubmitOvertaken(ctx)
-		c.publishMu.Unlock()
+func (se *Service) retryIfRequested(ctx context.Context) {
+	for se.retryRequested.Load() && se.publishMu.TryLock() {
+		se.retryRequested.Store(false)
+		err := se.resubmitOvertaken(ctx)
+		se.publishMu.Unlock()
 		if err != nil {
-			c.env.Log.Error("a publication could not be offered again", "error", err)
+			se.env.Log.Error("a publication could not be offered again", "error", err)
 		}
 	}
 }
 
 // resubmitOvertaken dismisses this device's overtaken publications and submits the draft again, unless a publication is still
 // tentative.
-func (c *Service) resubmitOvertaken(ctx context.Context) error {
-	if c.pendingCommit() != "" {
+func (se *Service) resubmitOvertaken(ctx context.Context) error {
+	if se.pendingCommit() != "" {
 		return nil // its outcome decides what happens next
 	}
-	dismissed, err := c.dismissOvertaken(ctx)
+	dismissed, err := se.dismissOvertaken(ctx)
 	if err == nil && dismissed > 0 {
-		_, _, err = c.submit(ctx, "Merge with what was published meanwhile")
+		_, _, err = se.submit(ctx, "Merge with what was published meanwhile")
 	}
 	return err
 }
 
 // dismissOvertaken marks this device's overtaken publications as settled and returns their number. Their content is still in the draft.
-func (c *Service) dismissOvertaken(ctx context.Context) (int, error) {
-	overtaken, err := c.OvertakenPublications(ctx)
+func (se *Service) dismissOvertaken(ctx context.Context) (int, error) {
+	overtaken, err := se.OvertakenPublications(ctx)
 	if err != nil || len(overtaken) == 0 {
 		return 0, err
 	}
@@ -295,15 +295,17 @@ func (c *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	for _, edit := range overtaken {
 		mutations = append(mutations, record.Mutation{Op: record.OpSettle, Seen: []record.EditID{edit}})
 	}
-	_, err = c.env.Desk().Edit(ctx, c.env.Actor(), desk.Intent{Record: desk.RepositoryID, Action: desk.ActionPublish, Mutations: mutations})
+	_, err = se.env.Desk().Edit(ctx, se.env.Actor(), desk.Intent{
+		Record: desk.RepositoryID, Action: desk.ActionPublish, Mutations: mutations,
+	})
 	return len(overtaken), err
 }
 
 // OvertakenPublications returns this device's publications that were parked because another one came first, and that are not settled
 // yet.
-func (c *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, error) {
+func (se *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, error) {
 	settled := map[record.EditID]bool{}
-	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {
+	for _, edit := range se.env.Store.PendingOf(desk.RepositoryID) {
 		for _, m := range edit.Mutations {
 			for _, id := range m.Seen {
 				settled[id] = true
@@ -312,12 +314,12 @@ func (c *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, e
 	}
 	var found []record.EditID
 	for cursor := ""; ; {
-		page, next, err := c.env.Store.Parked(ctx, cursor)
+		page, next, err := se.env.Store.Parked(ctx, cursor)
 		if err != nil {
 			return nil, err
 		}
 		for _, p := range page {
-			own := p.Edit.ID.Device == c.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]
+			own := p.Edit.ID.Device == se.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]
 			if own && p.Outcome.Reason != nil && p.Outcome.Reason.Code == record.ReasonClaimed {
 				found = append(found, p.Edit.ID)
 			}

@@ -20,22 +20,22 @@ import (
 type publishedConfig struct{ loaded *config.Configuration }
 
 // Configuration returns the configuration itself.
-func (w publishedConfig) Configuration() *config.Configuration { return w.loaded }
+func (c publishedConfig) Configuration() *config.Configuration { return c.loaded }
 
 // Choices returns the values that a field can take.
-func (w publishedConfig) Choices(kind, field string) []api.Choice {
+func (c publishedConfig) Choices(kind, field string) []api.Choice {
 	var choices []api.Choice
-	for _, choice := range w.loaded.Choices(kind, field) {
+	for _, choice := range c.loaded.Choices(kind, field) {
 		choices = append(choices, api.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means, Icon: choice.Icon})
 	}
 	return choices
 }
 
 // Templates returns the templates for new records of a kind.
-func (w publishedConfig) Templates(kind string) []api.FormTemplate {
+func (c publishedConfig) Templates(kind string) []api.FormTemplate {
 	var templates []api.FormTemplate
-	defined, known := w.loaded.Kinds().Kind(kind)
-	for _, template := range w.loaded.Templates {
+	defined, known := c.loaded.Kinds().Kind(kind)
+	for _, template := range c.loaded.Templates {
 		if template.Kind != kind || !known {
 			continue
 		}
@@ -59,8 +59,8 @@ func (w publishedConfig) Templates(kind string) []api.FormTemplate {
 }
 
 // Tasks returns the tasks that a template plans for a new record.
-func (w publishedConfig) Tasks(kind, template string) []task.Planned {
-	for _, candidate := range w.loaded.Templates {
+func (c publishedConfig) Tasks(kind, template string) []task.Planned {
+	for _, candidate := range c.loaded.Templates {
 		if candidate.Kind == kind && candidate.Key == template {
 			return candidate.Tasks
 		}
@@ -69,9 +69,9 @@ func (w publishedConfig) Tasks(kind, template string) []task.Planned {
 }
 
 // CannedResponses returns the canned responses for records of a kind.
-func (w publishedConfig) CannedResponses(kind string) []api.CannedResponse {
+func (c publishedConfig) CannedResponses(kind string) []api.CannedResponse {
 	var replies []api.CannedResponse
-	for _, reply := range w.loaded.Replies {
+	for _, reply := range c.loaded.Replies {
 		if reply.Kind != "" && reply.Kind != kind {
 			continue
 		}
@@ -98,23 +98,23 @@ func (w publishedConfig) CannedResponses(kind string) []api.CannedResponse {
 }
 
 // Macros returns the configured macros.
-func (w publishedConfig) Macros() []automation.Macro { return w.loaded.Macros }
+func (c publishedConfig) Macros() []automation.Macro { return c.loaded.Macros }
 
 // Forms returns the request forms.
-func (w publishedConfig) Forms() []form.Form { return w.loaded.Forms }
+func (c publishedConfig) Forms() []form.Form { return c.loaded.Forms }
 
 // Calendar returns the calendar with the given key, or nil.
-func (w publishedConfig) Calendar(key string) *sla.Calendar { return w.loaded.Calendars[key] }
+func (c publishedConfig) Calendar(key string) *sla.Calendar { return c.loaded.Calendars[key] }
 
 // Letterhead returns the organisation's name and address lines for PDFs.
-func (w publishedConfig) Letterhead() (organisation string, lines []string) {
-	return w.loaded.Letterhead.Organisation, w.loaded.Letterhead.Lines
+func (c publishedConfig) Letterhead() (organisation string, lines []string) {
+	return c.loaded.Letterhead.Organisation, c.loaded.Letterhead.Lines
 }
 
 // Agreements returns the OLA and supplier targets of the parties that isTeam selects, each with its SLA and priorities.
-func (w publishedConfig) Agreements(isTeam func(file, name string) bool) []api.AgreementTarget {
+func (c publishedConfig) Agreements(isTeam func(file, name string) bool) []api.AgreementTarget {
 	var targets []api.AgreementTarget
-	for _, level := range w.loaded.SLA {
+	for _, level := range c.loaded.SLA {
 		for _, targetSet := range level.TargetSets {
 			for _, agreement := range targetSet.Agreements {
 				if !isTeam(agreement.File, agreement.Party) {
@@ -128,7 +128,7 @@ func (w publishedConfig) Agreements(isTeam func(file, name string) bool) []api.A
 					targets = append(targets, target)
 					at = len(targets) - 1
 				}
-				targets[at].Priorities = append(targets[at].Priorities, w.loaded.Priorities.Label(targetSet.Priority))
+				targets[at].Priorities = append(targets[at].Priorities, c.loaded.Priorities.Label(targetSet.Priority))
 			}
 		}
 	}
@@ -136,7 +136,7 @@ func (w publishedConfig) Agreements(isTeam func(file, name string) bool) []api.A
 }
 
 // Dashboards returns the configured dashboards.
-func (w publishedConfig) Dashboards() []metrics.Dashboard { return w.loaded.Dashboards }
+func (c publishedConfig) Dashboards() []metrics.Dashboard { return c.loaded.Dashboards }
 
 // SLAFingerprint returns a fingerprint of the workflows and SLAs.
-func (w publishedConfig) SLAFingerprint() string { return w.loaded.SLAFingerprint }
+func (c publishedConfig) SLAFingerprint() string { return c.loaded.SLAFingerprint }

@@ -33,79 +33,79 @@ const (
 )
 
 // moveBranch points a branch at a commit and updates the branch's backup copy.
-func (c *Service) moveBranch(ctx context.Context, branch string, to config.Hash) error {
-	if err := c.repository.SetHead(branch, to); err != nil {
+func (se *Service) moveBranch(ctx context.Context, branch string, to config.Hash) error {
+	if err := se.repository.SetHead(branch, to); err != nil {
 		return err
 	}
-	c.backUpBranch(ctx, branch)
+	se.backUpBranch(ctx, branch)
 	return nil
 }
 
 // backUpBranch copies a branch, so that no single damaged file loses any of it. The draft's copy leaves out what the published branch's
 // copy holds. A failure is only logged.
-func (c *Service) backUpBranch(ctx context.Context, branch string) {
+func (se *Service) backUpBranch(ctx context.Context, branch string) {
 	var have []config.Hash
 	if branch == branchDraft {
-		published, err := c.repository.Head(branchMain)
+		published, err := se.repository.Head(branchMain)
 		if err != nil {
 			return
 		}
 		have = append(have, published)
 	}
-	if err := c.repository.BackUpBranch(ctx, branch, have); err != nil {
-		c.env.Log.Warn("no copy of the configuration could be kept", "branch", branch, "error", err)
+	if err := se.repository.BackUpBranch(ctx, branch, have); err != nil {
+		se.env.Log.Warn("no copy of the configuration could be kept", "branch", branch, "error", err)
 	}
 }
 
 // repair rebuilds the repository from the copies of both branches, the publications in the store, and whatever else is still readable.
 // It saves a note, from which Checks tells the user whether the draft lost changes.
-func (c *Service) repair(ctx context.Context) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	newest := c.repository.NewestRootTree()
-	if err := c.repository.Repair(); err != nil {
+func (se *Service) repair(ctx context.Context) error {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	newest := se.repository.NewestRootTree()
+	if err := se.repository.Repair(); err != nil {
 		return err
 	}
-	first, err := c.commitStarter(ctx)
+	first, err := se.commitStarter(ctx)
 	if err != nil {
 		return err
 	}
-	mainBackup, mainErr := c.repository.RestoreBranch(ctx, branchMain)
-	c.unpackAll(ctx)
-	published, err := c.repairBranch(ctx, branchMain, mainBackup, first)
+	mainBackup, mainErr := se.repository.RestoreBranch(ctx, branchMain)
+	se.unpackAll(ctx)
+	published, err := se.repairBranch(ctx, branchMain, mainBackup, first)
 	if err != nil {
 		return err
 	}
-	draftBackup, draftErr := c.repository.RestoreBranch(ctx, branchDraft)
-	c.env.Log.Info("copies of the configuration were read", "published", mainErr, "draft", draftErr)
-	intact, err := c.intactHead(ctx, branchDraft)
+	draftBackup, draftErr := se.repository.RestoreBranch(ctx, branchDraft)
+	se.env.Log.Info("copies of the configuration were read", "published", mainErr, "draft", draftErr)
+	intact, err := se.intactHead(ctx, branchDraft)
 	if err != nil {
 		return err
 	}
 	lost := intact == "" && draftErr != nil
 	if lost {
-		if draftBackup, err = c.salvageDraft(ctx, newest, published); err != nil {
+		if draftBackup, err = se.salvageDraft(ctx, newest, published); err != nil {
 			return err
 		}
 	}
-	if _, err := c.repairBranch(ctx, branchDraft, draftBackup, published); err != nil {
+	if _, err := se.repairBranch(ctx, branchDraft, draftBackup, published); err != nil {
 		return err
 	}
-	return c.saveRepairNote(ctx, repairNote{At: c.env.Wall(), DraftLost: lost})
+	return se.saveRepairNote(ctx, repairNote{At: se.env.Wall(), DraftLost: lost})
 }
 
 // unpackAll imports every publication, including tentative ones. One that fails is logged and left to the next sync.
-func (c *Service) unpackAll(ctx context.Context) {
-	err := desk.EachVolume(tentativeReader{c.env.Store}, func(volume *record.State) error {
+func (se *Service) unpackAll(ctx context.Context) {
+	err := desk.EachVolume(tentativeReader{se.env.Store}, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
-			if err := c.repository.Unpack(ctx, item.Value.AsNamed()[desk.ItemPack].AsBytes()); err != nil {
-				c.env.Log.Warn("a publication could not be taken in", "error", err)
+			if err := se.repository.Unpack(ctx, item.Value.AsNamed()[desk.ItemPack].AsBytes()); err != nil {
+				se.env.Log.Warn("a publication could not be taken in", "error", err)
 			}
 		}
 		return ctx.Err()
 	})
 	if err != nil {
-		c.env.Log.Warn("not all publications could be read", "error", err)
+		se.env.Log.Warn("not all publications could be read", "error", err)
 	}
 }
 
@@ -116,20 +116,20 @@ type tentativeReader struct{ store *store.Store }
 func (t tentativeReader) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }
 
 // intactHead returns a branch's commit if everything reachable from it can be read, and otherwise "".
-func (c *Service) intactHead(ctx context.Context, branch string) (config.Hash, error) {
-	head, err := c.repository.Head(branch)
+func (se *Service) intactHead(ctx context.Context, branch string) (config.Hash, error) {
+	head, err := se.repository.Head(branch)
 	if err != nil {
 		return "", nil
 	}
-	return c.intactCommit(ctx, head)
+	return se.intactCommit(ctx, head)
 }
 
 // intactCommit returns head if everything reachable from it can be read, and otherwise "".
-func (c *Service) intactCommit(ctx context.Context, head config.Hash) (config.Hash, error) {
+func (se *Service) intactCommit(ctx context.Context, head config.Hash) (config.Hash, error) {
 	if head == "" {
 		return "", nil
 	}
-	damaged, err := c.repository.CountDamaged(ctx, head)
+	damaged, err := se.repository.CountDamaged(ctx, head)
 	if damaged > 0 {
 		head = ""
 	}
@@ -138,57 +138,57 @@ func (c *Service) intactCommit(ctx context.Context, head config.Hash) (config.Ha
 
 // repairBranch leaves an intact branch alone. It moves a damaged one to its backup copy or, if that is damaged too, to the fallback. It
 // returns the branch's commit.
-func (c *Service) repairBranch(ctx context.Context, branch string, backup, fallback config.Hash) (config.Hash, error) {
-	head, err := c.intactHead(ctx, branch)
+func (se *Service) repairBranch(ctx context.Context, branch string, backup, fallback config.Hash) (config.Hash, error) {
+	head, err := se.intactHead(ctx, branch)
 	if err != nil {
 		return "", err
 	}
 	if head != "" {
-		c.backUpBranch(ctx, branch)
+		se.backUpBranch(ctx, branch)
 		return head, nil
 	}
-	if backup, err = c.intactCommit(ctx, backup); err != nil {
+	if backup, err = se.intactCommit(ctx, backup); err != nil {
 		return "", err
 	}
 	if backup == "" {
 		backup = fallback
 	}
-	return backup, c.moveBranch(ctx, branch, backup)
+	return backup, se.moveBranch(ctx, branch, backup)
 }
 
 // salvageDraft commits what can still be read of a draft that has no backup copy. It returns "" if nothing is left.
-func (c *Service) salvageDraft(ctx context.Context, newest, published config.Hash) (config.Hash, error) {
+func (se *Service) salvageDraft(ctx context.Context, newest, published config.Hash) (config.Hash, error) {
 	if newest == "" {
 		return "", nil
 	}
-	found, err := c.repository.SalvageTree(ctx, newest, published)
+	found, err := se.repository.SalvageTree(ctx, newest, published)
 	if err != nil || found == nil {
 		return "", err
 	}
-	before, err := c.repository.ReadTree(ctx, published)
+	before, err := se.repository.ReadTree(ctx, published)
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(
-		ctx, []config.Hash{published}, EditsBetween(before, found), c.commitInfo("Bring back what was left of the draft"),
+	return se.repository.Commit(
+		ctx, []config.Hash{published}, EditsBetween(before, found), se.commitInfo("Bring back what was left of the draft"),
 	)
 }
 
 // VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged. It refreshes the
 // backup copies of intact branches.
-func (c *Service) VerifyAndRepair(ctx context.Context) error {
+func (se *Service) VerifyAndRepair(ctx context.Context) error {
 	for _, branch := range []string{branchMain, branchDraft} {
-		head, err := c.intactHead(ctx, branch)
+		head, err := se.intactHead(ctx, branch)
 		if err != nil {
 			return err
 		}
 		if head == "" {
-			if err := c.repair(ctx); err != nil {
+			if err := se.repair(ctx); err != nil {
 				return err
 			}
-			return c.applyPublished(ctx)
+			return se.applyPublished(ctx)
 		}
-		c.backUpBranch(ctx, branch) // folders of older programs have no copies
+		se.backUpBranch(ctx, branch) // folders of older programs have no copies
 	}
 	return nil
 }
@@ -197,20 +197,20 @@ func (c *Service) VerifyAndRepair(ctx context.Context) error {
 func isDamage(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) }
 
 // saveRepairNote stores the record of a repair in the store's metadata, where Checks finds it.
-func (c *Service) saveRepairNote(ctx context.Context, note repairNote) error {
+func (se *Service) saveRepairNote(ctx context.Context, note repairNote) error {
 	raw, err := json.Marshal(note)
 	if err != nil {
 		return fault.Wrap(err, fault.Internal, "program.noteMended", "What was mended could not be written down.")
 	}
-	return c.env.Store.SetMeta(ctx, repairNoteKey, raw)
+	return se.env.Store.SetMeta(ctx, repairNoteKey, raw)
 }
 
 // Verify verifies and repairs the repository, and returns its health checks, at least one.
-func (c *Service) Verify(ctx context.Context) ([]api.Check, error) {
-	if err := c.VerifyAndRepair(ctx); err != nil {
+func (se *Service) Verify(ctx context.Context) ([]api.Check, error) {
+	if err := se.VerifyAndRepair(ctx); err != nil {
 		return nil, err
 	}
-	checks, err := c.Checks()
+	checks, err := se.Checks()
 	if len(checks) == 0 {
 		checks = []api.Check{{Name: checkConfiguration, OK: true, Sentence: "The configuration and the draft were read and are whole."}}
 	}
@@ -218,17 +218,17 @@ func (c *Service) Verify(ctx context.Context) ([]api.Check, error) {
 }
 
 // Checks returns warnings about a refused version or a recent repair.
-func (c *Service) Checks() ([]api.Check, error) {
+func (se *Service) Checks() ([]api.Check, error) {
 	var checks []api.Check
-	if refused := c.refused.Load(); refused != nil && *refused != "" {
+	if refused := se.refused.Load(); refused != nil && *refused != "" {
 		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: *refused})
 	}
-	raw, err := c.env.Store.Meta(repairNoteKey)
+	raw, err := se.env.Store.Meta(repairNoteKey)
 	if err != nil || len(raw) == 0 {
 		return checks, err
 	}
 	var note repairNote
-	if err := json.Unmarshal(raw, &note); err != nil || c.env.Wall().Sub(note.At).Abs() > repairNoticePeriod {
+	if err := json.Unmarshal(raw, &note); err != nil || se.env.Wall().Sub(note.At).Abs() > repairNoticePeriod {
 		return checks, nil
 	}
 	check := api.Check{

@@ -9,7 +9,7 @@ import (
 )
 
 // rulebookOf returns the desk's rules from a loaded configuration. version is shown with the name of each SLA.
-func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
+func (se *Service) rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
 	rules := &desk.Rulebook{
 		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, HasReminders: c.SLA.HasReminders(),
 		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Configuration: c,
@@ -36,7 +36,7 @@ func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rule
 			return targets, policy.Label + " (" + version + ")", policy.OnChange
 		},
 	}
-	for _, extend := range s.env.RulebookExtensions {
+	for _, extend := range se.env.RulebookExtensions {
 		extend(c, rules)
 	}
 	return rules

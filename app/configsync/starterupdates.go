@@ -10,40 +10,40 @@ import (
 )
 
 // StarterUpdates lists the starter pack's files that the draft lacks or that have additions.
-func (c *Service) StarterUpdates(ctx context.Context) (api.StarterUpdates, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	_, _, additions, err := c.starterUpdates(ctx)
+func (se *Service) StarterUpdates(ctx context.Context) (api.StarterUpdates, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	_, _, additions, err := se.starterUpdates(ctx)
 	return api.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(additions))...)}, err
 }
 
 // ApplyStarterUpdates adds the files that StarterUpdates lists to the draft, for review.
-func (c *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	draft, tree, additions, err := c.starterUpdates(ctx)
+func (se *Service) ApplyStarterUpdates(ctx context.Context) (api.ConfigEditResult, error) {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	draft, tree, additions, err := se.starterUpdates(ctx)
 	if err != nil || len(additions) == 0 {
 		return api.ConfigEditResult{Commit: string(draft), Problems: []api.ConfigProblem{}, Notices: []api.ConfigProblem{}}, err
 	}
 	after := maps.Clone(tree)
 	maps.Copy(after, additions)
-	commit, err := c.repository.Commit(
-		ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"),
+	commit, err := se.repository.Commit(
+		ctx, []config.Hash{draft}, EditsBetween(tree, after), se.commitInfo("Add what the starter pack has by now"),
 	)
 	if err != nil {
 		return api.ConfigEditResult{}, err
 	}
-	return c.setDraft(ctx, commit)
+	return se.setDraft(ctx, commit)
 }
 
 // starterUpdates returns the draft's commit and files, and the files that the starter pack would add or extend.
-func (c *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, additions config.Tree, err error) {
-	if draft, err = c.repository.Head(branchDraft); err != nil {
+func (se *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, additions config.Tree, err error) {
+	if draft, err = se.repository.Head(branchDraft); err != nil {
 		return draft, nil, nil, err
 	}
-	if tree, err = c.repository.ReadTree(ctx, draft); err != nil {
+	if tree, err = se.repository.ReadTree(ctx, draft); err != nil {
 		return draft, nil, nil, err
 	}
-	additions, err = c.env.Schema.StarterAdditions(tree)
+	additions, err = se.env.Schema.StarterAdditions(tree)
 	return draft, tree, additions, err
 }

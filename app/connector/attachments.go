@@ -30,9 +30,9 @@ const missingFileWarning = time.Hour
 const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
 
 // filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
-func (p *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
+func (s *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
 	source := records.Get(n.Source)
-	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && p.desk.IsAgent(to.ID)) {
+	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && s.desk.IsAgent(to.ID)) {
 		return nil
 	}
 	return entryfile.Of(source).Files(n.Item)
@@ -40,16 +40,16 @@ func (p *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice,
 
 // withFilesPresent returns the notices whose files are all on this node. The others wait without using up their retries, because the
 // author's laptop may be offline for days.
-func (p *mailSender) withFilesPresent(
+func (s *mailSender) withFilesPresent(
 	ctx context.Context, records *desk.RecordCache, notices []pendingNotice,
 ) (ready []pendingNotice, err error) {
 	for _, notice := range notices {
 		missing := slices.DeleteFunc(slices.Clone(notice.files), func(f attachment.File) bool {
-			return p.Services.Files.Status(f.Blob).State == api.FileHere
+			return s.Services.Files.Status(f.Blob).State == api.FileHere
 		})
 		if len(missing) == 0 {
 			ready = append(ready, notice)
-		} else if err := p.awaitFiles(ctx, records, &notice, missing); err != nil {
+		} else if err := s.awaitFiles(ctx, records, &notice, missing); err != nil {
 			return nil, err
 		}
 	}
@@ -57,25 +57,25 @@ func (p *mailSender) withFilesPresent(
 }
 
 // awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
-func (p *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, notice *pendingNotice, missing []attachment.File) error {
+func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, notice *pendingNotice, missing []attachment.File) error {
 	for _, f := range missing {
-		if p.Services.Files.Status(f.Blob).State == api.FileElsewhere {
-			if err := p.Services.Files.Fetch(f.Blob); err != nil {
+		if s.Services.Files.Status(f.Blob).State == api.FileElsewhere {
+			if err := s.Services.Files.Fetch(f.Blob); err != nil {
 				return err
 			}
 		}
 	}
-	waited := p.Services.Now().Sub(notice.delivery.Created.At.Time())
+	waited := s.Services.Now().Sub(notice.delivery.Created.At.Time())
 	if waited >= batchDelay && notice.delivery.Text(connection.FieldLastResponse) != missingFile {
-		return p.upsert(ctx, desk.Creation{
+		return s.upsert(ctx, desk.Creation{
 			ID: notice.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)},
 		})
 	}
 	source, warning := records.Get(notice.Source), uuid.NewSHA1(notice.Item, []byte("missing file"))
-	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Records().Get(source.ID), warning) {
+	if waited < missingFileWarning || integrationservice.HasNote(s.desk.Records().Get(source.ID), warning) {
 		return nil
 	}
-	return p.commit(ctx, integrationservice.AssigneeNote(source, warning, integrationservice.FileDelayNote(p.connection, missing[0].Name)))
+	return s.commit(ctx, integrationservice.AssigneeNote(source, warning, integrationservice.FileDelayNote(s.connection, missing[0].Name)))
 }
 
 // split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also
@@ -97,7 +97,7 @@ func (e envelope) split() (parts []envelope) {
 }
 
 // attachFiles adds the files of an envelope to its mail. Pictures that the text shows are embedded.
-func (p *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
+func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 	attached := map[record.ID]bool{}
 	for _, notice := range e {
 		if entryfile.Size(notice.files) > entryfile.BytesMax {
@@ -108,7 +108,7 @@ func (p *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 				continue
 			}
 			attached[file.ID] = true
-			content, err := p.readFile(file)
+			content, err := s.readFile(file)
 			if err != nil {
 				return &remote.Rejection{Response: fault.SentenceOf(err)}
 			}
@@ -125,8 +125,8 @@ func (p *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 }
 
 // readFile returns the whole content of an attachment that is on this node.
-func (p *mailSender) readFile(file attachment.File) ([]byte, error) {
-	content, err := p.Services.Files.Open(file.Blob)
+func (s *mailSender) readFile(file attachment.File) ([]byte, error) {
+	content, err := s.Services.Files.Open(file.Blob)
 	if err != nil {
 		return nil, err
 	}

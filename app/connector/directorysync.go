@@ -119,20 +119,20 @@ type offboarding struct {
 
 // createChecklists commits an offboarding request from the "leaver" template for each leaver who needs one. It does nothing if no
 // person has changed since the last run or there is no such template.
-func (l *offboarding) createChecklists(ctx context.Context) error {
-	now := l.peopleRevision()
-	if now == l.seen {
+func (o *offboarding) createChecklists(ctx context.Context) error {
+	now := o.peopleRevision()
+	if now == o.seen {
 		return nil
 	}
-	checklist, err := l.Services.CreationFromTemplate(ticket.Request, leaverTemplate)
+	checklist, err := o.Services.CreationFromTemplate(ticket.Request, leaverTemplate)
 	if err != nil || len(checklist.Fields) == 0 {
 		return err
 	}
-	checklist.Site = l.SiteFor(l.desk.CommittedRecords(), &record.State{})
-	drafts, err := peopleservice.LeaverChecklists(l.desk, checklist, l.Services.Now())
+	checklist.Site = o.SiteFor(o.desk.CommittedRecords(), &record.State{})
+	drafts, err := peopleservice.LeaverChecklists(o.desk, checklist, o.Services.Now())
 	if err != nil {
 		return err
 	}
-	l.seen = now
-	return l.commit(ctx, drafts...)
+	o.seen = now
+	return o.commit(ctx, drafts...)
 }

@@ -110,44 +110,44 @@ type deliveryBatch struct {
 
 // addCommit drafts the webhook calls and mails for each record that a commit changed. Redacted commits, silentActions, internal kinds
 // and connections created after the commit trigger none.
-func (n *deliveryBatch) addCommit(commit *store.Commit) {
+func (b *deliveryBatch) addCommit(commit *store.Commit) {
 	var outcome record.Outcome
 	edit, err := record.Open(commit.Sealed)
 	if commit.Redacted || err != nil || slices.Contains(silentActions, edit.Action) ||
 		record.DecodeOutcome(commit.Outcome, &outcome) != nil {
 		return
 	}
-	n.hasRelevantEdits = true
-	connections := slices.DeleteFunc(slices.Clone(n.outgoing), func(conn *record.State) bool {
+	b.hasRelevantEdits = true
+	connections := slices.DeleteFunc(slices.Clone(b.outgoing), func(conn *record.State) bool {
 		return commit.Time.Time().Before(conn.Created.At.Time())
 	})
 	for _, id := range outcome.Records() {
-		state := n.records.Get(id)
-		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Internal) {
+		state := b.records.Get(id)
+		if state == nil || b.desk.Kinds().Has(state.Kind, trait.Internal) {
 			continue
 		}
 		for _, hook := range connections {
-			if hook.Kind == connection.KindWebhook && n.isSubscribed(hook, state.Kind) {
-				n.addDelivery(
+			if hook.Kind == connection.KindWebhook && b.isSubscribed(hook, state.Kind) {
+				b.addDelivery(
 					hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{},
 					webhookPayload(state, edit, &outcome),
 				)
 			}
 		}
-		n.addMailDeliveries(state, edit.ID, connections)
+		b.addMailDeliveries(state, edit.ID, connections)
 	}
 }
 
 // addMailDeliveries adds the mails that an edit of a record triggers. People who follow the record through a merged ticket are mailed
 // about that ticket, so that they see only their own number, title and thread.
-func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID, connections []*record.State) {
+func (b *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID, connections []*record.State) {
 	notified := map[string]bool{}
-	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.records, state)...) {
-		for _, notice := range peopleservice.Notices(n.records, about) {
-			if notice.Edit == edit && notice.Source == state.ID && !notified[notice.DedupKey()] && n.shouldMail(&notice, about) {
+	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(b.records, state)...) {
+		for _, notice := range peopleservice.Notices(b.records, about) {
+			if notice.Edit == edit && notice.Source == state.ID && !notified[notice.DedupKey()] && b.shouldMail(&notice, about) {
 				notified[notice.DedupKey()] = true
-				n.addDelivery(
-					n.mailboxFor(about, connections), about, uuid.NewSHA1(state.ID, []byte(notice.Person.String()+notice.Key())),
+				b.addDelivery(
+					b.mailboxFor(about, connections), about, uuid.NewSHA1(state.ID, []byte(notice.Person.String()+notice.Key())),
 					notice.Person, notice.Key(),
 				)
 			}
@@ -156,36 +156,36 @@ func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditI
 }
 
 // isSubscribed reports whether a webhook wants events for a kind. A webhook that lists no kinds gets those of tickets.
-func (n *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
-	kind, known := n.desk.Kinds().Kind(name)
+func (b *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
+	kind, known := b.desk.Kinds().Kind(name)
 	wanted := hook.Texts(connection.FieldKinds)
 	return len(wanted) == 0 && ticket.IsTicket(name) ||
 		known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
 }
 
 // shouldMail reports whether a notice is sent by mail, considering the recipient's address and preferences.
-func (n *deliveryBatch) shouldMail(notice *notification.Notice, about *record.State) bool {
-	person := n.desk.Records().Get(notice.Person) // a new sender may be committed a moment after their ticket
+func (b *deliveryBatch) shouldMail(notice *notification.Notice, about *record.State) bool {
+	person := b.desk.Records().Get(notice.Person) // a new sender may be committed a moment after their ticket
 	switch {
 	case identity.Address(person) == "" || !notification.PreferencesOf(person).IsEnabled(notification.ByMail, notice.Category()):
 		return false
 	case notice.Occasion == notification.Receipt:
-		first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
+		first := cmp.Or(b.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 		return first == nil || first.Created.Edit != about.Created.Edit || !first.Shown(connection.FieldNoReceipt).AsFlag()
 	}
-	return !notice.Mailed && notice.Occasion != notification.Mention || n.desk.IsAgent(notice.Person)
+	return !notice.Mailed && notice.Occasion != notification.Mention || b.desk.IsAgent(notice.Person)
 }
 
 // mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else its team's, its site's, or the
 // oldest. It returns nil if there is none.
-func (n *deliveryBatch) mailboxFor(about *record.State, connections []*record.State) *record.State {
-	first := cmp.Or(n.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
+func (b *deliveryBatch) mailboxFor(about *record.State, connections []*record.State) *record.State {
+	first := cmp.Or(b.records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
 	for _, fits := range []func(*record.State) bool{
 		func(one *record.State) bool { return first != nil && first.Ref(connection.FieldConnection) == one.ID },
 		func(one *record.State) bool {
 			return one.Ref(trait.FieldTeam) != (record.ID{}) && one.Ref(trait.FieldTeam) == about.Ref(trait.FieldTeam)
 		},
-		func(one *record.State) bool { return n.SiteFor(n.records, one) == about.Space.Site() },
+		func(one *record.State) bool { return b.SiteFor(b.records, one) == about.Space.Site() },
 		func(*record.State) bool { return true },
 	} {
 		if at := slices.IndexFunc(connections, func(one *record.State) bool {
@@ -198,12 +198,12 @@ func (n *deliveryBatch) mailboxFor(about *record.State, connections []*record.St
 }
 
 // addDelivery drafts a delivery through the connection via, unless it exists already or is a survey that the connection does not send.
-func (n *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, payload string) {
-	if via == nil || n.records.Get(id) != nil ||
+func (b *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, payload string) {
+	if via == nil || b.records.Get(id) != nil ||
 		notification.OccasionOfKey(payload) == notification.Survey && via.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
-	draft, _, err := n.desk.CreationDraft(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
+	draft, _, err := b.desk.CreationDraft(desk.Actor{Site: b.Services.Actor.Site}, desk.Creation{
 		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionUpsert, Fields: map[string]record.Value{
 			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(via.ID),
 			connection.FieldAbout:     record.Ref(about.ID),
@@ -211,7 +211,7 @@ func (n *deliveryBatch) addDelivery(via, about *record.State, id, to record.ID, 
 			connection.FieldDeliveryStatus: record.Text(connection.Waiting),
 		},
 	})
-	if n.err = cmp.Or(n.err, err); err == nil {
-		n.drafts = append(n.drafts, draft)
+	if b.err = cmp.Or(b.err, err); err == nil {
+		b.drafts = append(b.drafts, draft)
 	}
 }

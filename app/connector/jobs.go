@@ -38,8 +38,8 @@ type job struct {
 const retryMax = time.Minute
 
 // reconcileJobs starts, restarts and stops jobs so that they match the committed connections.
-func (c *supervisor) reconcileJobs(ctx context.Context) error {
-	records, wanted := c.desk.CommittedRecords(), map[record.ID]*job{}
+func (s *supervisor) reconcileJobs(ctx context.Context) error {
+	records, wanted := s.desk.CommittedRecords(), map[record.ID]*job{}
 	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(conn *record.State) bool {
 		return !connection.IsActive(conn)
 	}) {
@@ -49,23 +49,23 @@ func (c *supervisor) reconcileJobs(ctx context.Context) error {
 		}
 		for _, direction := range connection.Jobs(state) {
 			id := connection.ProgressID(state.ID, direction)
-			j := c.jobs[id]
+			j := s.jobs[id]
 			if j == nil || j.configuredAt != changed || j.connection.Changed != state.Changed {
 				j.stopAndWait()
-				j = &job{Connector: c.Connector, id: id, connection: state, configuredAt: changed}
+				j = &job{Connector: s.Connector, id: id, connection: state, configuredAt: changed}
 				j.start(ctx, direction)
 			}
 			wanted[id] = j
-			delete(c.jobs, id)
+			delete(s.jobs, id)
 		}
 	}
-	c.stopAll()
-	c.jobs = wanted
+	s.stopAll()
+	s.jobs = wanted
 	return records.Err()
 }
 
-func (c *supervisor) stopAll() {
-	for _, j := range c.jobs {
+func (s *supervisor) stopAll() {
+	for _, j := range s.jobs {
 		j.stopAndWait()
 	}
 }

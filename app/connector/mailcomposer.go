@@ -53,18 +53,18 @@ func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subj
 }
 
 // subject returns "[number] title" for a record, or only the title if it has no number.
-func (p *mailSender) subject(about *record.State) string {
-	kind, _ := p.desk.Kinds().Kind(about.Kind)
+func (s *mailSender) subject(about *record.State) string {
+	kind, _ := s.desk.Kinds().Kind(about.Kind)
 	return strings.TrimPrefix("["+about.Text(trait.FieldNumber)+"] ", "[] ") + about.Text(cmp.Or(kind, &record.Kind{}).Title)
 }
 
 // renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
-func (p *mailSender) renderTemplate(notice *pendingNotice, occasion, text string) string {
-	return peopleconfig.Wording(p.Services.Config.Published().Configuration()).Render(
-		cmp.Or(notice.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion,
+func (s *mailSender) renderTemplate(notice *pendingNotice, occasion, text string) string {
+	return peopleconfig.Wording(s.Services.Config.Published().Configuration()).Render(
+		cmp.Or(notice.to.Text(identity.FieldLanguage), s.connection.Text(identity.FieldLanguage)), occasion,
 		notification.Placeholders{
-			Name: notice.to.Text(identity.FieldTitle), Number: cmp.Or(notice.about.Text(trait.FieldNumber), p.subject(notice.about)),
-			Title: notice.about.Text(trait.FieldTitle), By: cmp.Or(p.desk.NameOf(notice.Author), p.connection.Text(trait.FieldTitle)),
+			Name: notice.to.Text(identity.FieldTitle), Number: cmp.Or(notice.about.Text(trait.FieldNumber), s.subject(notice.about)),
+			Title: notice.about.Text(trait.FieldTitle), By: cmp.Or(s.desk.NameOf(notice.Author), s.connection.Text(trait.FieldTitle)),
 			Text: text,
 		},
 	)
@@ -72,30 +72,32 @@ func (p *mailSender) renderTemplate(notice *pendingNotice, occasion, text string
 
 // compose builds the mail for an envelope, and never returns a nil mail. The error is a *remote.Rejection if its files are too large or
 // cannot be read.
-func (p *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgoing, error) {
+func (s *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgoing, error) {
 	first, subjects := &e[0], map[*record.State]bool{}
 	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
 	var parts, headed []string
 	for _, notice := range e {
 		subjects[notice.about] = true
-		parts = append(parts, p.renderTemplate(&notice, notice.Template(), notice.Text))
-		headed = append(headed, "**"+p.subject(notice.about)+"**", parts[len(parts)-1])
+		parts = append(parts, s.renderTemplate(&notice, notice.Template(), notice.Text))
+		headed = append(headed, "**"+s.subject(notice.about)+"**", parts[len(parts)-1])
 	}
 	if len(subjects) > 1 {
-		digest := p.newMail(
-			p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(subjects))), strings.Join(headed, "\n\n"),
+		digest := s.newMail(
+			s.connection, to, s.renderTemplate(first, notification.Digest, strconv.Itoa(len(subjects))), strings.Join(headed, "\n\n"),
 		)
 		// a reply to a digest belongs to none of its records
 		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
 	}
-	message := p.newMail(p.connection, to, p.subject(first.about), strings.Join(append(slices.Compact(parts), p.footer(records, e)), "\n\n"))
+	message := s.newMail(
+		s.connection, to, s.subject(first.about), strings.Join(append(slices.Compact(parts), s.footer(records, e)), "\n\n"),
+	)
 	message.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, message.From.Email)
 	message.References, message.Submitted = threadReferences(records, first.about, message.From.Email), e.autoSubmitted()
 	if len(message.References) > 1 {
 		message.Subject = "Re: " + message.Subject
 	}
-	return message, p.attachFiles(message, e)
+	return message, s.attachFiles(message, e)
 }
 
 // primaryNotice returns the notice whose delivery id goes into the Message-ID. That decides what a reply becomes: a work note if any
@@ -125,19 +127,19 @@ func (e envelope) autoSubmitted() string {
 
 // footer returns the closing lines of a mail: how to reply, if the mailbox receives replies to the ticket, and a portal link for
 // participants and approvers.
-func (p *mailSender) footer(records *desk.RecordCache, e envelope) string {
+func (s *mailSender) footer(records *desk.RecordCache, e envelope) string {
 	first := e.primaryNotice()
 	var lines []string
 	unanswered := []string{notification.Approval, notification.Survey, notification.Page} // these contain their own instructions
-	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.Inbound) &&
+	if ticket.IsTicket(first.about.Kind) && slices.Contains(connection.Jobs(s.connection), connection.Inbound) &&
 		!slices.Contains(unanswered, first.Occasion) {
-		lines = append(lines, p.renderTemplate(first, notification.Footer, ""))
+		lines = append(lines, s.renderTemplate(first, notification.Footer, ""))
 	}
 	shown := first.Occasion == notification.Approval ||
 		ticket.IsTicket(first.about.Kind) && ticketservice.IsParticipant(first.about, first.to.ID)
 	if portal := ActivePortal(records); shown && portal != nil && connection.PortalAddress(portal) != "" {
 		lines = append(
-			lines, p.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"),
+			lines, s.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"),
 		)
 	}
 	return strings.Join(lines, "\n")

@@ -64,39 +64,39 @@ func (e envelope) deliveries() (all []*record.State) {
 }
 
 // run sends the mailbox's due deliveries every poll interval and drops obsolete ones, until an error occurs or ctx ends.
-func (p *mailSender) run(ctx context.Context) error {
-	account, err := p.account(p.connection)
+func (s *mailSender) run(ctx context.Context) error {
+	account, err := s.account(s.connection)
 	if err != nil {
 		return err
 	}
 	for ctx.Err() == nil {
-		records := p.desk.CommittedRecords()
-		pending, obsolete := p.resolveDeliveries(records)
+		records := s.desk.CommittedRecords()
+		pending, obsolete := s.resolveDeliveries(records)
 		if records.Err() != nil {
 			return records.Err()
 		}
-		if err := p.recordAttempt(ctx, obsolete, connection.Dropped, nil, time.Time{}); err != nil {
+		if err := s.recordAttempt(ctx, obsolete, connection.Dropped, nil, time.Time{}); err != nil {
 			return err
 		}
-		if pending, err = p.withFilesPresent(ctx, records, pending); err != nil {
+		if pending, err = s.withFilesPresent(ctx, records, pending); err != nil {
 			return err
 		}
 		// the first round always connects, so that a wrong setting shows before any mail is waiting
-		if envelopes := p.dueEnvelopes(pending); len(envelopes) > 0 || !p.succeeded {
-			if err := p.sendAll(ctx, account, records, envelopes); err != nil {
+		if envelopes := s.dueEnvelopes(pending); len(envelopes) > 0 || !s.succeeded {
+			if err := s.sendAll(ctx, account, records, envelopes); err != nil {
 				return err
 			}
 		}
-		sleep(ctx, p.PollInterval)
+		sleep(ctx, s.PollInterval)
 	}
 	return ctx.Err()
 }
 
 // resolveDeliveries finds the notice for each due delivery, and the deliveries that are obsolete. Notices are computed at sending time,
 // so that nothing goes out that has been undone.
-func (p *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pendingNotice, obsolete []*record.State) {
+func (s *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pendingNotice, obsolete []*record.State) {
 	own, notices := ownAddresses(records), map[*record.State][]notification.Notice{}
-	for _, delivery := range p.dueDeliveries(records) {
+	for _, delivery := range s.dueDeliveries(records) {
 		about, to := records.Get(delivery.Ref(connection.FieldAbout)), records.Get(delivery.Ref(connection.FieldRecipient))
 		if about == nil || to == nil {
 			continue // not committed yet
@@ -109,8 +109,8 @@ func (p *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pen
 		})
 		if address := strings.ToLower(identity.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
 			obsolete = append(obsolete, delivery)
-		} else if !notification.PreferencesOf(to).IsHeldBack(notices[about][at].Occasion, p.Services.Now()) {
-			pending = append(pending, pendingNotice{notices[about][at], delivery, about, to, p.filesFor(records, &notices[about][at], to)})
+		} else if !notification.PreferencesOf(to).IsHeldBack(notices[about][at].Occasion, s.Services.Now()) {
+			pending = append(pending, pendingNotice{notices[about][at], delivery, about, to, s.filesFor(records, &notices[about][at], to)})
 		}
 	}
 	return pending, obsolete
@@ -118,9 +118,9 @@ func (p *mailSender) resolveDeliveries(records *desk.RecordCache) (pending []pen
 
 // dueEnvelopes groups notices into the mails that are due, oldest first: one for each person and record, or a digest if an agent has
 // many.
-func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
-	now := p.Services.Now()
-	maps.DeleteFunc(p.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
+func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
+	now := s.Services.Now()
+	maps.DeleteFunc(s.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
 	envelopes, routine := map[[2]record.ID]envelope{}, map[record.ID][]envelope{}
 	for _, notice := range pending {
 		key := [2]record.ID{notice.to.ID, notice.about.ID}
@@ -133,9 +133,9 @@ func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
 		case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notification.IsForRequester(notice.Occasion) }),
-			!p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
+			!s.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
 			due = append(due, e)
-		case p.lastMail[key].IsZero():
+		case s.lastMail[key].IsZero():
 			routine[key[0]] = append(routine[key[0]], e)
 		}
 	}
@@ -155,7 +155,7 @@ func compareByTime(a, b pendingNotice) int {
 
 // sendAll opens one SMTP connection, sends the envelopes, splitting them where necessary, and reports the job's success. With no
 // envelopes it only tests the connection.
-func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.RecordCache, envelopes []envelope) error {
+func (s *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.RecordCache, envelopes []envelope) error {
 	graceCtx, cancel := withShutdownGrace(ctx)
 	defer cancel()
 	sender, err := account.OpenSender(graceCtx)
@@ -165,52 +165,52 @@ func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, recor
 	defer sender.Close()
 	for _, e := range envelopes {
 		for _, part := range e.split() {
-			if err := p.sendEnvelope(ctx, sender, records, part); err != nil {
+			if err := s.sendEnvelope(ctx, sender, records, part); err != nil {
 				return err
 			}
 		}
 	}
-	return p.reportSuccess(ctx, nil)
+	return s.reportSuccess(ctx, nil)
 }
 
 // sendEnvelope sends one mail and records the result on its deliveries. Automatic replies above the limit are dropped.
-func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.RecordCache, e envelope) error {
-	now, to := p.Services.Now(), e[0].to.ID
-	p.autoReplies[to] = slices.DeleteFunc(p.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
-	message, err := p.compose(records, e)
-	if message.Submitted == mail.AutoReplied && len(p.autoReplies[to]) >= autoRepliesMax {
-		return p.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
+func (s *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.RecordCache, e envelope) error {
+	now, to := s.Services.Now(), e[0].to.ID
+	s.autoReplies[to] = slices.DeleteFunc(s.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
+	message, err := s.compose(records, e)
+	if message.Submitted == mail.AutoReplied && len(s.autoReplies[to]) >= autoRepliesMax {
+		return s.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
 	}
 	if err == nil {
 		err = sender.Send(message)
 	}
 	if rejection, is := errors.AsType[*remote.Rejection](err); is {
-		return p.handleRejection(ctx, records, e, rejection)
+		return s.handleRejection(ctx, records, e, rejection)
 	}
 	if err != nil {
 		return err
 	}
 	if message.Submitted == mail.AutoReplied {
-		p.autoReplies[to] = append(p.autoReplies[to], now)
+		s.autoReplies[to] = append(s.autoReplies[to], now)
 	}
 	for _, notice := range e {
-		p.lastMail[[2]record.ID{to, notice.about.ID}] = now
+		s.lastMail[[2]record.ID{to, notice.about.ID}] = now
 	}
-	return p.recordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
+	return s.recordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
 }
 
 // handleRejection schedules a retry. If the mail has failed permanently, it marks a bad address as bounced and, for mail to a
 // requester, adds a note for the assignee.
-func (p *mailSender) handleRejection(ctx context.Context, records *desk.RecordCache, e envelope, rejection *remote.Rejection) error {
-	if failed, err := p.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
+func (s *mailSender) handleRejection(ctx context.Context, records *desk.RecordCache, e envelope, rejection *remote.Rejection) error {
+	if failed, err := s.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
 		return err
 	}
 	first := e[0]
 	bounce := mail.Bounce{
-		Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: p.sanitiseResponse(rejection).AsText(),
+		Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: s.sanitiseResponse(rejection).AsText(),
 	}
 	if bounce.IsBadAddress() {
-		if err := p.upsert(ctx, desk.Creation{
+		if err := s.upsert(ctx, desk.Creation{
 			ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)},
 		}); err != nil {
 			return err
@@ -219,8 +219,8 @@ func (p *mailSender) handleRejection(ctx context.Context, records *desk.RecordCa
 	if !notification.IsForRequester(first.Occasion) { // a warning that cannot be mailed would cause another warning
 		return nil
 	}
-	return p.commit(
+	return s.commit(
 		ctx,
-		integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(p.connection, bounce)),
+		integrationservice.AssigneeNote(records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(s.connection, bounce)),
 	)
 }

@@ -35,17 +35,17 @@ type changeBatch struct {
 
 // add merges a change into the batch. The ids are dropped once there are more than eventIDsMax or a change names only kinds, and a
 // change that names nothing means everything.
-func (g *changeBatch) add(c Changed) {
-	g.hasChanges = true
-	g.merged.Revision = c.Revision
-	g.everything = g.everything || len(c.IDs)+len(c.Kinds)+len(c.Present) == 0 && !c.Sync && !c.Config
-	g.many = g.many || len(c.IDs) == 0 && len(c.Kinds) > 0
-	g.merged.Sync, g.merged.Config = g.merged.Sync || c.Sync, g.merged.Config || c.Config
-	g.merged.IDs, g.merged.Kinds = union(g.merged.IDs, c.IDs), union(g.merged.Kinds, c.Kinds)
-	g.merged.Present = union(g.merged.Present, c.Present)
-	g.many = g.many || len(g.merged.IDs) > eventIDsMax
-	if g.many {
-		g.merged.IDs = nil
+func (b *changeBatch) add(c Changed) {
+	b.hasChanges = true
+	b.merged.Revision = c.Revision
+	b.everything = b.everything || len(c.IDs)+len(c.Kinds)+len(c.Present) == 0 && !c.Sync && !c.Config
+	b.many = b.many || len(c.IDs) == 0 && len(c.Kinds) > 0
+	b.merged.Sync, b.merged.Config = b.merged.Sync || c.Sync, b.merged.Config || c.Config
+	b.merged.IDs, b.merged.Kinds = union(b.merged.IDs, c.IDs), union(b.merged.Kinds, c.Kinds)
+	b.merged.Present = union(b.merged.Present, c.Present)
+	b.many = b.many || len(b.merged.IDs) > eventIDsMax
+	if b.many {
+		b.merged.IDs = nil
 	}
 }
 
@@ -60,11 +60,11 @@ func union(sorted, more []string) []string {
 }
 
 // event returns the accumulated changes. Its ids and kinds are never null in JSON.
-func (g *changeBatch) event() Changed {
-	if g.everything {
-		return Changed{Revision: g.merged.Revision, IDs: []string{}, Kinds: []string{}}
+func (b *changeBatch) event() Changed {
+	if b.everything {
+		return Changed{Revision: b.merged.Revision, IDs: []string{}, Kinds: []string{}}
 	}
-	e := g.merged
+	e := b.merged
 	e.IDs, e.Kinds = append([]string{}, e.IDs...), append([]string{}, e.Kinds...)
 	return e
 }

@@ -74,8 +74,8 @@ func TestWindowOpensWhereItCanBeSeen(t *testing.T) {
 // relative to its monitor.
 type fakeWindow struct{ cornerX, cornerY, x, y int }
 
-func (m *fakeWindow) position() (x, y int) { return m.x, m.y }
-func (m *fakeWindow) setPosition(x, y int) { m.x, m.y = m.cornerX+x, m.cornerY+y }
+func (w *fakeWindow) position() (x, y int) { return w.x, w.y }
+func (w *fakeWindow) setPosition(x, y int) { w.x, w.y = w.cornerX+x, w.cornerY+y }
 
 func TestTheWindowReturnsToItsMonitor(t *testing.T) {
 	for _, m := range []*fakeWindow{{}, {cornerX: 1920, cornerY: 40}, {cornerX: -2560, cornerY: -200, x: 7, y: 7}} {

@@ -10,9 +10,9 @@ import (
 type PendingLink struct{ screen atomic.Pointer[string] }
 
 // Set stores the path of a screen. An empty path changes nothing.
-func (w *PendingLink) Set(screen string) {
+func (l *PendingLink) Set(screen string) {
 	if screen != "" {
-		w.screen.Store(&screen)
+		l.screen.Store(&screen)
 	}
 }
 

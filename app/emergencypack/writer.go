@@ -63,8 +63,8 @@ type Writer struct {
 
 // State returns the current state. It fails with fault.Corrupt if that cannot be read. Nothing is then written until there is a new
 // order, because the old one may have required encryption.
-func (k *Writer) State() (state State, err error) {
-	raw, err := os.ReadFile(k.File)
+func (w *Writer) State() (state State, err error) {
+	raw, err := os.ReadFile(w.File)
 	if errors.Is(err, fs.ErrNotExist) {
 		return state, nil
 	}
@@ -76,17 +76,17 @@ func (k *Writer) State() (state State, err error) {
 			err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.",
 		)
 	}
-	state.Trouble, _ = k.lastError.Load().(string)
+	state.Trouble, _ = w.lastError.Load().(string)
 	return state, nil
 }
 
 // Configure stores a new order and writes the pack at once. An encrypted order without a passphrase keeps the previous one. On
 // fault.Invalid or a disk error, the previous order stays in force.
-func (k *Writer) Configure(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
+func (w *Writer) Configure(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
 	const op = "pack.Place"
-	k.writing.Lock()
-	defer k.writing.Unlock()
-	before, _ := k.State() // an unreadable state is replaced
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	before, _ := w.State() // an unreadable state is replaced
 	state := State{Order: order}
 	if state.Folder = strings.Trim(order.Folder, ` "`); state.Folder != "" && !filepath.IsAbs(state.Folder) {
 		return fault.New(fault.Invalid, op, "Give the whole path of the folder.")
@@ -102,24 +102,24 @@ func (k *Writer) Configure(ctx context.Context, order Order, encrypted bool, pas
 			return err
 		}
 	}
-	return k.writeAndSave(ctx, state)
+	return w.writeAndSave(ctx, state)
 }
 
 // Refresh rewrites the pack if it is a week old or missing from the folder, as on a different USB drive. State reports a failure until
 // a write succeeds.
-func (k *Writer) Refresh(ctx context.Context) {
-	k.writing.Lock()
-	defer k.writing.Unlock()
-	state, err := k.State()
+func (w *Writer) Refresh(ctx context.Context) {
+	w.writing.Lock()
+	defer w.writing.Unlock()
+	state, err := w.State()
 	if err != nil || state.Folder == "" {
 		return
 	}
 	_, statErr := os.Stat(filepath.Join(state.Folder, HTMLName))
-	if k.Now().Sub(state.Written).Abs() < refreshAfter && (statErr == nil || !isFolder(state.Folder)) {
+	if w.Now().Sub(state.Written).Abs() < refreshAfter && (statErr == nil || !isFolder(state.Folder)) {
 		return // the USB drive may stay in the safe while the pack is current
 	}
-	if err := k.writeAndSave(ctx, state); err != nil {
-		k.lastError.Store(fault.SentenceOf(err))
+	if err := w.writeAndSave(ctx, state); err != nil {
+		w.lastError.Store(fault.SentenceOf(err))
 	}
 }
 
@@ -130,30 +130,30 @@ func isFolder(path string) bool {
 
 // writeAndSave writes the pack if a folder is chosen, then clears the last error and saves the state. If the pack cannot be written,
 // the state is not saved.
-func (k *Writer) writeAndSave(ctx context.Context, state State) error {
+func (w *Writer) writeAndSave(ctx context.Context, state State) error {
 	if state.Folder != "" {
-		if err := k.writeFiles(ctx, state); err != nil {
+		if err := w.writeFiles(ctx, state); err != nil {
 			return err
 		}
-		state.Written = k.Now()
+		state.Written = w.Now()
 	}
 	raw, err := json.Marshal(state)
 	if err != nil {
 		return err
 	}
-	k.lastError.Store("")
-	return writeFault(diskfile.Replace(k.File, raw, 0o600))
+	w.lastError.Store("")
+	return writeFault(diskfile.Replace(w.File, raw, 0o600))
 }
 
 // writeFiles renders the pack into its folder, which must exist: the HTML page, and the PDF unless the pack is encrypted. For an
 // encrypted pack it deletes an earlier PDF.
-func (k *Writer) writeFiles(ctx context.Context, state State) error {
+func (w *Writer) writeFiles(ctx context.Context, state State) error {
 	if !isFolder(state.Folder) {
 		return fault.New(
 			fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.",
 		)
 	}
-	files, err := k.Render(ctx, state)
+	files, err := w.Render(ctx, state)
 	if err != nil {
 		return err
 	}

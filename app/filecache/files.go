@@ -201,7 +201,7 @@ func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash,
 }
 
 // cachedInfo returns what a file's record says about it, or false if the record does not list it yet.
-func (f *Files) cachedInfo(blob store.Missing) (fileInfo, bool) {
+func (f *Files) cachedInfo(blob store.BlobRef) (fileInfo, bool) {
 	if info, known := f.known[blob.Hash]; known {
 		return info, true
 	}
@@ -210,7 +210,7 @@ func (f *Files) cachedInfo(blob store.Missing) (fileInfo, bool) {
 
 // readInfo reads a file's size and latest attachment time from its record. It returns false if the record cannot be read or does not
 // list the file.
-func (f *Files) readInfo(blob store.Missing) (fileInfo, bool) {
+func (f *Files) readInfo(blob store.BlobRef) (fileInfo, bool) {
 	if blob.Record == (record.ID{}) {
 		return fileInfo{}, false
 	}

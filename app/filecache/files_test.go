@@ -38,15 +38,15 @@ type fixture struct {
 	looked  atomic.Int64
 }
 
-func (b *fixture) now() time.Time                 { return time.Now().Add(time.Duration(b.ahead.Load())) }
-func (b *fixture) RefreshWantedFiles()            { b.looked.Add(1) }
-func (b *fixture) IsFetching(record.Hash) bool    { return false }
-func (b *fixture) isRevoked(record.DeviceID) bool { return b.revoked.Load() }
-func (b *fixture) setDaysAhead(n int)             { b.ahead.Store(int64(time.Duration(n) * 24 * time.Hour)) }
-func (b *fixture) check(err error) {
-	b.Helper()
+func (fi *fixture) now() time.Time                 { return time.Now().Add(time.Duration(fi.ahead.Load())) }
+func (fi *fixture) RefreshWantedFiles()            { fi.looked.Add(1) }
+func (fi *fixture) IsFetching(record.Hash) bool    { return false }
+func (fi *fixture) isRevoked(record.DeviceID) bool { return fi.revoked.Load() }
+func (fi *fixture) setDaysAhead(n int)             { fi.ahead.Store(int64(time.Duration(n) * 24 * time.Hour)) }
+func (fi *fixture) check(err error) {
+	fi.Helper()
 	if err != nil {
-		b.Fatal(err)
+		fi.Fatal(err)
 	}
 }
 
@@ -80,31 +80,31 @@ func newFixture(t *testing.T, node bool) *fixture {
 }
 
 // attach creates a ticket with a file that is not on this device.
-func (b *fixture) attach(content []byte) record.Hash {
-	b.Helper()
+func (fi *fixture) attach(content []byte) record.Hash {
+	fi.Helper()
 	hash := record.Hash(sha256.Sum256(content))
-	b.attachWithSize(hash, int64(len(content)))
+	fi.attachWithSize(hash, int64(len(content)))
 	return hash
 }
 
-func (b *fixture) attachWithSize(hash record.Hash, size int64) {
-	b.Helper()
+func (fi *fixture) attachWithSize(hash record.Hash, size int64) {
+	fi.Helper()
 	id := uuid.Must(uuid.NewV7())
 	f := attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: hash, Name: "a.bin", Size: size, Media: attachment.OctetStream}
-	_, err := b.store.Append(
-		b.Context(),
+	_, err := fi.store.Append(
+		fi.Context(),
 		record.Draft{Space: record.SiteSpace("LYO"), Action: "attach", Blobs: []record.Hash{hash}, Mutations: []record.Mutation{
 			{Op: record.OpCreate, Record: id, Kind: ticket.Incident},
 			{Op: record.OpAppend, Record: id, Field: attachment.Field, Item: f.ID, Value: f.Value()},
 		}},
 	)
-	b.check(err)
+	fi.check(err)
 }
 
-func (b *fixture) expectWanted(want ...record.Hash) {
-	b.Helper()
-	if got := b.files.Wanted(100); !slices.Equal(got, want) {
-		b.Errorf("wanted are %v, want %v", got, want)
+func (fi *fixture) expectWanted(want ...record.Hash) {
+	fi.Helper()
+	if got := fi.files.Wanted(100); !slices.Equal(got, want) {
+		fi.Errorf("wanted are %v, want %v", got, want)
 	}
 }
 

@@ -45,7 +45,8 @@ func Agents(importAll ImportInventories) http.Handler {
 		}
 		status, response := http.StatusOK, agentResponse{Status: "ok", Expiration: "24", Tasks: map[string]struct{}{"inventory": {}}}
 		if err := handleAgentRequest(r, importAll); err != nil {
-			status, response = http.StatusServiceUnavailable, agentResponse{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
+			status, response = http.StatusServiceUnavailable,
+				agentResponse{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
 			if fault.Is(err, fault.Invalid) {
 				status = http.StatusBadRequest
 			}

@@ -17,10 +17,10 @@ import (
 const textRunesMax = 200
 
 // formatDifferences converts the summary's differences to their API form, with values as display text.
-func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference {
+func (im *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference {
 	var result []api.ImportDifference
 	for _, difference := range s.Differences {
-		kind, known := x.config.Kinds().Kind(difference.Kind)
+		kind, known := im.config.Kinds().Kind(difference.Kind)
 		if !known {
 			continue
 		}
@@ -28,8 +28,8 @@ func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference 
 		result = append(result, api.ImportDifference{
 			Record: api.Ref{ID: difference.Record.String(), Kind: difference.Kind, Title: difference.Title}, Field: difference.Field,
 			Label: field.Label, Type: string(field.Type),
-			Here:  x.formatValue(s, difference.Kind, field, difference.Here),
-			There: x.formatValue(s, difference.Kind, field, difference.There), Kept: difference.Kept, Day: field.Day,
+			Here:  im.formatValue(s, difference.Kind, field, difference.Here),
+			There: im.formatValue(s, difference.Kind, field, difference.There), Kept: difference.Kept, Day: field.Day,
 		})
 	}
 	return result
@@ -37,16 +37,16 @@ func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference 
 
 // formatValue returns a field's value as display text: titles for references, labels for choices and RFC 3339 for times. Long text is
 // cut at textRunesMax.
-func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Definition, value record.Value) string {
+func (im *Imports) formatValue(s *exchange.Summary, kind string, field record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""
 	}
 	switch field.Type {
 	case record.TypeRef:
-		return x.titleOf(s, value.AsRef())
+		return im.titleOf(s, value.AsRef())
 	case record.TypeLink:
 		link, _ := record.LinkIn(value)
-		return x.titleOf(s, link.To)
+		return im.titleOf(s, link.To)
 	case record.TypeInteger:
 		return strconv.FormatInt(value.AsInteger(), 10)
 	case record.TypeMoney:
@@ -54,12 +54,12 @@ func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Def
 	case record.TypeFlag:
 		return strconv.FormatBool(value.AsFlag())
 	case record.TypeInstant:
-		if zone := x.config.Zone(); field.Day { // with the site's offset, so that the text begins with the date
+		if zone := im.config.Zone(); field.Day { // with the site's offset, so that the text begins with the date
 			return sla.DateFromStored(value.AsInstant().Time(), zone).Midnight(zone).In(zone).Format(time.RFC3339)
 		}
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeChoice:
-		for _, choice := range x.config.Choices(kind, field.Name) {
+		for _, choice := range im.config.Choices(kind, field.Name) {
 			if choice.Key == value.AsText() {
 				return choice.Label
 			}
@@ -76,9 +76,9 @@ func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Def
 }
 
 // titleOf returns the title of an existing record, or of one that the import would create.
-func (x *Imports) titleOf(s *exchange.Summary, id record.ID) string {
-	if state, err := x.config.Store.View(id); err == nil && state != nil {
-		if kind, known := x.config.Kinds().Kind(state.Kind); known {
+func (im *Imports) titleOf(s *exchange.Summary, id record.ID) string {
+	if state, err := im.config.Store.View(id); err == nil && state != nil {
+		if kind, known := im.config.Kinds().Kind(state.Kind); known {
 			return state.Shown(kind.Title).AsText()
 		}
 	}

@@ -124,14 +124,16 @@ func New(c Config) (*Imports, error) {
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	return &Imports{mappings: mappings, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{}}, nil
+	return &Imports{
+		mappings: mappings, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{},
+	}, nil
 }
 
 // Close cancels running imports and waits for them. Records already imported remain.
-func (x *Imports) Close() error {
-	x.stop()
-	x.running.Wait()
-	return os.RemoveAll(x.config.Dir)
+func (im *Imports) Close() error {
+	im.stop()
+	im.running.Wait()
+	return os.RemoveAll(im.config.Dir)
 }
 
 // jobsMax bounds the number of jobs kept in memory.
@@ -139,9 +141,9 @@ const jobsMax = 64
 
 // Begin creates an import job that is ready to receive the file, evicting the oldest idle job if there are too many. It fails with
 // fault.Forbidden without the permission to import.
-func (x *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Import, error) {
+func (im *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Import, error) {
 	const op = "imports.Begin"
-	if allowed, err := x.config.May("ticket.import"); err != nil || !allowed {
+	if allowed, err := im.config.May("ticket.import"); err != nil || !allowed {
 		return api.Import{}, errors.Join(
 			err, fault.New(fault.Forbidden, op, "Your roles do not allow you to import. Ask an administrator of your site."),
 		)
@@ -152,55 +154,56 @@ func (x *Imports) Begin(_ context.Context, request api.ImportRequest) (api.Impor
 	}
 	j := &job{
 		request:   request,
-		createdAt: x.config.Wall(),
-		path:      filepath.Join(x.config.Dir, id.String()),
+		createdAt: im.config.Wall(),
+		path:      filepath.Join(im.config.Dir, id.String()),
 		view:      api.Import{ID: id.String(), Name: request.Name, State: "receiving"},
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if len(x.jobs) >= jobsMax && !x.evictOldest() {
+	im.mu.Lock()
+	defer im.mu.Unlock()
+	if len(im.jobs) >= jobsMax && !im.evictOldest() {
 		return api.Import{}, fault.New(fault.Unavailable, op, "Too many imports run at once. Wait for one of them, or cancel it.")
 	}
-	x.jobs[j.view.ID] = j
+	im.jobs[j.view.ID] = j
 	return j.view, nil
 }
 
 // evictOldest removes the oldest idle job and reports whether there was one. The caller holds mu.
-func (x *Imports) evictOldest() bool {
+func (im *Imports) evictOldest() bool {
 	var oldest *job
-	for _, j := range x.jobs {
-		if !contains([]string{"receiving", "planning", "running"}, j.view.State) && (oldest == nil || j.createdAt.Before(oldest.createdAt)) {
+	for _, j := range im.jobs {
+		if !contains([]string{"receiving", "planning", "running"}, j.view.State) &&
+			(oldest == nil || j.createdAt.Before(oldest.createdAt)) {
 			oldest = j
 		}
 	}
 	if oldest == nil {
 		return false
 	}
-	delete(x.jobs, oldest.view.ID)
+	delete(im.jobs, oldest.view.ID)
 	// If removal fails, the file is encrypted and the next start deletes it.
 	_ = os.Remove(oldest.path)
 	return true
 }
 
 // find returns the job with the id, or fault.NotFound.
-func (x *Imports) find(id string) (*job, error) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if j, ok := x.jobs[id]; ok {
+func (im *Imports) find(id string) (*job, error) {
+	im.mu.Lock()
+	defer im.mu.Unlock()
+	if j, ok := im.jobs[id]; ok {
 		return j, nil
 	}
 	return nil, fault.New(fault.NotFound, "imports.find", "This import is over or was never begun. Choose the file again.")
 }
 
 // Chunk appends the next chunk of the file. A repeated chunk is ignored.
-func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) error {
+func (im *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) error {
 	const op = "imports.Chunk"
-	j, err := x.find(id)
+	j, err := im.find(id)
 	if err != nil {
 		return err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	switch {
 	case number < j.chunks:
 		return nil
@@ -209,7 +212,7 @@ func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) 
 	case j.bytes+int64(len(chunk)) > j.request.Size:
 		return fault.New(fault.Invalid, op, "The file is larger than it said at first. Choose it again.")
 	}
-	if err := x.appendChunk(j.path, chunk); err != nil {
+	if err := im.appendChunk(j.path, chunk); err != nil {
 		return fault.Wrap(err, fault.DiskFull, op, "The file cannot be kept while it is read in. Free some space and choose it again.")
 	}
 	j.chunks++
@@ -218,8 +221,8 @@ func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) 
 }
 
 // appendChunk appends a chunk to an encrypted upload.
-func (x *Imports) appendChunk(path string, chunk []byte) error {
-	file, err := x.box.Extend(path)
+func (im *Imports) appendChunk(path string, chunk []byte) error {
+	file, err := im.box.Extend(path)
 	if err != nil {
 		return err
 	}
@@ -227,35 +230,35 @@ func (x *Imports) appendChunk(path string, chunk []byte) error {
 }
 
 // Import returns the state and progress of an import.
-func (x *Imports) Import(id string) (api.Import, error) {
-	j, err := x.find(id)
+func (im *Imports) Import(id string) (api.Import, error) {
+	j, err := im.find(id)
 	if err != nil {
 		return api.Import{}, err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	return j.view, nil
 }
 
 // ImportedRecords returns the records that an import stored or found to exist.
-func (x *Imports) ImportedRecords(id string) ([]record.ID, error) {
-	j, err := x.find(id)
+func (im *Imports) ImportedRecords(id string) ([]record.ID, error) {
+	j, err := im.find(id)
 	if err != nil {
 		return nil, err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	return j.imported, nil
 }
 
 // Cancel stops an import. Records already imported remain.
-func (x *Imports) Cancel(id string) error {
-	j, err := x.find(id)
+func (im *Imports) Cancel(id string) error {
+	j, err := im.find(id)
 	if err != nil {
 		return err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	if j.cancel != nil {
 		j.cancel()
 	} else {
@@ -265,27 +268,27 @@ func (x *Imports) Cancel(id string) error {
 }
 
 // Plan starts a dry run that reads the whole file and counts what would be done.
-func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
+func (im *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
 	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
-	return x.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
+	return im.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
 		j.survey = nil
-		source, err := x.openSource(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
+		source, err := im.openSource(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
 		if err != nil {
 			return err
 		}
 		defer source.close()
 		if source.survey != nil {
 			j.survey = source.survey
-			x.startRowCheck(j, source.survey.Rows)
+			im.startRowCheck(j, source.survey.Rows)
 		}
 		summary := exchange.NewSummary()
 		if !source.hasOpenQuestions {
 			summary, err = exchange.Plan(
-				ctx, x.withValidation(j, exchange.WithAttachments(ctx, source, x.config.Files, true)), x.progress(j),
+				ctx, im.withValidation(j, exchange.WithAttachments(ctx, source, im.config.Files, true)), im.progress(j),
 			)
 		}
-		x.update(j, func(view *api.Import) {
-			view.Plan = x.planOf(&summary)
+		im.update(j, func(view *api.Import) {
+			view.Plan = im.planOf(&summary)
 			view.Mapping, view.Columns, view.Table = source.mapping, source.columns, source.view
 			view.Total = view.Done
 			view.State = "planned"
@@ -295,10 +298,10 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 }
 
 // withValidation rejects the items that the Raft cluster would reject, and remembers them in the job for the run.
-func (x *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
+func (im *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
 	j.refused = map[record.ID]string{}
 	return exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
-		reason, err := x.config.Validate(item.Draft(x.space(), x.config.Actor.Person))
+		reason, err := im.config.Validate(item.Draft(im.space(), im.config.Actor.Person))
 		if reason != "" {
 			j.refused[item.Record] = reason
 		}
@@ -308,9 +311,9 @@ func (x *Imports) withValidation(j *job, source exchange.Source) exchange.Source
 
 // Run saves the mapping and imports the planned file in the background, leaving out the records that the plan rejected. It fails with
 // fault.Conflict unless the import has been planned.
-func (x *Imports) Run(_ context.Context, id string) error {
-	return x.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
-		source, err := x.openSource(ctx, j, j.view.Mapping, &api.ImportCorrections{})
+func (im *Imports) Run(_ context.Context, id string) error {
+	return im.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
+		source, err := im.openSource(ctx, j, j.view.Mapping, &api.ImportCorrections{})
 		if err != nil {
 			return err
 		}
@@ -321,20 +324,20 @@ func (x *Imports) Run(_ context.Context, id string) error {
 				"The file can be read in two ways. Answer the questions in the plan, and have it checked again.",
 			)
 		}
-		if err := x.saveMapping(source); err != nil {
+		if err := im.saveMapping(source); err != nil {
 			return err
 		}
-		space := record.SiteSpace(x.config.Actor.Site)
+		space := record.SiteSpace(im.config.Actor.Site)
 		known := exchange.WithValidation(
-			exchange.WithAttachments(ctx, source, x.config.Files, false),
+			exchange.WithAttachments(ctx, source, im.config.Files, false),
 			func(item *exchange.Item) (string, error) { return j.refused[item.Record], nil },
 		)
 		if source.directory != nil {
-			known = exchange.WithFormerNumbers(known, x.config.Kinds(), space, source.directory)
+			known = exchange.WithFormerNumbers(known, im.config.Kinds(), space, source.directory)
 		}
-		summary, err := exchange.Run(ctx, known, x.config.Store, space, x.config.Actor.Person, x.progress(j))
-		x.update(j, func(view *api.Import) {
-			view.Result = x.planOf(&summary)
+		summary, err := exchange.Run(ctx, known, im.config.Store, space, im.config.Actor.Person, im.progress(j))
+		im.update(j, func(view *api.Import) {
+			view.Result = im.planOf(&summary)
 			view.State = "done"
 			j.imported = summary.Records
 		})
@@ -344,26 +347,26 @@ func (x *Imports) Run(_ context.Context, id string) error {
 
 // start moves the job into state and runs work in a goroutine. It fails with fault.Conflict unless the job is in one of the states in
 // from.
-func (x *Imports) start(id, state string, from []string, work func(context.Context, *job) error) error {
-	j, err := x.find(id)
+func (im *Imports) start(id, state string, from []string, work func(context.Context, *job) error) error {
+	j, err := im.find(id)
 	if err != nil {
 		return err
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	if !contains(from, j.view.State) {
 		return fault.New(fault.Conflict, "imports.start", "The import is "+j.view.State+" at the moment. Wait for it, or begin another.")
 	}
-	ctx, cancel := context.WithCancel(x.ctx)
-	j.cancel, j.started = cancel, x.config.Wall()
+	ctx, cancel := context.WithCancel(im.ctx)
+	j.cancel, j.started = cancel, im.config.Wall()
 	j.view.State, j.view.Done, j.view.Rate, j.view.Problem = state, 0, 0, nil
 	if state == "planning" {
 		j.view.Total = 0
 	}
-	x.running.Go(func() {
+	im.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		x.update(j, func(view *api.Import) { applyOutcome(view, err) })
+		im.update(j, func(view *api.Import) { applyOutcome(view, err) })
 	})
 	return nil
 }
@@ -383,23 +386,23 @@ func applyOutcome(view *api.Import, err error) {
 }
 
 // update changes a job's view under the lock.
-func (x *Imports) update(j *job, change func(*api.Import)) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
+func (im *Imports) update(j *job, change func(*api.Import)) {
+	im.mu.Lock()
+	defer im.mu.Unlock()
 	change(&j.view)
 }
 
 // startRowCheck resets the progress once a table's survey is done and its rows are checked one by one.
-func (x *Imports) startRowCheck(j *job, rows int) {
-	j.started = x.config.Wall()
-	x.update(j, func(view *api.Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })
+func (im *Imports) startRowCheck(j *job, rows int) {
+	j.started = im.config.Wall()
+	im.update(j, func(view *api.Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })
 }
 
 // progress returns a callback that updates the job's count and its mean rate per second.
-func (x *Imports) progress(j *job) func(done int) {
+func (im *Imports) progress(j *job) func(done int) {
 	return func(done int) {
-		seconds := x.config.Wall().Sub(j.started).Seconds()
-		x.update(j, func(view *api.Import) {
+		seconds := im.config.Wall().Sub(j.started).Seconds()
+		im.update(j, func(view *api.Import) {
 			view.Done = done
 			if seconds > 0 {
 				view.Rate = float64(done) / seconds
@@ -409,11 +412,11 @@ func (x *Imports) progress(j *job) func(done int) {
 }
 
 // Export writes all records as JSON Lines, followed by the attachments if files is true.
-func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
+func (im *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	out := bufio.NewWriterSize(w, 1<<16)
-	err := exchange.Write(ctx, x.config.Store, x.config.Kinds(), out)
+	err := exchange.Write(ctx, im.config.Store, im.config.Kinds(), out)
 	if err == nil && files {
-		err = exchange.WriteFiles(ctx, x.config.Store, x.config.Files, out)
+		err = exchange.WriteFiles(ctx, im.config.Store, im.config.Files, out)
 	}
 	if err != nil {
 		return err
@@ -422,11 +425,11 @@ func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 }
 
 // planOf converts the summary of a dry run or an import to its API form.
-func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
+func (im *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
-		Differences: x.formatDifferences(s), DifferenceCount: s.DifferenceCount,
+		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount,
 	}
 	for _, warning := range s.Warnings {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))

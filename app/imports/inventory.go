@@ -75,31 +75,31 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 }
 
 // openInventory reads an import's file as an inventory.
-func (x *Imports) openInventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
+func (im *Imports) openInventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
 	report, err := readInventory(s.file)
 	if err != nil {
 		return err
 	}
-	if s.directory, err = x.deviceDirectory(ctx, report); err != nil {
+	if s.directory, err = im.deviceDirectory(ctx, report); err != nil {
 		return err
 	}
-	return x.openDevice(ctx, s, report, corrections)
+	return im.openDevice(ctx, s, report, corrections)
 }
 
 // deviceDirectory returns a directory of the records that the inventories can refer to, without reading tickets or other devices.
-func (x *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
+func (im *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
 	var names []string
 	for _, report := range all {
 		names = append(names, report.Identifiers()...)
 	}
-	return exchange.NewDirectory(ctx, x.config.DeviceWalker(exchange.NameMatcher(names)))
+	return exchange.NewDirectory(ctx, im.config.DeviceWalker(exchange.NameMatcher(names)))
 }
 
 // openDevice makes s a source that imports an inventory's devices and software through the table import, so that local edits are kept
 // and reported. Users who match no single person, and fields that assets lack, are dropped.
-func (x *Imports) openDevice(ctx context.Context, s *source, report *inventory.Inventory, corrections *api.ImportCorrections) error {
+func (im *Imports) openDevice(ctx context.Context, s *source, report *inventory.Inventory, corrections *api.ImportCorrections) error {
 	s.agent = true
-	kind, _ := x.config.Kinds().Kind(asset.Asset)
+	kind, _ := im.config.Kinds().Kind(asset.Asset)
 	rows, err := report.Resolve(func(field, value string) (string, error) { return s.directory.TitleOf(kind, field, value) })
 	if errors.Is(err, inventory.ErrUnidentified) {
 		return fault.Wrap(err, fault.Invalid, "imports.inventory",
@@ -123,7 +123,7 @@ func (x *Imports) openDevice(ctx context.Context, s *source, report *inventory.I
 	if s.mapping == "" {
 		mapping := exchange.TableMapping{Kind: asset.Asset, Partial: true, Fields: map[string]string{}}
 		mapping.Separator, mapping.Commas = ",", "belong"
-		if x.choice(asset.Asset, asset.FieldStatus, asset.InUse) != "" {
+		if im.choice(asset.Asset, asset.FieldStatus, asset.InUse) != "" {
 			mapping.State = asset.InUse // a device that reports is running
 		}
 		for _, heading := range headings {
@@ -135,10 +135,10 @@ func (x *Imports) openDevice(ctx context.Context, s *source, report *inventory.I
 		}
 		s.mapping = string(written)
 	}
-	if err := x.openTable(ctx, s, asset.Asset, corrections); err != nil {
+	if err := im.openTable(ctx, s, asset.Asset, corrections); err != nil {
 		return err
 	}
-	history := func(id record.ID) ([]record.Change, error) { return x.config.Store.History(ctx, id) }
-	s.Source = exchange.WithPrograms(s.Source, report.Programs, x.config.Store, history)
+	history := func(id record.ID) ([]record.Change, error) { return im.config.Store.History(ctx, id) }
+	s.Source = exchange.WithPrograms(s.Source, report.Programs, im.config.Store, history)
 	return nil
 }

@@ -67,37 +67,37 @@ func headingsKey(headings []string) string {
 }
 
 // find returns the mapping saved for these headings, or the zero value.
-func (k *savedMappings) find(headings []string) savedMapping {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.byHeadings[headingsKey(headings)]
+func (m *savedMappings) find(headings []string) savedMapping {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.byHeadings[headingsKey(headings)]
 }
 
 // save stores the mapping for the next table with these headings. Encoding, separator and sheet are detected anew for each file.
-func (k *savedMappings) save(headings []string, mapping exchange.TableMapping, now time.Time) error {
+func (m *savedMappings) save(headings []string, mapping exchange.TableMapping, now time.Time) error {
 	mapping.Encoding, mapping.Separator, mapping.Sheet = "", "", ""
 	mapping.Edited = "" // replacing what people entered is decided for each file
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.byHeadings[headingsKey(headings)] = savedMapping{Used: now, Mapping: mapping, KindChecked: true}
-	for len(k.byHeadings) > savedMappingsMax {
-		oldest := slices.MinFunc(slices.Collect(maps.Keys(k.byHeadings)), func(a, b string) int {
-			return k.byHeadings[a].Used.Compare(k.byHeadings[b].Used)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.byHeadings[headingsKey(headings)] = savedMapping{Used: now, Mapping: mapping, KindChecked: true}
+	for len(m.byHeadings) > savedMappingsMax {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(m.byHeadings)), func(a, b string) int {
+			return m.byHeadings[a].Used.Compare(m.byHeadings[b].Used)
 		})
-		delete(k.byHeadings, oldest)
+		delete(m.byHeadings, oldest)
 	}
-	if k.path == "" {
+	if m.path == "" {
 		return nil
 	}
-	raw, err := json.MarshalIndent(k.byHeadings, "", "  ")
+	raw, err := json.MarshalIndent(m.byHeadings, "", "  ")
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(k.path, raw, 0o600)
+	return diskfile.Replace(m.path, raw, 0o600)
 }
 
 // saveMapping saves the mapping of a table that is about to be imported.
-func (x *Imports) saveMapping(s *source) error {
+func (im *Imports) saveMapping(s *source) error {
 	if s.view == nil {
 		return nil
 	}
@@ -105,5 +105,5 @@ func (x *Imports) saveMapping(s *source) error {
 	if err := yaml.Unmarshal([]byte(s.mapping), &mapping); err != nil {
 		return err
 	}
-	return x.mappings.save(s.columns, mapping, x.config.Wall())
+	return im.mappings.save(s.columns, mapping, im.config.Wall())
 }

@@ -41,23 +41,23 @@ func (s *source) close() {
 }
 
 // openSource opens the job's file in its declared format, or in the detected one.
-func (x *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *api.ImportCorrections) (*source, error) {
+func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *api.ImportCorrections) (*source, error) {
 	const op = "imports.source"
-	file, err := x.box.Open(j.path)
+	file, err := im.box.Open(j.path)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, op, "The file is empty. Choose another one.")
 	}
-	s := &source{file: file, content: file, mapping: mapping, survey: j.survey, onScanned: x.progress(j)}
+	s := &source{file: file, content: file, mapping: mapping, survey: j.survey, onScanned: im.progress(j)}
 	if s.survey != nil {
 		s.columns = j.view.Columns
 	}
 	kind := j.request.Kind
 	if corrections.Kind != "" {
-		x.update(j, func(*api.Import) { j.request.Kind = corrections.Kind })
+		im.update(j, func(*api.Import) { j.request.Kind = corrections.Kind })
 	}
 	as := j.request.As
 	if as == api.ImportAuto && j.format == "" {
-		if j.format, err = x.detectFormat(s); err != nil {
+		if j.format, err = im.detectFormat(s); err != nil {
 			s.close()
 			return nil, err
 		}
@@ -67,30 +67,30 @@ func (x *Imports) openSource(ctx context.Context, j *job, mapping string, correc
 	}
 	switch as {
 	case "servicenow-log":
-		err = x.openLog(s)
+		err = im.openLog(s)
 	case formatInventory:
-		err = x.openInventory(ctx, s, corrections)
+		err = im.openInventory(ctx, s, corrections)
 	case "csv":
 		if err = refuseInventory(file); err == nil {
-			err = x.openTable(ctx, s, kind, corrections)
+			err = im.openTable(ctx, s, kind, corrections)
 		}
 	default:
-		err = x.openExport(ctx, s)
+		err = im.openExport(ctx, s)
 	}
 	if err != nil {
 		s.close()
 		// Publish the columns and the mapping, so that the user can correct the mapping and check the file again.
-		x.update(j, func(view *api.Import) {
+		im.update(j, func(view *api.Import) {
 			view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
 		})
 		return nil, err
 	}
-	s.Source = exchange.WithMissingFields(s.Source, x.config.Kinds(), x.config.RequiredFields)
+	s.Source = exchange.WithMissingFields(s.Source, im.config.Kinds(), im.config.RequiredFields)
 	return s, nil
 }
 
 // detectFormat determines the file's format from its content, and stores a table's headings in s.
-func (x *Imports) detectFormat(s *source) (string, error) {
+func (im *Imports) detectFormat(s *source) (string, error) {
 	file := s.file
 	start := make([]byte, 64)
 	n, err := io.ReadFull(file, start)
@@ -113,45 +113,45 @@ func (x *Imports) detectFormat(s *source) (string, error) {
 	if table.Question == nil {
 		s.columns = table.Headings
 	}
-	mapping, _, err := x.config.LogMapping("")
+	mapping, _, err := im.config.LogMapping("")
 	if err == nil && table.Question == nil && exchange.IsLog(&mapping, table.Headings) {
 		return "servicenow-log", nil
 	}
 	return "csv", nil
 }
 
-func (x *Imports) space() record.Space { return record.SiteSpace(x.config.Actor.Site) }
+func (im *Imports) space() record.Space { return record.SiteSpace(im.config.Actor.Site) }
 
 // openExport makes s read a Holdfast export, and maps its records to those that already exist under other ids. It fails for any other
 // JSON.
-func (x *Imports) openExport(ctx context.Context, s *source) error {
+func (im *Imports) openExport(ctx context.Context, s *source) error {
 	if err := exchange.RequireExport(s.file); err != nil {
 		return cmp.Or(refuseInventory(s.file), err)
 	}
-	directory, err := exchange.NewDirectory(ctx, x.config.Store)
+	directory, err := exchange.NewDirectory(ctx, im.config.Store)
 	if err != nil {
 		return err
 	}
-	lines := exchange.ReadLines(s.file, x.config.Kinds(), x.config.Store)
+	lines := exchange.ReadLines(s.file, im.config.Kinds(), im.config.Store)
 	s.Source, s.directory = lines, directory
 	return lines.MapExistingRecords(s.file, directory)
 }
 
 // openLog makes s read an incident log with its own mapping, or else the configured one, whose text it stores in s.
-func (x *Imports) openLog(s *source) error {
-	mapping, text, err := x.config.LogMapping(s.mapping)
+func (im *Imports) openLog(s *source) error {
+	mapping, text, err := im.config.LogMapping(s.mapping)
 	if err != nil {
 		return err
 	}
 	s.mapping = text
-	s.Source, err = exchange.ReadLog(s.file, mapping, x.space(), x.config.Store)
+	s.Source, err = exchange.ReadLog(s.file, mapping, im.space(), im.config.Store)
 	return err
 }
 
 // openTable makes s read a table with the supplied, saved or suggested mapping and the user's corrections. It stores the resulting
 // mapping, layout and open questions in s even if reading the table fails.
-func (x *Imports) openTable(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
-	found, saved, err := x.mappingFor(s)
+func (im *Imports) openTable(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
+	found, saved, err := im.mappingFor(s)
 	if err != nil {
 		return err
 	}
@@ -169,22 +169,22 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 		mapping.Fields = nil
 	}
 	if s.directory == nil {
-		if s.directory, err = exchange.NewDirectory(ctx, x.config.Store); err != nil {
+		if s.directory, err = exchange.NewDirectory(ctx, im.config.Store); err != nil {
 			return err
 		}
 	}
 	options := exchange.TableOptions{
 		Corrected: corrections.Columns,
-		Space:     x.space(), Views: x.config.Store, Directory: s.directory, Choice: x.choice, Phase: x.config.Phase,
-		Initial: x.config.Initial,
-		Zone:    x.config.Zone(),
-		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: x.config.Wall(), FromAgent: s.agent,
+		Space:     im.space(), Views: im.config.Store, Directory: s.directory, Choice: im.choice, Phase: im.config.Phase,
+		Initial: im.config.Initial,
+		Zone:    im.config.Zone(),
+		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(), FromAgent: s.agent,
 		Outdated: outdated,
 	}
-	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), options)
+	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
 	if table != nil {
 		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.HasOpenQuestions()
-		s.view, s.survey = x.tableView(&table.Layout), nil
+		s.view, s.survey = im.tableView(&table.Layout), nil
 		if err == nil && !s.hasOpenQuestions {
 			s.survey = &table.Survey
 		}
@@ -200,22 +200,22 @@ func (x *Imports) openTable(ctx context.Context, s *source, kind string, correct
 
 // mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings, and saved
 // is true.
-func (x *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
+func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {
 		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
 			return mapping, false, fault.Wrap(err, fault.Invalid, op, "The mapping cannot be read: "+yaml.FormatError(err, false, false))
 		}
 	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {
-		mapping = x.mappings.find(table.Headings)
+		mapping = im.mappings.find(table.Headings)
 		return mapping, true, nil
 	}
 	return mapping, false, nil
 }
 
 // choice returns the key of the option whose key or label is word, or "".
-func (x *Imports) choice(kind, field, word string) string {
-	for _, choice := range x.config.Choices(kind, field) {
+func (im *Imports) choice(kind, field, word string) string {
+	for _, choice := range im.config.Choices(kind, field) {
 		if exchange.IsSameName(word, choice.Key) || exchange.IsSameName(word, choice.Label) {
 			return choice.Key
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // tableView converts a table's layout to its API form.
-func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
+func (im *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	view := &api.ImportTable{
 		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []api.ImportColumn{}, Fields: []api.Choice{},
 		Words: []api.ImportValueMapping{}, Questions: []api.ImportQuestion{},
@@ -21,7 +21,7 @@ func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 		}
 		view.Columns = append(view.Columns, column)
 	}
-	if kind, known := x.config.Kinds().Kind(layout.Mapping.Kind); known {
+	if kind, known := im.config.Kinds().Kind(layout.Mapping.Kind); known {
 		for _, name := range exchange.TableFields(kind) {
 			field, _ := kind.Field(name)
 			view.Fields = append(view.Fields, api.Choice{Key: name, Label: cmp.Or(field.Label, virtualFieldLabels[name])})

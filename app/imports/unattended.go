@@ -19,9 +19,9 @@ import (
 // ImportInventories imports inventories without user review and returns an error or nil for each. fault.Invalid means that the
 // inventory itself is bad; any other error may be temporary. If an inventory differs from manually entered values, a note on the device
 // says so.
-func (x *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inventory) []error {
-	x.inventoryMu.Lock()
-	defer x.inventoryMu.Unlock()
+func (im *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inventory) []error {
+	im.inventoryMu.Lock()
+	defer im.inventoryMu.Unlock()
 	failures := make([]error, len(all))
 	var existing *exchange.Directory
 	taken := map[string]bool{}
@@ -30,7 +30,7 @@ func (x *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inven
 		// The directory is a snapshot, so it is read again if a device was imported since.
 		if existing == nil || slices.ContainsFunc(identifiers, func(value string) bool { return taken[strings.ToLower(value)] }) {
 			clear(taken)
-			if existing, failures[i] = x.deviceDirectory(ctx, all[i:]...); failures[i] != nil {
+			if existing, failures[i] = im.deviceDirectory(ctx, all[i:]...); failures[i] != nil {
 				existing = nil
 				continue
 			}
@@ -38,21 +38,21 @@ func (x *Imports) ImportInventories(ctx context.Context, all ...*inventory.Inven
 		for _, value := range identifiers {
 			taken[strings.ToLower(value)] = true
 		}
-		failures[i] = x.importInventory(ctx, existing, report)
+		failures[i] = im.importInventory(ctx, existing, report)
 	}
 	return failures
 }
 
 // importInventory validates and stores the devices of one inventory, noting differences from local edits on the device. The first
 // rejected row is returned as fault.Invalid.
-func (x *Imports) importInventory(ctx context.Context, existing *exchange.Directory, report *inventory.Inventory) error {
+func (im *Imports) importInventory(ctx context.Context, existing *exchange.Directory, report *inventory.Inventory) error {
 	noProgress := func(int) {}
 	s := &source{directory: existing, onScanned: noProgress}
-	if err := x.openDevice(ctx, s, report, &api.ImportCorrections{}); err != nil {
+	if err := im.openDevice(ctx, s, report, &api.ImportCorrections{}); err != nil {
 		return err
 	}
-	validated := x.withValidation(&job{}, &conflictNoteSource{Source: s, imports: x, rows: report.Rows})
-	summary, err := exchange.Run(ctx, validated, x.config.Store, x.space(), x.config.Actor.Person, noProgress)
+	validated := im.withValidation(&job{}, &conflictNoteSource{Source: s, imports: im, rows: report.Rows})
+	summary, err := exchange.Run(ctx, validated, im.config.Store, im.space(), im.config.Actor.Person, noProgress)
 	if err == nil && len(summary.Problems) > 0 {
 		return fault.New(fault.Invalid, "imports.TakeInventories", summary.Problems[0].Reason)
 	}

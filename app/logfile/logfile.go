@@ -76,13 +76,13 @@ type rotatingWriter string
 
 // Write appends a line to the log, creating its folder if necessary. A log that would exceed fileBytesMax first replaces the older
 // file.
-func (f rotatingWriter) Write(line []byte) (int, error) {
-	if err := os.Mkdir(string(f), 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+func (w rotatingWriter) Write(line []byte) (int, error) {
+	if err := os.Mkdir(string(w), 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return 0, err
 	}
-	newer := filepath.Join(string(f), newerName)
+	newer := filepath.Join(string(w), newerName)
 	if info, err := os.Stat(newer); err == nil && info.Size()+int64(len(line)) > fileBytesMax {
-		if err := os.Rename(newer, filepath.Join(string(f), olderName)); err != nil {
+		if err := os.Rename(newer, filepath.Join(string(w), olderName)); err != nil {
 			return 0, err
 		}
 	}

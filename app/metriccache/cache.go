@@ -51,53 +51,53 @@ type snapshot struct {
 const saveAfter = 2000
 
 // WithFacts brings the facts up to date and calls use with them. use must not modify or retain them, and must not call WithFacts.
-func (t *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
-	rules := t.Rules()
-	t.mu.RLock()
-	if t.indexes == nil || t.revision != t.Store.Revision() || t.RulesVersion != rules {
-		t.mu.RUnlock()
+func (c *Cache) WithFacts(ctx context.Context, use func(*metrics.Facts)) error {
+	rules := c.Rules()
+	c.mu.RLock()
+	if c.indexes == nil || c.revision != c.Store.Revision() || c.RulesVersion != rules {
+		c.mu.RUnlock()
 		// A user who leaves the screen must not cancel seconds of work.
-		if err := t.catchUp(context.WithoutCancel(ctx), rules); err != nil {
+		if err := c.catchUp(context.WithoutCancel(ctx), rules); err != nil {
 			return err
 		}
-		t.mu.RLock()
+		c.mu.RLock()
 	}
-	defer t.mu.RUnlock()
-	use(&t.Facts)
+	defer c.mu.RUnlock()
+	use(&c.Facts)
 	return nil
 }
 
 // catchUp brings the facts up to date with the store, loading the cache file on first use. It recomputes the changed records, or all if
 // the rules have changed or the changes are unknown, and rewrites the file after saveAfter changes.
-func (t *Cache) catchUp(ctx context.Context, rules string) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	position, revision := t.Store.Position()
-	if t.indexes == nil {
-		t.load()
-	} else if rules == t.RulesVersion && revision == t.revision {
+func (c *Cache) catchUp(ctx context.Context, rules string) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	position, revision := c.Store.Position()
+	if c.indexes == nil {
+		c.load()
+	} else if rules == c.RulesVersion && revision == c.revision {
 		return nil
 	}
-	changed, incremental, err := t.changedRecords(ctx, rules)
+	changed, incremental, err := c.changedRecords(ctx, rules)
 	if err == nil && !incremental {
-		t.reset(snapshot{})
-		err = t.readAll(ctx)
+		c.reset(snapshot{})
+		err = c.readAll(ctx)
 	}
 	for i := 0; i < len(changed) && err == nil; i++ {
 		var fact metrics.Fact
-		fact, err = ReadFact(ctx, t.Store, t.Desk, changed[i], t.Now())
-		t.put(fact)
+		fact, err = ReadFact(ctx, c.Store, c.Desk, changed[i], c.Now())
+		c.put(fact)
 	}
 	if err != nil {
-		t.RulesVersion = ""
+		c.RulesVersion = ""
 		return err
 	}
-	t.RulesVersion, t.Position, t.revision = rules, position, revision
-	if t.unsaved >= saveAfter {
-		if err := t.save(); err != nil {
-			t.Log.Warn("the figures are reckoned anew after the next start", "error", err)
+	c.RulesVersion, c.Position, c.revision = rules, position, revision
+	if c.unsaved >= saveAfter {
+		if err := c.save(); err != nil {
+			c.Log.Warn("the figures are reckoned anew after the next start", "error", err)
 		}
-		t.unsaved = 0
+		c.unsaved = 0
 		if !incremental {
 			go debug.FreeOSMemory() // reading all records leaves about as much garbage as the facts take
 		}
@@ -106,55 +106,55 @@ func (t *Cache) catchUp(ctx context.Context, rules string) error {
 }
 
 // changedRecords returns the records that changed since the snapshot. It returns false if all records have to be read.
-func (t *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
-	if rules != t.RulesVersion {
+func (c *Cache) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
+	if rules != c.RulesVersion {
 		return nil, false, nil
 	}
-	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts.Packed)+saveAfter))
+	return c.Store.Since(ctx, c.Position, uint64(len(c.Facts.Packed)+saveAfter))
 }
 
 // reset restarts from a snapshot that has no facts yet.
-func (t *Cache) reset(from snapshot) {
-	t.snapshot, t.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
+func (c *Cache) reset(from snapshot) {
+	c.snapshot, c.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
 // put stores or replaces a record's fact and counts it as unsaved. A fact without points is not added for a new record.
-func (t *Cache) put(f metrics.Fact) {
-	at, known := t.indexes[f.ID]
+func (c *Cache) put(f metrics.Fact) {
+	at, known := c.indexes[f.ID]
 	if !known && len(f.Points) == 0 {
 		return
 	}
-	t.unsaved++
+	c.unsaved++
 	if known {
-		t.Facts.Packed[at] = t.Facts.Pack(&f)
+		c.Facts.Packed[at] = c.Facts.Pack(&f)
 	} else {
-		t.add(t.Facts.Pack(&f))
+		c.add(c.Facts.Pack(&f))
 	}
 }
 
-func (t *Cache) add(f metrics.Packed) {
-	t.indexes[f.ID], t.Facts.Packed = int32(len(t.Facts.Packed)), append(t.Facts.Packed, f)
+func (c *Cache) add(f metrics.Packed) {
+	c.indexes[f.ID], c.Facts.Packed = int32(len(c.Facts.Packed)), append(c.Facts.Packed, f)
 }
 
 // readAll computes the facts of all records in parallel.
-func (t *Cache) readAll(ctx context.Context) error {
+func (c *Cache) readAll(ctx context.Context) error {
 	var readers sync.WaitGroup
 	var mu sync.Mutex
 	var failed error
 	states := make(chan *record.State, 256)
 	for range runtime.GOMAXPROCS(0) {
 		readers.Go(func() {
-			reader := t.Desk.FactReader()
+			reader := c.Desk.FactReader()
 			for state := range states {
-				fact, err := factOf(ctx, t.Store, reader, state, t.Now())
+				fact, err := factOf(ctx, c.Store, reader, state, c.Now())
 				mu.Lock()
-				t.put(fact)
+				c.put(fact)
 				failed = cmp.Or(failed, err)
 				mu.Unlock()
 			}
 		})
 	}
-	err := t.Store.EachView(ctx, func(state *record.State) error {
+	err := c.Store.EachView(ctx, func(state *record.State) error {
 		states <- state
 		return nil
 	})

@@ -20,8 +20,8 @@ import (
 
 // cipher returns the cipher for the cache file. In an unencrypted data folder its key is publicly known, and it only serves as a
 // checksum.
-func (t *Cache) cipher() cipher.AEAD {
-	key := sha256.Sum256(append([]byte("holdfast figures 2 "), t.Key...))
+func (c *Cache) cipher() cipher.AEAD {
+	key := sha256.Sum256(append([]byte("holdfast figures 2 "), c.Key...))
 	sealing, _ := chacha20poly1305.NewX(key[:]) // the key always has the right length
 	return sealing
 }
@@ -39,10 +39,10 @@ type fileHeader struct {
 	Words    []string
 }
 
-func (t *Cache) save() error { return diskfile.Write(t.File, 0o600, t.write) }
+func (c *Cache) save() error { return diskfile.Write(c.File, 0o600, c.write) }
 
 // write writes the header and the facts as compressed, encrypted chunks.
-func (t *Cache) write(file io.Writer) error {
+func (c *Cache) write(file io.Writer) error {
 	chunks := gob.NewEncoder(file)
 	var previousNonce []byte
 	add := func(chunk any) error {
@@ -53,14 +53,14 @@ func (t *Cache) write(file io.Writer) error {
 		nonce := make([]byte, chacha20poly1305.NonceSizeX)
 		rand.Read(nonce)
 		// Each chunk is authenticated with the nonce of the previous one, so chunks cannot be reordered or replaced.
-		sealed := t.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), previousNonce)
+		sealed := c.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), previousNonce)
 		previousNonce = nonce
 		return chunks.Encode(sealed)
 	}
-	if err := add(fileHeader{t.RulesVersion, t.Position, len(t.Facts.Packed), t.Facts.Strings}); err != nil {
+	if err := add(fileHeader{c.RulesVersion, c.Position, len(c.Facts.Packed), c.Facts.Strings}); err != nil {
 		return err
 	}
-	for facts := range slices.Chunk(t.Facts.Packed, factsPerChunk) {
+	for facts := range slices.Chunk(c.Facts.Packed, factsPerChunk) {
 		if err := add(facts); err != nil {
 			return err
 		}
@@ -69,9 +69,9 @@ func (t *Cache) write(file io.Writer) error {
 }
 
 // load reads the cache file. The cache starts empty if the file is missing, damaged or encrypted with another key.
-func (t *Cache) load() {
-	t.reset(snapshot{})
-	file, err := os.Open(t.File)
+func (c *Cache) load() {
+	c.reset(snapshot{})
+	file, err := os.Open(c.File)
 	if err != nil {
 		return
 	}
@@ -84,7 +84,7 @@ func (t *Cache) load() {
 			return false
 		}
 		nonce := raw[:chacha20poly1305.NonceSizeX]
-		raw, err := t.cipher().Open(nil, nonce, raw[len(nonce):], previousNonce)
+		raw, err := c.cipher().Open(nil, nonce, raw[len(nonce):], previousNonce)
 		if err == nil {
 			raw, err = s2.Decode(nil, raw)
 		}
@@ -96,22 +96,22 @@ func (t *Cache) load() {
 		return
 	}
 	room := make([]metrics.Packed, 0, head.Count+saveAfter)
-	t.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Strings: head.Words}})
-	for len(t.Facts.Packed) < head.Count {
+	c.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Strings: head.Words}})
+	for len(c.Facts.Packed) < head.Count {
 		var facts []metrics.Packed
 		if !next(&facts) {
-			t.reset(snapshot{})
+			c.reset(snapshot{})
 			return
 		}
 		for _, fact := range facts {
-			t.add(fact)
+			c.add(fact)
 		}
 	}
 }
 
 // RemoveFile deletes the cache file. It is called after data has been erased.
-func (t *Cache) RemoveFile() error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return os.RemoveAll(t.File)
+func (c *Cache) RemoveFile() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return os.RemoveAll(c.File)
 }

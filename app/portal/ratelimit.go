@@ -27,17 +27,17 @@ type rateLimiter struct {
 }
 
 // allow counts an attempt for a key and reports whether it is within the limit. It refuses everything once too many keys are tracked.
-func (t *rateLimiter) allow(key string, limit int, now time.Time) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if now.Sub(t.since).Abs() > linkLifetime {
-		t.since, t.counts = now, map[[sha256.Size]byte]int{}
+func (l *rateLimiter) allow(key string, limit int, now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if now.Sub(l.since).Abs() > linkLifetime {
+		l.since, l.counts = now, map[[sha256.Size]byte]int{}
 	}
 	short := sha256.Sum256([]byte(key))
-	if t.counts[short] >= limit || len(t.counts) >= trackedKeysMax {
+	if l.counts[short] >= limit || len(l.counts) >= trackedKeysMax {
 		return false
 	}
-	t.counts[short]++
+	l.counts[short]++
 	return true
 }
 

@@ -59,13 +59,13 @@ func New() *Tracker { return &Tracker{open: map[record.ID]*openRecord{}} }
 
 // HandleLocal processes a signal from a record's page and returns the signal to send to other devices. While nobody else is present,
 // only the initial Opened is sent.
-func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.expire(now)
-	state := r.open[id]
+func (t *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.expire(now)
+	state := t.open[id]
 	if signal == Left {
-		delete(r.open, id)
+		delete(t.open, id)
 		if state == nil || len(state.viewers) == 0 {
 			return NoSignal
 		}
@@ -73,7 +73,7 @@ func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal
 	}
 	if state == nil {
 		state = &openRecord{viewers: map[record.DeviceID]*viewerState{}}
-		r.open[id] = state
+		t.open[id] = state
 	}
 	state.seen = now
 	switch {
@@ -94,11 +94,11 @@ func (r *Tracker) HandleLocal(id record.ID, signal Signal, now time.Time) Signal
 
 // HandleRemote processes another device's signal about a record. It returns the reply for that device, and whether the viewers or their
 // typing status changed.
-func (r *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Signal, now time.Time) (reply Signal, changed bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.expire(now)
-	state := r.open[id]
+func (t *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Signal, now time.Time) (reply Signal, changed bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.expire(now)
+	state := t.open[id]
 	if state == nil {
 		return NoSignal, false
 	}
@@ -123,12 +123,12 @@ func (r *Tracker) HandleRemote(id record.ID, device record.DeviceID, signal Sign
 }
 
 // Others returns the other devices that have a record open.
-func (r *Tracker) Others(id record.ID, now time.Time) []Viewer {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.expire(now)
+func (t *Tracker) Others(id record.ID, now time.Time) []Viewer {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.expire(now)
 	var others []Viewer
-	if state := r.open[id]; state != nil {
+	if state := t.open[id]; state != nil {
 		for device, viewer := range state.viewers {
 			others = append(others, Viewer{device, isTyping(viewer, now)})
 		}
@@ -137,10 +137,10 @@ func (r *Tracker) Others(id record.ID, now time.Time) []Viewer {
 }
 
 // PeerConnected makes the next signal of each open page ask again who else has its record open.
-func (r *Tracker) PeerConnected() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, state := range r.open {
+func (t *Tracker) PeerConnected() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, state := range t.open {
 		state.sent = time.Time{}
 	}
 }
@@ -150,10 +150,10 @@ func isTyping(g *viewerState, now time.Time) bool {
 }
 
 // expire drops the pages and viewers that have been silent for too long.
-func (r *Tracker) expire(now time.Time) {
-	for id, state := range r.open {
+func (t *Tracker) expire(now time.Time) {
+	for id, state := range t.open {
 		if now.Sub(state.seen) >= pageTimeout {
-			delete(r.open, id)
+			delete(t.open, id)
 			continue
 		}
 		for device, viewer := range state.viewers {

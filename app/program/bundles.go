@@ -19,7 +19,7 @@ func (s *site) startBundles(context.Context) error {
 		Bundle: bundle.Config{
 			Credentials: s.replica.Trust, Store: s.store, Devices: s.replica.Roster, Readers: s.replica.ReadersOf,
 			MayRead: s.replica.MayRead, CommitsFromRaft: s.cluster.Node() != nil, Generation: s.cluster.Generation(),
-			Generations: s.replica.Book, Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(),
+			Generations: s.replica.Generations, Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(),
 			Claims: s.cluster.Syncer().Claims(), Wall: c.Wall, Random: c.Random, Log: c.Log,
 		},
 		BeforeExport: s.cluster.Syncer().SaveAllPeerProgress,

@@ -20,8 +20,8 @@ import (
 type exportable []*record.State
 
 // EachView is exchange.Walker's.
-func (w exportable) EachView(_ context.Context, yield func(*record.State) error) error {
-	for _, state := range w {
+func (e exportable) EachView(_ context.Context, yield func(*record.State) error) error {
+	for _, state := range e {
 		if err := yield(state); err != nil {
 			return err
 		}

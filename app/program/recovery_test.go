@@ -298,12 +298,12 @@ type firstErrHook struct {
 	then func()
 }
 
-func (c *firstErrHook) Err() error {
-	if then := c.then; then != nil {
-		c.then = nil
+func (h *firstErrHook) Err() error {
+	if then := h.then; then != nil {
+		h.then = nil
 		then()
 	}
-	return c.Context.Err()
+	return h.Context.Err()
 }
 
 // A second backup is requested while the first is running, and does not affect it.
@@ -444,7 +444,7 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 		}
 	}
 	p := openAt(t, folder) // it is still what it was
-	if !seen(p, waiting) || p.site.replica.Book.Generation() != 0 {
+	if !seen(p, waiting) || p.site.replica.Generations.Generation() != 0 {
 		t.Error("the refused recovery changed something")
 	}
 	closeProgram(t, p)

@@ -74,11 +74,11 @@ type cancelOnFile struct {
 	leave context.CancelFunc
 }
 
-func (g *cancelOnFile) Done() <-chan struct{} {
-	if _, err := os.Stat(g.file); err == nil {
-		g.leave()
+func (f *cancelOnFile) Done() <-chan struct{} {
+	if _, err := os.Stat(f.file); err == nil {
+		f.leave()
 	}
-	return g.Context.Done()
+	return f.Context.Done()
 }
 
 // The founder may close the page before the response arrives. The site still gets its first records, and its person can work.

@@ -88,7 +88,7 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 	s.onClose(s.stopCrashReporting)
 	s.onClose(s.store.Close)
 	steps := []func(context.Context) error{
-		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenBook, s.dropForeignSpaces, s.startDesk,
+		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenGenerations, s.dropForeignSpaces, s.startDesk,
 		s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports, s.startBundles,
 	}
 	for _, step := range steps {

@@ -215,17 +215,17 @@ type checkpoint struct {
 
 // reachedPosition returns a store position that the feed has reached: the current one, or else the one remembered from an earlier call.
 // It returns false, and remembers the position, while the feed is behind.
-func (m *checkpoint) reachedPosition(f *Feed) (store.Position, bool) {
+func (c *checkpoint) reachedPosition(f *Feed) (store.Position, bool) {
 	applied := f.revision.Load()
 	position, revision := f.store.Position()
-	if applied < revision && m.revision > 0 {
-		position, revision = m.position, m.revision
+	if applied < revision && c.revision > 0 {
+		position, revision = c.position, c.revision
 	}
 	if f.failed.Load() || applied < revision {
-		*m = checkpoint{position, revision}
+		*c = checkpoint{position, revision}
 		return store.Position{}, false
 	}
-	*m = checkpoint{}
+	*c = checkpoint{}
 	return position, true
 }
 

@@ -47,31 +47,31 @@ type snapshotHeader struct {
 	Looked        []byte                   `cbor:"6,keyasint,omitempty"` // a scheduler.CheckCache snapshot
 }
 
-func (k *snapshotFile) path() string { return filepath.Join(k.folder, snapshotFileName) }
+func (f *snapshotFile) path() string { return filepath.Join(f.folder, snapshotFileName) }
 
 // removeLeftovers deletes temporary files that a crash left behind.
-func (k *snapshotFile) removeLeftovers() {
-	entries, err := os.ReadDir(k.folder)
+func (f *snapshotFile) removeLeftovers() {
+	entries, err := os.ReadDir(f.folder)
 	for _, entry := range entries {
 		if entry.Name() != snapshotFileName {
-			err = errors.Join(err, os.Remove(filepath.Join(k.folder, entry.Name())))
+			err = errors.Join(err, os.Remove(filepath.Join(f.folder, entry.Name())))
 		}
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		k.log.Warn("what an earlier start left of the lists could not be removed", "error", err)
+		f.log.Warn("what an earlier start left of the lists could not be removed", "error", err)
 	}
 }
 
 // restore fills empty tables from the file if isValid accepts its header, and reports whether it did. A rejected or unreadable file is
 // deleted, because it may hold erased content.
-func (k *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeader) bool) bool {
-	k.removeLeftovers()
-	file, err := os.Open(k.path())
+func (f *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeader) bool) bool {
+	f.removeLeftovers()
+	file, err := os.Open(f.path())
 	if errors.Is(err, fs.ErrNotExist) {
 		return false
 	}
 	if err == nil {
-		err = tables.Restore(file, k.key, func(raw string) bool {
+		err = tables.Restore(file, f.key, func(raw string) bool {
 			var header snapshotHeader
 			return record.Decode([]byte(raw), &header) == nil && isValid(&header)
 		})
@@ -80,27 +80,27 @@ func (k *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeade
 	if err == nil {
 		return true
 	}
-	k.log.Info("the lists are made anew from all records", "reason", err)
-	if err := k.discard(); err != nil {
-		k.log.Warn("the lists of an earlier start could not be removed", "error", err)
+	f.log.Info("the lists are made anew from all records", "reason", err)
+	if err := f.discard(); err != nil {
+		f.log.Warn("the lists of an earlier start could not be removed", "error", err)
 	}
 	return false
 }
 
 // save writes the file, but discards it if stillValid returns false at the end.
-func (k *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillValid func() bool) error {
+func (f *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillValid func() bool) error {
 	raw, err := record.Encode(header)
 	if err != nil {
 		return err
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if err := os.MkdirAll(k.folder, 0o700); err != nil {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if err := os.MkdirAll(f.folder, 0o700); err != nil {
 		return err
 	}
-	return diskfile.Write(k.path(), 0o600, func(to io.Writer) error {
+	return diskfile.Write(f.path(), 0o600, func(to io.Writer) error {
 		buffered := bufio.NewWriterSize(to, 1<<20)
-		err := errors.Join(tables.Save(buffered, k.key, string(raw)), buffered.Flush())
+		err := errors.Join(tables.Save(buffered, f.key, string(raw)), buffered.Flush())
 		if err == nil && !stillValid() {
 			err = errConfigurationChanged
 		}
@@ -112,10 +112,10 @@ func (k *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillV
 var errConfigurationChanged = errors.New("another configuration came into force")
 
 // discard deletes the file.
-func (k *snapshotFile) discard() error {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return os.RemoveAll(k.folder)
+func (f *snapshotFile) discard() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return os.RemoveAll(f.folder)
 }
 
 // restoreSnapshot fills the lists and the scheduler's pending work and overdue checks from the snapshot, and brings them up to date. It

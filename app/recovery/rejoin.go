@@ -292,7 +292,8 @@ func (r *rejoiner) join(ctx context.Context) error {
 	}
 	r.config.AfterStep("joined")
 	s := p.Cluster()
-	r.result.Cluster, r.result.Generation = s.Replica().Trust.Membership().ClusterName, generation.Name(s.Replica().Book.Generation())
+	r.result.Cluster, r.result.Generation = s.Replica().Trust.Membership().ClusterName,
+		generation.Name(s.Replica().Generations.Generation())
 	before := r.formerFolder()
 	if err = before.Unlock(before.Keys); err == nil {
 		err = before.LoadDevice()

@@ -108,16 +108,16 @@ func (t Trust) dial(ctx context.Context, server, plain, secure, defaultPort stri
 }
 
 // withTimeout runs a step and closes the connection if it takes too long, because servers can stop responding without closing it.
-func (l *serverConn) withTimeout(timeout time.Duration, step func() error) error {
-	conn := l.Conn
+func (c *serverConn) withTimeout(timeout time.Duration, step func() error) error {
+	conn := c.Conn
 	defer time.AfterFunc(timeout, func() { conn.Close() }).Stop()
 	return step()
 }
 
 // Close implements net.Conn.
-func (l *serverConn) Close() error {
-	l.release()
-	return l.Conn.Close()
+func (c *serverConn) Close() error {
+	c.release()
+	return c.Conn.Close()
 }
 
 // NetworkFault wraps a network error in a fault that explains it. Faults and nil are returned unchanged.

@@ -52,35 +52,35 @@ func newCuttingProxy(t *testing.T, to string) *cuttingProxy {
 	return l
 }
 
-func (l *cuttingProxy) accept() {
+func (p *cuttingProxy) accept() {
 	for {
-		near, err := l.listener.Accept()
+		near, err := p.listener.Accept()
 		if err != nil {
 			return
 		}
-		l.running.Go(func() { l.forward(near) })
+		p.running.Go(func() { p.forward(near) })
 	}
 }
 
-func (l *cuttingProxy) forward(near net.Conn) {
-	far, err := net.Dial("tcp4", l.to)
+func (p *cuttingProxy) forward(near net.Conn) {
+	far, err := net.Dial("tcp4", p.to)
 	if err != nil {
 		_ = near.Close() // The client retries.
 		return
 	}
 	over := make(chan struct{})
-	l.running.Go(func() { // The end of the test cuts all connections.
+	p.running.Go(func() { // The end of the test cuts all connections.
 		select {
-		case <-l.done:
+		case <-p.done:
 		case <-over:
 		}
 		_, _ = near.Close(), far.Close()
 	})
-	l.running.Go(func() { _, _ = io.Copy(far, near) }) // This ends with the connection.
+	p.running.Go(func() { _, _ = io.Copy(far, near) }) // This ends with the connection.
 	n, _ := io.Copy(near, io.LimitReader(far, cutBytes))
-	l.bytesSent.Add(n)
+	p.bytesSent.Add(n)
 	if n == cutBytes {
-		l.cuts.Add(1)
+		p.cuts.Add(1)
 	}
 	close(over)
 }

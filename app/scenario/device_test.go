@@ -86,7 +86,7 @@ func (d *device) ticketRequest(fields map[string]any) map[string]any {
 // apiError is an error response of the API.
 type apiError struct{ api.Failure }
 
-func (p *apiError) Error() string { return p.Code + ": " + p.Detail }
+func (e *apiError) Error() string { return e.Code + ": " + e.Detail }
 
 // try calls the API. It returns an error response as an *apiError.
 func (d *device) try(method, path string, in, out any) error {

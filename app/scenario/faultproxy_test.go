@@ -61,60 +61,60 @@ func newFaultProxy(t *testing.T, target string) *faultProxy {
 	return w
 }
 
-func (w *faultProxy) address() string { return w.listener.Addr().String() }
+func (p *faultProxy) address() string { return p.listener.Addr().String() }
 
 // cut breaks every connection mid-stream and refuses new ones until heal is called.
-func (w *faultProxy) cut() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.down = true
-	for conn := range w.conns {
+func (p *faultProxy) cut() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.down = true
+	for conn := range p.conns {
 		_ = conn.Close()
 	}
 }
 
-func (w *faultProxy) heal() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.down, w.delay = false, 0
+func (p *faultProxy) heal() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.down, p.delay = false, 0
 }
 
-func (w *faultProxy) setDelay(delay time.Duration) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.delay = delay
+func (p *faultProxy) setDelay(delay time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.delay = delay
 }
 
-func (w *faultProxy) accept() {
+func (p *faultProxy) accept() {
 	for {
-		from, err := w.listener.Accept()
+		from, err := p.listener.Accept()
 		if err != nil {
 			return
 		}
-		w.running.Go(func() { w.serve(from) })
+		p.running.Go(func() { p.serve(from) })
 	}
 }
 
 // serve forwards one connection until either side or the proxy ends it.
-func (w *faultProxy) serve(from net.Conn) {
+func (p *faultProxy) serve(from net.Conn) {
 	defer from.Close()
-	if !w.track(from) {
+	if !p.track(from) {
 		return
 	}
-	defer w.untrack(from)
-	to, err := net.DialTimeout("tcp4", w.target, time.Second)
+	defer p.untrack(from)
+	to, err := net.DialTimeout("tcp4", p.target, time.Second)
 	if err != nil {
 		return
 	}
 	defer to.Close()
-	if !w.track(to) {
+	if !p.track(to) {
 		return
 	}
-	defer w.untrack(to)
+	defer p.untrack(to)
 	var both sync.WaitGroup
 	for _, way := range [][2]net.Conn{{from, to}, {to, from}} {
 		both.Go(func() {
-			w.copyWithDelay(way[0], way[1])
+			p.copyWithDelay(way[0], way[1])
 			_ = from.Close()
 			_ = to.Close()
 		})
@@ -122,31 +122,31 @@ func (w *faultProxy) serve(from net.Conn) {
 	both.Wait()
 }
 
-func (w *faultProxy) track(conn net.Conn) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if !w.down {
-		w.conns[conn] = true
+func (p *faultProxy) track(conn net.Conn) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.down {
+		p.conns[conn] = true
 	}
-	return !w.down
+	return !p.down
 }
 
-func (w *faultProxy) untrack(conn net.Conn) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	delete(w.conns, conn)
+func (p *faultProxy) untrack(conn net.Conn) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.conns, conn)
 }
 
-func (w *faultProxy) copyWithDelay(from, to net.Conn) {
+func (p *faultProxy) copyWithDelay(from, to net.Conn) {
 	piece := make([]byte, 16<<10)
 	for {
 		n, err := from.Read(piece)
 		if err != nil {
 			return
 		}
-		w.mu.Lock()
-		delay := w.delay
-		w.mu.Unlock()
+		p.mu.Lock()
+		delay := p.delay
+		p.mu.Unlock()
 		if delay > 0 {
 			time.Sleep(delay) // This is the injected latency.
 		}

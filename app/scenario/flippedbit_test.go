@@ -59,17 +59,17 @@ type ticketWriter struct {
 	saved []string
 }
 
-func (s *ticketWriter) createTickets(t *testing.T, n int, what string) {
+func (w *ticketWriter) createTickets(t *testing.T, n int, what string) {
 	t.Helper()
 	for i := range n {
-		s.saved = append(s.saved, s.at.create(t, map[string]any{"title": fmt.Sprintf("%s, ticket %d", what, i)}).ID)
+		w.saved = append(w.saved, w.at.create(t, map[string]any{"title": fmt.Sprintf("%s, ticket %d", what, i)}).ID)
 	}
 }
 
 // checkAllOn checks that a device shows every saved ticket.
-func (s *ticketWriter) checkAllOn(t *testing.T, d *device) {
+func (w *ticketWriter) checkAllOn(t *testing.T, d *device) {
 	t.Helper()
-	for _, id := range s.saved {
+	for _, id := range w.saved {
 		if !d.hasRecord(id) {
 			t.Errorf("%s: a saved ticket is gone: %s", d.name, id)
 		}

@@ -220,16 +220,16 @@ type tailBuffer struct {
 
 const tailBytes = 2 << 10
 
-func (l *tailBuffer) Write(part []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.text = append(l.text, part...)
-	l.text = l.text[max(0, len(l.text)-tailBytes):]
+func (b *tailBuffer) Write(part []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.text = append(b.text, part...)
+	b.text = b.text[max(0, len(b.text)-tailBytes):]
 	return len(part), nil
 }
 
-func (l *tailBuffer) String() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return string(l.text)
+func (b *tailBuffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return string(b.text)
 }

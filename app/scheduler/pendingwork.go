@@ -37,28 +37,28 @@ func NewQueue(d *desk.Desk, now time.Time) *Queue {
 }
 
 // addAtLoad is Add for a record that is read during a full load. It skips old records without persistent work.
-func (t *Queue) addAtLoad(state *record.State) {
-	if t.desk.Jobs().HasPersistentWork(state) || state.Changed.At >= t.recent {
-		t.Add(state)
+func (q *Queue) addAtLoad(state *record.State) {
+	if q.desk.Jobs().HasPersistentWork(state) || state.Changed.At >= q.recent {
+		q.Add(state)
 	}
 }
 
 // Add queues a record if it may have pending work, and wakes the scheduler.
-func (t *Queue) Add(state *record.State) {
-	if !t.desk.Jobs().MayHaveWork(state) {
+func (q *Queue) Add(state *record.State) {
+	if !q.desk.Jobs().MayHaveWork(state) {
 		return
 	}
-	persistent := t.desk.Jobs().HasPersistentWork(state)
-	t.mu.Lock()
-	t.ids[state.ID] = persistent
-	t.mu.Unlock()
-	t.wake()
+	persistent := q.desk.Jobs().HasPersistentWork(state)
+	q.mu.Lock()
+	q.ids[state.ID] = persistent
+	q.mu.Unlock()
+	q.wake()
 }
 
 // wake signals the scheduler that the queue has records. It never blocks.
-func (t *Queue) wake() {
+func (q *Queue) wake() {
 	select {
-	case t.added <- struct{}{}:
+	case q.added <- struct{}{}:
 	default:
 	}
 }
@@ -70,54 +70,54 @@ type QueuedRecord struct {
 }
 
 // Snapshot returns the entries for the next start. It returns false while work is being proposed.
-func (t *Queue) Snapshot() ([]QueuedRecord, bool) {
-	if !t.working.TryLock() {
+func (q *Queue) Snapshot() ([]QueuedRecord, bool) {
+	if !q.working.TryLock() {
 		return nil, false
 	}
-	defer t.working.Unlock()
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	all := make([]QueuedRecord, 0, len(t.ids))
-	for id, persistent := range t.ids {
+	defer q.working.Unlock()
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	all := make([]QueuedRecord, 0, len(q.ids))
+	for id, persistent := range q.ids {
 		all = append(all, QueuedRecord{id, persistent})
 	}
 	return all, true
 }
 
 // Restore reloads a snapshot, skipping old entries without persistent work. changed returns when a record last changed.
-func (t *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
+func (q *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	for _, entry := range all {
-		if entry.Lasting || changed(entry.Record) >= t.recent {
-			t.ids[entry.Record] = entry.Lasting
+		if entry.Lasting || changed(entry.Record) >= q.recent {
+			q.ids[entry.Record] = entry.Lasting
 		}
 	}
-	t.wake()
+	q.wake()
 }
 
 // Len returns the number of queued records.
-func (t *Queue) Len() int {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return len(t.ids)
+func (q *Queue) Len() int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.ids)
 }
 
 // recordIDs returns the queued records in no particular order, without removing them.
-func (t *Queue) recordIDs() []record.ID {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	ids := make([]record.ID, 0, len(t.ids))
-	for id := range t.ids {
+func (q *Queue) recordIDs() []record.ID {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	ids := make([]record.ID, 0, len(q.ids))
+	for id := range q.ids {
 		ids = append(ids, id)
 	}
 	return ids
 }
 
-func (t *Queue) remove(id record.ID) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	delete(t.ids, id)
+func (q *Queue) remove(id record.ID) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	delete(q.ids, id)
 }
 
 // watchedStore is the store of the lists. It shows the queue every record that they load.
@@ -127,9 +127,9 @@ type watchedStore struct {
 }
 
 // EachView calls yield for every record, and also adds those that may have pending work to the queue.
-func (n watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
-	return n.Store.EachView(ctx, func(state *record.State) error {
-		n.queue.addAtLoad(state)
+func (s watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
+	return s.Store.EachView(ctx, func(state *record.State) error {
+		s.queue.addAtLoad(state)
 		return yield(state)
 	})
 }
@@ -196,13 +196,13 @@ func (s *Scheduler) pendingWorkOf(id record.ID) ([]record.Draft, error) {
 }
 
 // retryLater queues records again without waking the scheduler, so that they are retried in the next round.
-func (t *Queue) retryLater(ids ...record.ID) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
+func (q *Queue) retryLater(ids ...record.ID) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	for _, id := range ids {
-		t.ids[id] = true
+		q.ids[id] = true
 	}
 }
 
 // Watch returns s as the store for the tables, so that the queue sees every record that they load.
-func (t *Queue) Watch(s *store.Store) query.Store { return watchedStore{s, t} }
+func (q *Queue) Watch(s *store.Store) query.Store { return watchedStore{s, q} }

@@ -39,32 +39,32 @@ type nextTransition struct {
 }
 
 // proposeDue proposes every timed transition that is due, except on records with undecided edits.
-func (r *transitionCache) proposeDue(ctx context.Context, env *Env) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if rules := env.Rulebook(); rules != r.rules {
-		r.next, r.rules = nil, rules
+func (c *transitionCache) proposeDue(ctx context.Context, env *Env) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if rules := env.Rulebook(); rules != c.rules {
+		c.next, c.rules = nil, rules
 	}
 	now := env.Now()
-	seen := make(map[record.ID]nextTransition, len(r.next))
+	seen := make(map[record.ID]nextTransition, len(c.next))
 	due := env.Proposals()
 	for _, table := range env.Tables.All() {
 		if slices.Contains(table.Facets(), query.FacetPhase) {
-			if err := r.scanTable(ctx, env, table, now, seen, due); err != nil {
+			if err := c.scanTable(ctx, env, table, now, seen, due); err != nil {
 				return err
 			}
 		}
 	}
-	r.next = seen
+	c.next = seen
 	return due.Send(ctx)
 }
 
 // scanTable proposes the due transitions of one table's records, and notes in seen when those of the others are due.
-func (r *transitionCache) scanTable(
+func (c *transitionCache) scanTable(
 	ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals,
 ) error {
 	phases := []string{string(workflow.Resolved), string(workflow.Paused)}
-	if r.rules.HasInactivityRules() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().HasDateRules) {
+	if c.rules.HasInactivityRules() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().HasDateRules) {
 		phases = append(phases, string(workflow.Open))
 	}
 	ids := table.Matching(map[string][]string{query.FacetPhase: phases})
@@ -75,7 +75,7 @@ func (r *transitionCache) scanTable(
 	}
 	for _, id := range ids {
 		row, listed := table.Row(id)
-		if before, known := r.next[id]; known && before.isCurrent(&row, now) {
+		if before, known := c.next[id]; known && before.isCurrent(&row, now) {
 			seen[id] = before
 			continue
 		}
@@ -105,6 +105,6 @@ func (r *transitionCache) scanTable(
 }
 
 // isCurrent reports whether the record need not be read again yet.
-func (c nextTransition) isCurrent(row *query.Row, now time.Time) bool {
-	return c.changed == row.Edited && (c.at == 0 || now.Before(c.at.Time()))
+func (t nextTransition) isCurrent(row *query.Row, now time.Time) bool {
+	return t.changed == row.Edited && (t.at == 0 || now.Before(t.at.Time()))
 }

@@ -40,10 +40,10 @@ func Overwrites(state *record.State, m *record.Mutation, fields ...string) bool 
 }
 
 // ArchivesWithoutPermission reports whether a mutation archives a record although its author may not erase content.
-func (s *RecordCache) ArchivesWithoutPermission(author record.ID, m *record.Mutation) bool {
+func (c *RecordCache) ArchivesWithoutPermission(author record.ID, m *record.Mutation) bool {
 	if m.Op != record.OpArchive {
 		return false
 	}
-	roles, err := RolesOf(s.from, author)
-	return err != nil || !s.desk.Rulebook().Policy.May(roles, policy.RecordRedact).Allowed
+	roles, err := RolesOf(c.from, author)
+	return err != nil || !c.desk.Rulebook().Policy.May(roles, policy.RecordRedact).Allowed
 }

@@ -16,14 +16,14 @@ type FieldEffect struct {
 }
 
 // countEffects adds the effective mutations of one record, and the required fields that it keeps.
-func (t *BulkResult) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
+func (r *BulkResult) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
 	set := func(field string, value record.Value) {
 		switch shown := state.Shown(field); {
 		case shown.Equal(value):
 		case len(shown) == 0:
-			t.effectOn(state.Kind, field, value).Filled++
+			r.effectOn(state.Kind, field, value).Filled++
 		default:
-			t.effectOn(state.Kind, field, value).Replaced++
+			r.effectOn(state.Kind, field, value).Replaced++
 		}
 	}
 	for i := range mutations {
@@ -32,22 +32,22 @@ func (t *BulkResult) countEffects(state *record.State, mutations []record.Mutati
 		case record.OpSet, record.OpText, record.OpTransition:
 			set(m.Field, m.Value)
 		case record.OpAdd:
-			t.effectOn(state.Kind, m.Field, m.Value).Filled++
+			r.effectOn(state.Kind, m.Field, m.Value).Filled++
 		}
 		for _, pair := range m.With {
 			set(pair.Field, pair.Value)
 		}
 	}
 	for _, pair := range kept {
-		t.effectOn(state.Kind, pair.Field, pair.Value).Kept++
+		r.effectOn(state.Kind, pair.Field, pair.Value).Kept++
 	}
 }
 
 // effectOn returns the counters for a field and value, and adds them to Fields if they do not exist yet.
-func (t *BulkResult) effectOn(kind, field string, value record.Value) *FieldEffect {
-	at := slices.IndexFunc(t.Fields, func(e FieldEffect) bool { return e.Field == field && e.Value.Equal(value) })
+func (r *BulkResult) effectOn(kind, field string, value record.Value) *FieldEffect {
+	at := slices.IndexFunc(r.Fields, func(e FieldEffect) bool { return e.Field == field && e.Value.Equal(value) })
 	if at < 0 {
-		at, t.Fields = len(t.Fields), append(t.Fields, FieldEffect{Kind: kind, Field: field, Value: value})
+		at, r.Fields = len(r.Fields), append(r.Fields, FieldEffect{Kind: kind, Field: field, Value: value})
 	}
-	return &t.Fields[at]
+	return &r.Fields[at]
 }

@@ -35,16 +35,16 @@ func (d *Desk) RecordsFrom(from record.Reader) *RecordCache {
 }
 
 // Err returns the first read error.
-func (s *RecordCache) Err() error { return s.err }
+func (c *RecordCache) Err() error { return c.err }
 
 // Fail records a read error, unless there has been one already. It ignores nil.
-func (s *RecordCache) Fail(err error) { s.err = cmp.Or(s.err, err) }
+func (c *RecordCache) Fail(err error) { c.err = cmp.Or(c.err, err) }
 
 // Desk returns the desk that the records are read through.
-func (s *RecordCache) Desk() *Desk { return s.desk }
+func (c *RecordCache) Desk() *Desk { return c.desk }
 
 // Reader returns the source of the records: committed state, or the views with their tentative edits.
-func (s *RecordCache) Reader() record.Reader { return s.from }
+func (c *RecordCache) Reader() record.Reader { return c.from }
 
 // Memoise calls compute once for each key and cache, and returns its result. As with context values, the key is a private type.
 func Memoise[T any](s *RecordCache, key any, compute func() T) T {
@@ -60,39 +60,39 @@ func Memoise[T any](s *RecordCache, key any, compute func() T) T {
 }
 
 // Get returns a record, even an archived one, or nil if this device does not have it.
-func (s *RecordCache) Get(id record.ID) *record.State {
-	state, known := s.read[id]
+func (c *RecordCache) Get(id record.ID) *record.State {
+	state, known := c.read[id]
 	if !known {
 		var err error
-		state, err = s.from.Committed(id)
-		s.read[id], s.err = state, cmp.Or(s.err, err)
+		state, err = c.from.Committed(id)
+		c.read[id], c.err = state, cmp.Or(c.err, err)
 	}
 	return state
 }
 
 // Find returns the records of a kind that have, in each field named, one of the given keys. They are sorted oldest first, without
 // archived ones.
-func (s *RecordCache) Find(kind string, wanted map[string][]string) []*record.State {
-	return s.OfKind(kind, s.desk.Having(kind, wanted))
+func (c *RecordCache) Find(kind string, wanted map[string][]string) []*record.State {
+	return c.OfKind(kind, c.desk.Having(kind, wanted))
 }
 
 // Referring is like Find for the records whose field refers to id.
-func (s *RecordCache) Referring(kind, field string, id record.ID) []*record.State {
-	return s.Find(kind, map[string][]string{field: {id.String()}})
+func (c *RecordCache) Referring(kind, field string, id record.ID) []*record.State {
+	return c.Find(kind, map[string][]string{field: {id.String()}})
 }
 
 // Linked is like Find for the records that are linked with a record.
-func (s *RecordCache) Linked(kind string, with *record.State) []*record.State {
-	return slices.Compact(s.OfKind(kind, s.LinkedAs("", with.ID)))
+func (c *RecordCache) Linked(kind string, with *record.State) []*record.State {
+	return slices.Compact(c.OfKind(kind, c.LinkedAs("", with.ID)))
 }
 
 // LinkedAs returns the ids of the records that one is linked with by a type of link, or by any type if linkType is "".
-func (s *RecordCache) LinkedAs(linkType string, id record.ID) (ids []record.ID) {
-	if s.Get(id) == nil {
+func (c *RecordCache) LinkedAs(linkType string, id record.ID) (ids []record.ID) {
+	if c.Get(id) == nil {
 		return nil
 	}
-	links, err := s.desk.Links(s.Get(id))
-	s.err = cmp.Or(s.err, err)
+	links, err := c.desk.Links(c.Get(id))
+	c.err = cmp.Or(c.err, err)
 	for _, linked := range links {
 		if linkType == "" || linked.As == linkType {
 			ids = append(ids, linked.To)
@@ -102,9 +102,9 @@ func (s *RecordCache) LinkedAs(linkType string, id record.ID) (ids []record.ID) 
 }
 
 // OfKind returns those of the given records that are of a kind and not archived, oldest first.
-func (s *RecordCache) OfKind(kind string, ids []record.ID) (states []*record.State) {
+func (c *RecordCache) OfKind(kind string, ids []record.ID) (states []*record.State) {
 	for _, id := range ids {
-		if state := s.Get(id); state != nil && state.Kind == kind && !state.Archived {
+		if state := c.Get(id); state != nil && state.Kind == kind && !state.Archived {
 			states = append(states, state)
 		}
 	}
@@ -115,28 +115,28 @@ func (s *RecordCache) OfKind(kind string, ids []record.ID) (states []*record.Sta
 }
 
 // AppliesToSite reports whether a field of a record refers to the site with a code, or to no site.
-func (s *RecordCache) AppliesToSite(state *record.State, field, code string) bool {
-	site := s.Get(state.Shown(field).AsRef())
+func (c *RecordCache) AppliesToSite(state *record.State, field, code string) bool {
+	site := c.Get(state.Shown(field).AsRef())
 	return site == nil || site.Shown(identity.FieldCode).AsText() == code
 }
 
 // ZoneOf is Desk.ZoneOf with a cache.
-func (s *RecordCache) ZoneOf(space record.Space) *time.Location {
-	if s.zones[space] == nil {
-		s.zones[space] = s.Desk().ZoneOf(space)
+func (c *RecordCache) ZoneOf(space record.Space) *time.Location {
+	if c.zones[space] == nil {
+		c.zones[space] = c.Desk().ZoneOf(space)
 	}
-	return s.zones[space]
+	return c.zones[space]
 }
 
 // SiteOf returns the code of a person's site. If the organisation has no such site, it returns that of the record's space, or else
 // otherwise.
-func (s *RecordCache) SiteOf(person *record.State, otherwise string) string {
-	return cmp.Or(s.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
+func (c *RecordCache) SiteOf(person *record.State, otherwise string) string {
+	return cmp.Or(c.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
 }
 
 // SiteNamed returns the code of the site with a name or code, ignoring case, or "".
-func (s *RecordCache) SiteNamed(name string) string {
-	for _, site := range s.Find(identity.Site, nil) {
+func (c *RecordCache) SiteNamed(name string) string {
+	for _, site := range c.Find(identity.Site, nil) {
 		if strings.EqualFold(name, site.Text(identity.FieldCode)) || strings.EqualFold(name, site.Text(identity.FieldTitle)) {
 			return site.Text(identity.FieldCode)
 		}

@@ -10,13 +10,13 @@ import (
 type recordLocks struct{ locked sync.Map }
 
 // lock waits until no other goroutine holds the id, and returns the function that releases it.
-func (t *recordLocks) lock(id record.ID) (unlock func()) {
+func (l *recordLocks) lock(id record.ID) (unlock func()) {
 	released := make(chan struct{})
 	for {
-		holder, busy := t.locked.LoadOrStore(id, released)
+		holder, busy := l.locked.LoadOrStore(id, released)
 		if !busy {
 			return func() {
-				t.locked.Delete(id)
+				l.locked.Delete(id)
 				close(released)
 			}
 		}

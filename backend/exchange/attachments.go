@@ -38,7 +38,7 @@ type FileChunk struct {
 }
 
 // IsLast reports whether this chunk completes the file.
-func (p *FileChunk) IsLast() bool { return p.At+int64(len(p.Data)) == p.Size }
+func (c *FileChunk) IsLast() bool { return c.At+int64(len(c.Data)) == c.Size }
 
 // BlobOpener opens the content of attachments. The error is fault.NotFound if this device does not have it.
 type BlobOpener interface {
@@ -148,28 +148,28 @@ func WithAttachments(ctx context.Context, source Source, into BlobWriter, dryRun
 
 // Next returns the next item and, unless this is a dry run, stores its attachment chunk. A file that exists already is skipped; a
 // missing chunk or a wrong checksum becomes a Problem.
-func (k *attachmentSource) Next() (Item, error) {
-	item, err := k.Source.Next()
+func (s *attachmentSource) Next() (Item, error) {
+	item, err := s.Source.Next()
 	chunk := item.Chunk
 	if err != nil || chunk == nil {
 		return item, err
 	}
-	if k.into.Has(chunk.Blob) && chunk.IsLast() {
+	if s.into.Has(chunk.Blob) && chunk.IsLast() {
 		item.Skip, item.Chunk = "The attached file is here already.", nil
 	}
-	if k.dryRun || item.Skip != "" || k.into.Has(chunk.Blob) {
+	if s.dryRun || item.Skip != "" || s.into.Has(chunk.Blob) {
 		return item, nil
 	}
-	if uploaded := k.into.UploadedBytes(item.Record); chunk.At == 0 && uploaded > 0 { // left over from an interrupted import
-		if err := k.into.AbandonUpload(item.Record); err != nil {
+	if uploaded := s.into.UploadedBytes(item.Record); chunk.At == 0 && uploaded > 0 { // left over from an interrupted import
+		if err := s.into.AbandonUpload(item.Record); err != nil {
 			return item, err
 		}
 	}
-	if _, err = k.into.AppendUpload(k.ctx, item.Record, chunk.At, chunk.Data); fault.Is(err, fault.Conflict) {
+	if _, err = s.into.AppendUpload(s.ctx, item.Record, chunk.At, chunk.Data); fault.Is(err, fault.Conflict) {
 		return Item{Line: item.Line, Problem: "A part of the attached file is missing before this one."}, nil
 	}
 	if err == nil && chunk.IsLast() {
-		if _, err = k.into.FinishUpload(k.ctx, item.Record, chunk.Size, chunk.Blob); fault.Is(err, fault.Corrupt) {
+		if _, err = s.into.FinishUpload(s.ctx, item.Record, chunk.Size, chunk.Blob); fault.Is(err, fault.Corrupt) {
 			return Item{Line: item.Line, Problem: "The attached file is damaged in the export."}, nil
 		}
 	}

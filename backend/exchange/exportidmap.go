@@ -43,8 +43,8 @@ func findEquivalent(directory *Directory, read *exportLine) (DirectoryEntry, boo
 
 // fillMissingFields turns the item into an update that gives the equivalent existing record the values it lacks, such as an address, a
 // login or a telephone number.
-func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *exportLine, equivalent DirectoryEntry) error {
-	existing, err := l.views.View(equivalent.ID)
+func (r *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *exportLine, equivalent DirectoryEntry) error {
+	existing, err := r.views.View(equivalent.ID)
 	if err != nil || existing == nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, line *ex
 	for _, m := range mutations {
 		if fillsUnsetField(existing, &m) {
 			item.Mutations = append(item.Mutations, record.Mutation{
-				Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: l.idMap.translateValue(m.Value),
+				Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: r.idMap.translateValue(m.Value),
 			})
 		}
 	}
@@ -81,41 +81,41 @@ func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {
 }
 
 // add maps the line's id to its equivalent existing record, if any. If two lines match the same record, the first wins.
-func (t idMap) add(directory *Directory, read *exportLine) {
+func (im idMap) add(directory *Directory, read *exportLine) {
 	known, found := findEquivalent(directory, read)
 	if !found || known.ID == read.ID {
 		return
 	}
-	for _, other := range t {
+	for _, other := range im {
 		if other.ID == known.ID {
 			return
 		}
 	}
-	t[read.ID] = known
+	im[read.ID] = known
 }
 
 // translate replaces the export's ids in the mutations with those of the existing records.
-func (t idMap) translate(mutations []record.Mutation) {
-	if len(t) == 0 {
+func (im idMap) translate(mutations []record.Mutation) {
+	if len(im) == 0 {
 		return
 	}
 	for i := range mutations {
 		m := &mutations[i]
-		if known, is := t[m.By]; is {
+		if known, is := im[m.By]; is {
 			m.By = known.ID
 		}
-		m.Value = t.translateValue(m.Value)
+		m.Value = im.translateValue(m.Value)
 	}
 }
 
 // translateValue replaces a mapped id in a reference, or in the named parts of a value, with that of the existing record.
-func (t idMap) translateValue(value record.Value) record.Value {
-	if known, is := t[value.AsRef()]; is {
+func (im idMap) translateValue(value record.Value) record.Value {
+	if known, is := im[value.AsRef()]; is {
 		return record.Ref(known.ID)
 	}
 	named, changed := value.AsNamed(), false
 	for name, part := range named {
-		if known, is := t[part.AsRef()]; is {
+		if known, is := im[part.AsRef()]; is {
 			named[name], changed = record.Ref(known.ID), true
 		}
 	}

@@ -51,8 +51,8 @@ func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReade
 
 // MapExistingRecords finds the records of the file that already exist under other ids, so that they are merged instead of duplicated.
 // The file must be at its start, and is rewound afterwards.
-func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directory) error {
-	l.idMap = idMap{}
+func (r *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directory) error {
+	r.idMap = idMap{}
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
 	parser := newFastParser()
@@ -65,10 +65,10 @@ func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directo
 		if err != nil {
 			continue // Next reports it later
 		}
-		if existing, err := l.views.View(read.ID); err != nil {
+		if existing, err := r.views.View(read.ID); err != nil {
 			return err
 		} else if existing == nil {
-			l.idMap.add(directory, &read)
+			r.idMap.add(directory, &read)
 		}
 	}
 	_, err := from.Seek(0, io.SeekStart)
@@ -77,68 +77,68 @@ func (l *ExportReader) MapExistingRecords(from io.ReadSeeker, directory *Directo
 
 // Next returns the item for the next line, or io.EOF. It reads and parses a batch of lines when its buffer is empty, and skips a record
 // that appeared earlier in the file.
-func (l *ExportReader) Next() (Item, error) {
-	if len(l.ahead) == 0 && l.endErr == nil {
-		l.fillBuffer()
-		l.parseBuffer()
+func (r *ExportReader) Next() (Item, error) {
+	if len(r.ahead) == 0 && r.endErr == nil {
+		r.fillBuffer()
+		r.parseBuffer()
 	}
-	if len(l.ahead) == 0 {
-		return Item{}, l.endErr
+	if len(r.ahead) == 0 {
+		return Item{}, r.endErr
 	}
-	next := l.ahead[0]
-	l.ahead = l.ahead[1:]
-	return l.skipDuplicate(next.item), next.err
+	next := r.ahead[0]
+	r.ahead = r.ahead[1:]
+	return r.skipDuplicate(next.item), next.err
 }
 
 // skipDuplicate skips the second occurrence of a record in the file. The store cannot detect it, because the first may not be stored
 // yet.
-func (l *ExportReader) skipDuplicate(item Item) Item {
+func (r *ExportReader) skipDuplicate(item Item) Item {
 	if item.Problem != "" || item.Skip != "" || !item.IsNew || item.Chunk != nil {
 		return item
 	}
-	if l.seen[item.Record] {
+	if r.seen[item.Record] {
 		item.Skip = "The record stands further up in the file."
 	}
-	l.seen[item.Record] = true
+	r.seen[item.Record] = true
 	return item
 }
 
 // fillBuffer reads the next lines from the file.
-func (l *ExportReader) fillBuffer() {
-	l.ahead = make([]bufferedLine, 0, aheadLines)
-	for size := 0; len(l.ahead) < aheadLines && size < aheadBytes; {
-		if !l.scanner.Scan() {
-			if l.endErr = io.EOF; l.scanner.Err() != nil {
-				l.endErr = invalidFileError("The file has a line that is too long to be a record of an export.", l.scanner.Err())
+func (r *ExportReader) fillBuffer() {
+	r.ahead = make([]bufferedLine, 0, aheadLines)
+	for size := 0; len(r.ahead) < aheadLines && size < aheadBytes; {
+		if !r.scanner.Scan() {
+			if r.endErr = io.EOF; r.scanner.Err() != nil {
+				r.endErr = invalidFileError("The file has a line that is too long to be a record of an export.", r.scanner.Err())
 			}
 			return
 		}
-		l.line++
-		if raw := bytes.TrimSpace(l.scanner.Bytes()); len(raw) > 0 {
-			l.ahead = append(l.ahead, bufferedLine{number: l.line, raw: bytes.Clone(raw)}) // the scanner reuses its buffer
+		r.line++
+		if raw := bytes.TrimSpace(r.scanner.Bytes()); len(raw) > 0 {
+			r.ahead = append(r.ahead, bufferedLine{number: r.line, raw: bytes.Clone(raw)}) // the scanner reuses its buffer
 			size += len(raw)
 		}
 	}
 }
 
 // parseBuffer parses the buffered lines in parallel.
-func (l *ExportReader) parseBuffer() {
+func (r *ExportReader) parseBuffer() {
 	var taken atomic.Int64
 	work := func(parser *fastParser) {
-		for i := int(taken.Add(1)) - 1; i < len(l.ahead); i = int(taken.Add(1)) - 1 {
-			line := &l.ahead[i]
-			line.item, line.err = l.lineToItem(parser, line.number, line.raw)
+		for i := int(taken.Add(1)) - 1; i < len(r.ahead); i = int(taken.Add(1)) - 1 {
+			line := &r.ahead[i]
+			line.item, line.err = r.lineToItem(parser, line.number, line.raw)
 			line.raw = nil
 		}
 	}
 	var others sync.WaitGroup
-	for len(l.parsers) < runtime.GOMAXPROCS(0) {
-		l.parsers = append(l.parsers, newFastParser())
+	for len(r.parsers) < runtime.GOMAXPROCS(0) {
+		r.parsers = append(r.parsers, newFastParser())
 	}
-	for _, reader := range l.parsers[1:] {
+	for _, reader := range r.parsers[1:] {
 		others.Go(func() { work(reader) })
 	}
-	work(l.parsers[0])
+	work(r.parsers[0])
 	others.Wait()
 }
 
@@ -156,7 +156,7 @@ func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
 
 // lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk.
 // Existing records and clusterKinds are skipped. A bad line becomes an item with a Problem; errors come from the store.
-func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
+func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
 	read, err := parseLine(parser, raw)
 	if err != nil {
@@ -174,7 +174,7 @@ func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		item.Skip = "The record belongs to the cluster that it comes from."
 		return item, nil
 	}
-	kind, known := l.kinds.Kind(read.Kind)
+	kind, known := r.kinds.Kind(read.Kind)
 	if !known || read.ID == (record.ID{}) {
 		item.Problem = "The line is of a kind that this Holdfast does not know: " + read.Kind + "."
 		return item, nil
@@ -183,7 +183,7 @@ func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 	if read.Space == record.Organisation && kind.Shared {
 		item.Space = record.Organisation
 	}
-	existing, err := l.views.View(read.ID)
+	existing, err := r.views.View(read.ID)
 	if err != nil {
 		return item, err
 	}
@@ -191,13 +191,13 @@ func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		item.Skip = "The record is here already."
 		return item, nil
 	}
-	if equivalent, here := l.idMap[read.ID]; here {
-		return item, l.fillMissingFields(&item, kind, &read, equivalent)
+	if equivalent, here := r.idMap[read.ID]; here {
+		return item, r.fillMissingFields(&item, kind, &read, equivalent)
 	}
 	if item.Mutations, err = read.mutations(kind); err != nil {
 		return Item{Line: number, Problem: "The line has a value that cannot be read: " + err.Error() + "."}, nil
 	}
-	l.idMap.translate(item.Mutations)
+	r.idMap.translate(item.Mutations)
 	for _, value := range read.Values {
 		if title, ok := value.Value.(string); ok && value.Field == kind.Title {
 			item.Title = title

@@ -44,18 +44,18 @@ func WithFormerNumbers(source Source, kinds record.Catalogue, space record.Space
 
 // Next returns the next item. For a new numbered record it advances the predicted number of its series, and adds the exported number to
 // the record's former numbers if the two differ.
-func (r *formerNumberSource) Next() (Item, error) {
-	item, err := r.Source.Next()
-	kind, known := r.kinds.Kind(item.Kind)
+func (s *formerNumberSource) Next() (Item, error) {
+	item, err := s.Source.Next()
+	kind, known := s.kinds.Kind(item.Kind)
 	if err != nil || !known || kind.Prefix == "" || !item.IsNew || item.Skip != "" || item.Problem != "" {
 		return item, err
 	}
-	series := numberSeries{r.space, item.Kind}
+	series := numberSeries{s.space, item.Kind}
 	if item.Space != "" {
 		series.space = item.Space
 	}
-	r.last[series]++
-	if item.Number == "" || len(item.Mutations) == 0 || r.keepsNumber(item.Number, kind.Prefix, series) {
+	s.last[series]++
+	if item.Number == "" || len(item.Mutations) == 0 || s.keepsNumber(item.Number, kind.Prefix, series) {
 		return item, nil
 	}
 	creation := item.Mutations[0]
@@ -72,9 +72,9 @@ func (r *formerNumberSource) Next() (Item, error) {
 }
 
 // keepsNumber reports whether the current record will get the number that it had in the export.
-func (r *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
+func (s *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
 	if site := series.space.Site(); site != "" {
 		prefix += "-" + site
 	}
-	return strings.HasPrefix(number, prefix+"-") && sequenceNumber(number) == r.last[series]
+	return strings.HasPrefix(number, prefix+"-") && sequenceNumber(number) == s.last[series]
 }

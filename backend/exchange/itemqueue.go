@@ -20,29 +20,29 @@ func newItemQueue(space record.Space, views Views) itemQueue {
 }
 
 // reject queues a line that cannot be imported.
-func (n *itemQueue) reject(line int, reason string) {
-	n.queue = append(n.queue, Item{Line: line, Problem: reason})
+func (q *itemQueue) reject(line int, reason string) {
+	q.queue = append(q.queue, Item{Line: line, Problem: reason})
 }
 
 // deriveID returns a deterministic id for a name in the source, so that importing again finds the same record.
-func (n *itemQueue) deriveID(kind, name string) record.ID {
-	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(n.space)+":"+kind+":"+name))
+func (q *itemQueue) deriveID(kind, name string) record.ID {
+	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(q.space)+":"+kind+":"+name))
 }
 
 // ensureRecord queues the creation of a record with the name as its title, unless it was queued before, and returns its id. If an
 // earlier import created the record, the item is marked as skipped.
-func (n *itemQueue) ensureRecord(kind, name string, line int) (record.ID, error) {
-	return n.ensureRecordWithKey(kind, name, name, "", line)
+func (q *itemQueue) ensureRecord(kind, name string, line int) (record.ID, error) {
+	return q.ensureRecordWithKey(kind, name, name, "", line)
 }
 
 // ensureRecordWithKey is ensureRecord for a record that is identified by more than its name, such as a person with an e-mail address.
-func (n *itemQueue) ensureRecordWithKey(kind, key, name, address string, line int) (record.ID, error) {
-	id := n.deriveID(kind, key)
-	if n.queued[id] {
+func (q *itemQueue) ensureRecordWithKey(kind, key, name, address string, line int) (record.ID, error) {
+	id := q.deriveID(kind, key)
+	if q.queued[id] {
 		return id, nil
 	}
-	n.queued[id] = true
-	existing, err := n.views.View(id)
+	q.queued[id] = true
+	existing, err := q.views.View(id)
 	if err != nil {
 		return id, err
 	}
@@ -52,7 +52,7 @@ func (n *itemQueue) ensureRecordWithKey(kind, key, name, address string, line in
 	}}
 	if kind == identity.Person || kind == identity.Team {
 		item.Mutations = append(item.Mutations, record.Mutation{
-			Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(n.space.Site()),
+			Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(q.space.Site()),
 		})
 	}
 	if address != "" {
@@ -63,6 +63,6 @@ func (n *itemQueue) ensureRecordWithKey(kind, key, name, address string, line in
 	if existing != nil {
 		item.Skip, item.IsNew = "The "+kind+" is here already.", false
 	}
-	n.queue = append(n.queue, item)
+	q.queue = append(q.queue, item)
 	return id, nil
 }

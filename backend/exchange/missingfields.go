@@ -21,13 +21,13 @@ func WithMissingFields(source Source, kinds record.Catalogue, requiredFields fun
 }
 
 // Next returns the next item and, for a new record, lists the labels of the required fields without a value in MissingFields.
-func (l *missingFieldSource) Next() (Item, error) {
-	item, err := l.Source.Next()
-	kind, known := l.kinds.Kind(item.Kind)
+func (s *missingFieldSource) Next() (Item, error) {
+	item, err := s.Source.Next()
+	kind, known := s.kinds.Kind(item.Kind)
 	if err != nil || !known || !item.IsNew || item.Skip != "" || item.Problem != "" {
 		return item, err
 	}
-	for _, name := range l.requiredFields(item.Kind) {
+	for _, name := range s.requiredFields(item.Kind) {
 		hasValue := slices.ContainsFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == name && len(m.Value) > 0 })
 		if field, ok := kind.Field(name); ok && !hasValue {
 			item.MissingFields = append(item.MissingFields, strings.ToLower(field.Label))

@@ -32,7 +32,7 @@ func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 // resolve returns the id of the record that a cell names, or the zero id for a cell that means nobody. It queues a new record if none
 // exists, and an update if the table adds details to an existing person. problem is set if the name is ambiguous, or if it is unknown
 // and its kind is not created from a name alone.
-func (t nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
+func (r nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {
 		return record.ID{}, "", nil
@@ -40,50 +40,50 @@ func (t nameResolver) resolve(item *Item, field record.Definition, cell string) 
 	if field.Target != identity.Person {
 		ref = personRef{name: cell}
 	}
-	target, known := t.kinds.Kind(field.Target)
+	target, known := r.kinds.Kind(field.Target)
 	if known && nameFields[field.Target] == nil {
-		if err := t.options.Directory.IndexKind(target); err != nil {
+		if err := r.options.Directory.IndexKind(target); err != nil {
 			return record.ID{}, "", err
 		}
 	}
-	found := t.options.Directory.Match(field.Target, cell)
+	found := r.options.Directory.Match(field.Target, cell)
 	if len(found) == 0 && field.Target == identity.Person {
-		found = t.options.Directory.Person(ref.name, ref.address, t.people.logins[ref])
+		found = r.options.Directory.Person(ref.name, ref.address, r.people.logins[ref])
 	}
-	if len(found) == 0 && field.Target == identity.Person && t.rowIDs[normaliseName(cell)] == (record.ID{}) {
-		if archived := t.options.Directory.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(archived) == 1 {
-			t.reportMatch(item, field.Target, cell, archived[0])
+	if len(found) == 0 && field.Target == identity.Person && r.rowIDs[normaliseName(cell)] == (record.ID{}) {
+		if archived := r.options.Directory.archived.Person(ref.name, ref.address, r.people.logins[ref]); len(archived) == 1 {
+			r.reportMatch(item, field.Target, cell, archived[0])
 			return archived[0].ID, "", nil // lists still name people who have left
 		}
 	}
 	switch len(found) {
 	case 0:
-		if row := t.rowIDs[normaliseName(cell)]; field.Target == t.kind.Name && row != (record.ID{}) {
+		if row := r.rowIDs[normaliseName(cell)]; field.Target == r.kind.Name && row != (record.ID{}) {
 			return row, "", nil
 		}
 		if known && !isKnownByName(target) {
 			return id, fmt.Sprintf(
 				"The column %s says %q, which is no %s here. Import those first, or write its number.",
-				t.headingOf(field.Name),
+				r.headingOf(field.Name),
 				cell,
 				strings.ToLower(target.Label),
 			), nil
 		}
-		id, err = t.queueNewRecord(item, field.Target, ref, cell)
+		id, err = r.queueNewRecord(item, field.Target, ref, cell)
 		return id, "", err
 	case 1:
-		t.reportMatch(item, field.Target, cell, found[0])
-		return found[0].ID, "", t.updatePerson(found[0], ref, item.Line)
+		r.reportMatch(item, field.Target, cell, found[0])
+		return found[0].ID, "", r.updatePerson(found[0], ref, item.Line)
 	}
-	return id, t.ambiguityMessage(t.headingOf(field.Name), cell, field.Target, len(found)), nil
+	return id, r.ambiguityMessage(r.headingOf(field.Name), cell, field.Target, len(found)), nil
 }
 
 // updatePerson queues one update for an existing person with what the table adds: a missing address, or the full name of a person whose
 // title is only the login.
-func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int) error {
-	full := t.people.complete(ref)
+func (r nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int) error {
+	full := r.people.complete(ref)
 	var updates []record.Mutation
-	if full.address != "" && known.Address == "" && len(t.people.addresses[normaliseName(ref.name)]) < 2 {
+	if full.address != "" && known.Address == "" && len(r.people.addresses[normaliseName(ref.name)]) < 2 {
 		updates = append(updates, record.Mutation{
 			Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(full.address),
 		})
@@ -94,11 +94,11 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 			Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(full.name),
 		})
 	}
-	if len(updates) == 0 || t.completed[known.ID] {
+	if len(updates) == 0 || r.completed[known.ID] {
 		return nil
 	}
-	t.completed[known.ID] = true
-	existing, err := t.views.View(known.ID)
+	r.completed[known.ID] = true
+	existing, err := r.views.View(known.ID)
 	if err != nil || existing == nil || existing.Kind != identity.Person {
 		return err
 	}
@@ -109,8 +109,8 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 		updates[i].Seen = existing.SeenIn(updates[i].Field)
 	}
 	if len(updates) > 0 {
-		t.queue = append(
-			t.queue,
+		r.queue = append(
+			r.queue,
 			Item{
 				Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Referenced: true,
 				Mutations: updates,
@@ -121,31 +121,31 @@ func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int
 }
 
 // reportMatch notes in the item which record a name was resolved to, once for each name.
-func (t nameResolver) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
+func (r nameResolver) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
 	a := nameKey{kind, normaliseName(cell)}
-	if t.matched[a] {
+	if r.matched[a] {
 		return
 	}
-	t.matched[a] = true
+	r.matched[a] = true
 	item.Matches = append(item.Matches, Match{Line: item.Line, Kind: kind, Name: cell, DirectoryEntry: known})
 }
 
 // queueNewRecord queues a record for a name that does not exist yet, and returns its id.
-func (t nameResolver) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
+func (r nameResolver) queueNewRecord(item *Item, kind string, person personRef, cell string) (record.ID, error) {
 	if kind != identity.Person {
-		return t.ensureRecord(kind, t.firstSpelling(kind, person.name), item.Line)
+		return r.ensureRecord(kind, r.firstSpelling(kind, person.name), item.Line)
 	}
-	login := t.people.logins[person]
-	person = t.people.complete(person)
+	login := r.people.logins[person]
+	person = r.people.complete(person)
 	identity := person.name
-	if len(t.people.addresses[normaliseName(person.name)]) > 1 && person.address != "" {
+	if len(r.people.addresses[normaliseName(person.name)]) > 1 && person.address != "" {
 		identity += " <" + person.address + ">"
 	}
-	id, err := t.ensureRecordWithKey(kind, identity, person.name, person.address, item.Line)
+	id, err := r.ensureRecordWithKey(kind, identity, person.name, person.address, item.Line)
 	if written := parsePerson(cell).name; written != "" && normaliseName(written) != normaliseName(person.name) {
-		t.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: person.name})
+		r.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: person.name})
 	}
-	t.setLogin(id, login)
+	r.setLogin(id, login)
 	return id, err
 }
 
@@ -166,24 +166,24 @@ func newPeopleIndex() peopleIndex {
 }
 
 // add records that a name and an address belong together. It does nothing if either is missing.
-func (a *peopleIndex) add(person personRef) {
+func (i *peopleIndex) add(person personRef) {
 	if person.name == "" || person.address == "" {
 		return
 	}
 	name := normaliseName(person.name)
-	if !slices.Contains(a.addresses[name], person.address) {
-		a.addresses[name] = append(a.addresses[name], person.address)
+	if !slices.Contains(i.addresses[name], person.address) {
+		i.addresses[name] = append(i.addresses[name], person.address)
 	}
-	if a.names[person.address] == "" {
-		a.names[person.address] = person.name
+	if i.names[person.address] == "" {
+		i.names[person.address] = person.name
 	}
 }
 
 // addSpelling remembers the spelling of a name if it has more accents than those seen so far.
-func (a *peopleIndex) addSpelling(name string) {
+func (i *peopleIndex) addSpelling(name string) {
 	plain := normaliseName(stripAccents(name))
-	if known, seen := a.spellings[plain]; !seen || countAccents(name) > countAccents(known) {
-		a.spellings[plain] = name
+	if known, seen := i.spellings[plain]; !seen || countAccents(name) > countAccents(known) {
+		i.spellings[plain] = name
 	}
 }
 
@@ -199,9 +199,9 @@ func countAccents(name string) (count int) {
 
 // bestSpelling returns the name with the accents that it has elsewhere in the table, unless that spelling belongs to someone with
 // another address.
-func (a *peopleIndex) bestSpelling(person personRef) string {
-	known := a.spellings[normaliseName(stripAccents(person.name))]
-	own, theirs := a.addresses[normaliseName(person.name)], a.addresses[normaliseName(known)]
+func (i *peopleIndex) bestSpelling(person personRef) string {
+	known := i.spellings[normaliseName(stripAccents(person.name))]
+	own, theirs := i.addresses[normaliseName(person.name)], i.addresses[normaliseName(known)]
 	if known == "" || len(own) > 0 && len(theirs) > 0 && !slices.Equal(own, theirs) {
 		return person.name
 	}
@@ -209,18 +209,18 @@ func (a *peopleIndex) bestSpelling(person personRef) string {
 }
 
 // complete fills in a person's name, accents and address from the rest of the table.
-func (a *peopleIndex) complete(person personRef) personRef {
+func (i *peopleIndex) complete(person personRef) personRef {
 	if person.name == "" {
-		person.name = a.names[person.address]
+		person.name = i.names[person.address]
 	}
 	if person.name == "" {
 		person.name = person.address
 	}
-	own := a.addresses[normaliseName(person.name)]
-	if person.name = a.bestSpelling(person); person.address == "" && len(own) == 1 {
+	own := i.addresses[normaliseName(person.name)]
+	if person.name = i.bestSpelling(person); person.address == "" && len(own) == 1 {
 		person.address = own[0]
 	}
-	if addresses := a.addresses[normaliseName(person.name)]; person.address == "" && len(addresses) == 1 {
+	if addresses := i.addresses[normaliseName(person.name)]; person.address == "" && len(addresses) == 1 {
 		person.address = addresses[0]
 	}
 	return person
@@ -250,9 +250,9 @@ func (t *Table) accountsIn(cells []string) map[string]string {
 var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
 
 // reportMissingName notes on a queued new person that the table has only an account id instead of a name.
-func (t nameResolver) reportMissingName(id record.ID, name string) {
-	for i := range t.queue {
-		if item := &t.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
+func (r nameResolver) reportMissingName(id record.ID, name string) {
+	for i := range r.queue {
+		if item := &r.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
 			item.MissingFields = append(item.MissingFields, "a name, as the table tells no more than the account "+name)
 		}
 	}

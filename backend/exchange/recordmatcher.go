@@ -22,54 +22,54 @@ func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
 // assignID derives the item's record id from the row's identifying value, its source number or else all its cells, and returns the
 // record if it already exists. A plain number such as 17 is unique within one list only, so it is combined with the row's creation
 // time, or else its title.
-func (t recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
-	if key := t.identityKey(cells); key != "" {
-		return t.lookUp(item, key)
+func (m recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
+	if key := m.identityKey(cells); key != "" {
+		return m.lookUp(item, key)
 	}
 	key := strings.Join(cells, "\x1f")
-	number := t.sourceNumber(cells)
+	number := m.sourceNumber(cells)
 	if number != "" {
 		key = number
 	}
-	existing, err = t.lookUp(item, key)
+	existing, err = m.lookUp(item, key)
 	if err != nil || !isDigits(number) {
 		return existing, err
 	}
-	if existing != nil && existing.Shown(t.kind.Title).AsText() == item.Title {
+	if existing != nil && existing.Shown(m.kind.Title).AsText() == item.Title {
 		return existing, nil // an earlier release derived the id from the number alone
 	}
-	created, isDay := t.cellOf(cells, vocabulary.CreatedAt), false
+	created, isDay := m.cellOf(cells, vocabulary.CreatedAt), false
 	if created == "" {
 		created = item.Title
-	} else if at, ok := t.parseAnyDate(created); ok {
+	} else if at, ok := m.parseAnyDate(created); ok {
 		created, isDay = at.UTC().Format("2006-01-02T15:04"), at.Equal(startOfDay(at))
 	}
-	existing, err = t.lookUp(item, number+"\x1f"+created)
-	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(t.kind.Title).AsText(), item.Title) {
+	existing, err = m.lookUp(item, number+"\x1f"+created)
+	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(m.kind.Title).AsText(), item.Title) {
 		return existing, err
 	}
-	return t.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
+	return m.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
 }
 
 // markSeen remembers the row and reports whether an earlier row described the same record.
-func (t recordMatcher) markSeen(item *Item, cells []string) bool {
-	repeated := t.seen[item.Record]
-	t.seen[item.Record] = true
-	if isKnownByName(t.kind) { // rows that differ in spelling only
-		row := nameKey{t.kind.Name, normaliseRow(cells)}
-		repeated = repeated || t.taken[row]
-		t.taken[row] = true
+func (m recordMatcher) markSeen(item *Item, cells []string) bool {
+	repeated := m.seen[item.Record]
+	m.seen[item.Record] = true
+	if isKnownByName(m.kind) { // rows that differ in spelling only
+		row := nameKey{m.kind.Name, normaliseRow(cells)}
+		repeated = repeated || m.taken[row]
+		m.taken[row] = true
 	}
-	if t.isListedByName() {
-		repeated = t.repeatsName(item.Title, cells) || repeated
+	if m.isListedByName() {
+		repeated = m.repeatsName(item.Title, cells) || repeated
 	}
-	if t.kind.Name != identity.Person {
+	if m.kind.Name != identity.Person {
 		return repeated
 	}
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
-		if name := (nameKey{field, normaliseName(t.cellOf(cells, field))}); name.name != "" {
-			repeated = repeated || t.taken[name]
-			t.taken[name] = true
+		if name := (nameKey{field, normaliseName(m.cellOf(cells, field))}); name.name != "" {
+			repeated = repeated || m.taken[name]
+			m.taken[name] = true
 		}
 	}
 	return repeated
@@ -81,23 +81,23 @@ func (t *Table) isListedByName() bool {
 }
 
 // repeatsName warns of a name that an earlier row has. It reports whether the two rows also agree in all other cells that are imported.
-func (t recordMatcher) repeatsName(title string, cells []string) (duplicate bool) {
-	column := slices.Index(t.targets, t.kind.Title)
+func (m recordMatcher) repeatsName(title string, cells []string) (duplicate bool) {
+	column := slices.Index(m.targets, m.kind.Title)
 	if column < 0 || title == "" {
 		return false
 	}
 	imported := slices.Clone(cells)
-	for i, target := range t.targets {
+	for i, target := range m.targets {
 		if target == "" {
 			imported[i] = ""
 		}
 	}
 	name, row := nameKey{"name", normaliseName(title)}, nameKey{"imported cells", normaliseRow(imported)}
-	if t.taken[name] {
-		t.warn(WarnDuplicateName, column, title)
+	if m.taken[name] {
+		m.warn(WarnDuplicateName, column, title)
 	}
-	duplicate = t.taken[row]
-	t.taken[name], t.taken[row] = true, true
+	duplicate = m.taken[row]
+	m.taken[name], m.taken[row] = true, true
 	return duplicate
 }
 
@@ -111,9 +111,9 @@ func normaliseRow(cells []string) string {
 }
 
 // lookUp sets the item's record id from a key and returns the existing record with that id, if any.
-func (t recordMatcher) lookUp(item *Item, key string) (*record.State, error) {
-	item.Record = t.deriveID("row:"+t.defaultKind.Name, key)
-	return t.views.View(item.Record)
+func (m recordMatcher) lookUp(item *Item, key string) (*record.State, error) {
+	item.Record = m.deriveID("row:"+m.defaultKind.Name, key)
+	return m.views.View(item.Record)
 }
 
 func startOfDay(at time.Time) time.Time {
@@ -131,52 +131,52 @@ func shareWord(a, b string) bool {
 
 // findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
 // ambiguous. A person with a different login or e-mail address does not match a namesake.
-func (t recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem string, err error) {
+func (m recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem string, err error) {
 	cells := row.Cells
-	if len(t.identifying) > 0 {
-		return t.findByIdentifier(row)
+	if len(m.identifying) > 0 {
+		return m.findByIdentifier(row)
 	}
-	if holder, err := t.findByUniqueValue(cells); err != nil || holder != (record.ID{}) {
-		existing, err = t.views.View(holder)
+	if holder, err := m.findByUniqueValue(cells); err != nil || holder != (record.ID{}) {
+		existing, err = m.views.View(holder)
 		return existing, "", err
 	}
-	if nameFields[t.kind.Name] == nil && isKnownByName(t.kind) {
-		if err := t.options.Directory.IndexKind(t.kind); err != nil {
+	if nameFields[m.kind.Name] == nil && isKnownByName(m.kind) {
+		if err := m.options.Directory.IndexKind(m.kind); err != nil {
 			return nil, "", err
 		}
 	}
-	if t.kind.Name == supply.Supply {
-		return t.findSupply(cells)
+	if m.kind.Name == supply.Supply {
+		return m.findSupply(cells)
 	}
-	if date := seriesDateField(t.kind.Name); date != "" && t.cellOf(cells, date) != "" {
-		existing, err = t.findByNameAndDate(cells)
+	if date := seriesDateField(m.kind.Name); date != "" && m.cellOf(cells, date) != "" {
+		existing, err = m.findByNameAndDate(cells)
 		return existing, "", err
 	}
-	found, column, cell := t.nameMatches(cells)
+	found, column, cell := m.nameMatches(cells)
 	switch len(found) {
 	case 0:
 		return nil, "", nil
 	case 1:
-		existing, err = t.views.View(found[0].ID)
+		existing, err = m.views.View(found[0].ID)
 		return existing, "", err
 	}
-	return nil, t.ambiguityMessage(column, cell, t.kind.Name, len(found)), nil
+	return nil, m.ambiguityMessage(column, cell, m.kind.Name, len(found)), nil
 }
 
 // findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id.
-func (t recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
-	number := t.sourceNumber(cells)
-	if isHoldfastNumber(t.kind, number) {
-		if found, err := t.ownerOf(record.FieldNumber, number); err != nil || found != (record.ID{}) {
+func (m recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
+	number := m.sourceNumber(cells)
+	if isHoldfastNumber(m.kind, number) {
+		if found, err := m.ownerOf(record.FieldNumber, number); err != nil || found != (record.ID{}) {
 			return found, err
 		}
 	}
-	for _, field := range t.kind.Fields {
-		if field.Rule != record.RuleUnique || t.kind.Name == identity.Person {
+	for _, field := range m.kind.Fields {
+		if field.Rule != record.RuleUnique || m.kind.Name == identity.Person {
 			continue
 		}
-		if cell := t.identifierIn(field, cells); cell != "" {
-			if found, err := t.ownerOf(field.Name, cell); err != nil || found != (record.ID{}) {
+		if cell := m.identifierIn(field, cells); cell != "" {
+			if found, err := m.ownerOf(field.Name, cell); err != nil || found != (record.ID{}) {
 				return found, err
 			}
 		}
@@ -185,23 +185,23 @@ func (t recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
 }
 
 // ownerOf returns the id of the existing record with the value in a unique field, or the zero id.
-func (t recordMatcher) ownerOf(field, value string) (record.ID, error) {
-	if err := t.options.Directory.IndexKind(t.kind); err != nil {
+func (m recordMatcher) ownerOf(field, value string) (record.ID, error) {
+	if err := m.options.Directory.IndexKind(m.kind); err != nil {
 		return record.ID{}, err
 	}
-	if found := t.options.Directory.byName[uniqueKey(t.kind.Name, field, value)]; len(found) > 0 {
+	if found := m.options.Directory.byName[uniqueKey(m.kind.Name, field, value)]; len(found) > 0 {
 		return found[0].ID, nil
 	}
 	return record.ID{}, nil
 }
 
 // isDistinctPerson reports whether the row has a login or an address that neither an existing person nor an earlier row has.
-func (t recordMatcher) isDistinctPerson(cells []string) bool {
+func (m recordMatcher) isDistinctPerson(cells []string) bool {
 	hasIdentifier := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
-		cell := t.cellOf(cells, field)
-		if t.kind.Name != identity.Person || t.taken[nameKey{field, normaliseName(cell)}] ||
-			len(t.options.Directory.Match(identity.Person, cell)) > 0 {
+		cell := m.cellOf(cells, field)
+		if m.kind.Name != identity.Person || m.taken[nameKey{field, normaliseName(cell)}] ||
+			len(m.options.Directory.Match(identity.Person, cell)) > 0 {
 			return false
 		}
 		hasIdentifier = hasIdentifier || cell != ""
@@ -210,20 +210,20 @@ func (t recordMatcher) isDistinctPerson(cells []string) bool {
 }
 
 // nameMatches returns the existing records with the row's name, and the heading and cell that hold the name.
-func (t recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
-	fields := nameFields[t.kind.Name]
-	if fields == nil && isKnownByName(t.kind) {
-		fields = []string{t.kind.Title}
+func (m recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
+	fields := nameFields[m.kind.Name]
+	if fields == nil && isKnownByName(m.kind) {
+		fields = []string{m.kind.Title}
 	}
-	if t.kind.Name == identity.Person {
-		name, column := t.explicitTitle(cells), t.headingOf(identity.FieldTitle)
-		return t.options.Directory.Person(
-			givenNameFirst(name), t.cellOf(cells, identity.FieldEmail), t.cellOf(cells, identity.FieldLogin),
+	if m.kind.Name == identity.Person {
+		name, column := m.explicitTitle(cells), m.headingOf(identity.FieldTitle)
+		return m.options.Directory.Person(
+			givenNameFirst(name), m.cellOf(cells, identity.FieldEmail), m.cellOf(cells, identity.FieldLogin),
 		), column, name
 	}
 	for i := len(fields) - 1; i >= 0; i-- {
-		if cell := t.cellOf(cells, fields[i]); cell != "" {
-			return t.options.Directory.Match(t.kind.Name, cell), t.headingOf(fields[i]), cell
+		if cell := m.cellOf(cells, fields[i]); cell != "" {
+			return m.options.Directory.Match(m.kind.Name, cell), m.headingOf(fields[i]), cell
 		}
 	}
 	return nil, "", ""

@@ -61,36 +61,36 @@ type restorer struct {
 }
 
 // add appends a mutation of the restored record, attributed to the author and time of o.
-func (b *restorer) add(o origin, m record.Mutation) {
-	if o.At != b.at { // most mutations of a record share one time
-		b.at, b.on = o.At, o.stamp()
+func (r *restorer) add(o origin, m record.Mutation) {
+	if o.At != r.at { // most mutations of a record share one time
+		r.at, r.on = o.At, o.stamp()
 	}
-	m.Record, m.By, m.On = b.line.ID, o.By, b.on
-	b.mutations = append(b.mutations, m)
+	m.Record, m.By, m.On = r.line.ID, o.By, r.on
+	r.mutations = append(r.mutations, m)
 }
 
 // addCollections adds sets, lists and counters, sorted by field name so that equal lines produce equal edits.
-func (b *restorer) addCollections() error {
-	for _, field := range sortedKeys(b.line.Members) {
-		for _, member := range b.line.Members[field] {
+func (r *restorer) addCollections() error {
+	for _, field := range sortedKeys(r.line.Members) {
+		for _, member := range r.line.Members[field] {
 			value, err := valueFromJSON(member)
 			if err != nil {
 				return err
 			}
-			b.add(b.line.Created, record.Mutation{Op: record.OpAdd, Field: field, Value: value})
+			r.add(r.line.Created, record.Mutation{Op: record.OpAdd, Field: field, Value: value})
 		}
 	}
-	for _, field := range sortedKeys(b.line.Items) {
-		for _, item := range b.line.Items[field] {
+	for _, field := range sortedKeys(r.line.Items) {
+		for _, item := range r.line.Items[field] {
 			value, err := valueFromJSON(item.Value)
 			if err != nil {
 				return err
 			}
-			b.add(item.origin, record.Mutation{Op: record.OpAppend, Field: field, Item: item.ID, Value: value})
+			r.add(item.origin, record.Mutation{Op: record.OpAppend, Field: field, Item: item.ID, Value: value})
 		}
 	}
-	for _, field := range sortedKeys(b.line.Sums) {
-		b.add(b.line.Created, record.Mutation{Op: record.OpCount, Field: field, Delta: b.line.Sums[field]})
+	for _, field := range sortedKeys(r.line.Sums) {
+		r.add(r.line.Created, record.Mutation{Op: record.OpCount, Field: field, Delta: r.line.Sums[field]})
 	}
 	return nil
 }

@@ -56,70 +56,70 @@ func (t *Table) identifyingCell(cells []string) (field, value string) {
 }
 
 // noteIdentifiers remembers the line of each identifying value in the row.
-func (t recordMatcher) noteIdentifiers(row tabular.Row) {
-	for _, field := range t.identifying {
-		if value := t.identifierIn(field, row.Cells); value != "" {
-			t.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
+func (m recordMatcher) noteIdentifiers(row tabular.Row) {
+	for _, field := range m.identifying {
+		if value := m.identifierIn(field, row.Cells); value != "" {
+			m.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
 		}
 	}
 }
 
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
 // value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
-func (t recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
-	if err := t.options.Directory.IndexKind(t.kind); err != nil {
+func (m recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
+	if err := m.options.Directory.IndexKind(m.kind); err != nil {
 		return nil, "", err
 	}
-	if number := t.sourceNumber(row.Cells); isHoldfastNumber(t.kind, number) {
-		if id, err := t.ownerOf(record.FieldNumber, number); err != nil || id != (record.ID{}) {
-			existing, err = t.views.View(id)
+	if number := m.sourceNumber(row.Cells); isHoldfastNumber(m.kind, number) {
+		if id, err := m.ownerOf(record.FieldNumber, number); err != nil || id != (record.ID{}) {
+			existing, err = m.views.View(id)
 			return existing, "", err
 		}
 	}
-	for _, field := range t.identifying {
-		value := t.identifierIn(field, row.Cells)
+	for _, field := range m.identifying {
+		value := m.identifierIn(field, row.Cells)
 		if value == "" {
 			continue
 		}
-		id, err := t.ownerOf(field.Name, value)
+		id, err := m.ownerOf(field.Name, value)
 		if err != nil {
 			return nil, "", err
 		}
 		if id != (record.ID{}) {
-			existing, err = t.views.View(id)
-			if err == nil && existing != nil && t.hasOtherIdentifier(existing, row.Cells) &&
-				normaliseName(existing.Shown(t.kind.Title).AsText()) != normaliseName(t.cellOf(row.Cells, t.kind.Title)) {
+			existing, err = m.views.View(id)
+			if err == nil && existing != nil && m.hasOtherIdentifier(existing, row.Cells) &&
+				normaliseName(existing.Shown(m.kind.Title).AsText()) != normaliseName(m.cellOf(row.Cells, m.kind.Title)) {
 				return nil, fmt.Sprintf("The column %s says %q, which is that of %s here. Correct the line, or that record.",
-					t.headingOf(field.Name), value, existing.Shown(t.kind.Title).AsText()), nil
+					m.headingOf(field.Name), value, existing.Shown(m.kind.Title).AsText()), nil
 			}
 			return existing, "", err
 		}
-		if line := t.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
-			t.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
+		if line := m.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 &&
+			m.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
 			return nil, fmt.Sprintf(
-				"The column %s says %q, as line %d does. Only one can have it: correct one of the two.", t.headingOf(field.Name), value,
+				"The column %s says %q, as line %d does. Only one can have it: correct one of the two.", m.headingOf(field.Name), value,
 				line,
 			), nil
 		}
 	}
-	return t.findByName(row)
+	return m.findByName(row)
 }
 
 // findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row. It returns nil
 // if the row was imported before. Several matches are a problem, unless the row has a tag or serial number and so is a new record.
-func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
-	if known, err := t.assignID(&Item{}, row.Cells); known != nil || err != nil {
+func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
+	if known, err := m.assignID(&Item{}, row.Cells); known != nil || err != nil {
 		return nil, "", err
 	}
 	var found *record.State
 	matches := 0
-	name := t.cellOf(row.Cells, t.kind.Title)
-	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
-		state, err := t.views.View(known.ID)
+	name := m.cellOf(row.Cells, m.kind.Title)
+	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
+		state, err := m.views.View(known.ID)
 		if err != nil {
 			return nil, "", err
 		}
-		if state != nil && !t.hasOtherIdentifier(state, row.Cells) {
+		if state != nil && !m.hasOtherIdentifier(state, row.Cells) {
 			found = state
 			matches++
 		}
@@ -127,16 +127,16 @@ func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 	switch {
 	case matches <= 1:
 		return found, "", nil
-	case t.identityKey(row.Cells) != "":
+	case m.identityKey(row.Cells) != "":
 		return nil, "", nil
 	}
-	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, matches), nil
+	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, matches), nil
 }
 
 // hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
-func (t recordMatcher) hasOtherIdentifier(state *record.State, cells []string) bool {
-	for _, field := range t.identifying {
-		own, theirs := t.identifierIn(field, cells), t.storedIdentifier(state, field)
+func (m recordMatcher) hasOtherIdentifier(state *record.State, cells []string) bool {
+	for _, field := range m.identifying {
+		own, theirs := m.identifierIn(field, cells), m.storedIdentifier(state, field)
 		if own != "" && theirs != "" && normaliseName(own) != normaliseName(theirs) {
 			return true
 		}
@@ -168,9 +168,9 @@ func (t *Table) combinePersonColumns(cells []string, target, cell string) string
 }
 
 // setLogin adds a login to a queued new person.
-func (t nameResolver) setLogin(id record.ID, login string) {
-	for i := range t.queue {
-		if item := &t.queue[i]; item.Record == id && item.IsNew && login != "" {
+func (r nameResolver) setLogin(id record.ID, login string) {
+	for i := range r.queue {
+		if item := &r.queue[i]; item.Record == id && item.IsNew && login != "" {
 			item.Mutations = append(item.Mutations, record.Mutation{
 				Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login),
 			})

@@ -31,22 +31,22 @@ type byDate map[int64][]record.ID
 
 // findByNameAndDate returns the existing record with the row's name and date that the row does not contradict, or nil if the row is a
 // new one.
-func (t recordMatcher) findByNameAndDate(cells []string) (*record.State, error) {
-	date, _ := t.kind.Field(seriesDateField(t.kind.Name))
-	at, readable := t.parseDate(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
+func (m recordMatcher) findByNameAndDate(cells []string) (*record.State, error) {
+	date, _ := m.kind.Field(seriesDateField(m.kind.Name))
+	at, readable := m.parseDate(slices.Index(m.targets, date.Name), m.cellOf(cells, date.Name))
 	if !readable {
 		return nil, nil // buildMutations reports the bad date
 	}
 	if date.Day {
-		at = t.storedDate(at)
+		at = m.storedDate(at)
 	}
-	namesakes, err := t.recordsByDate(cells, date)
+	namesakes, err := m.recordsByDate(cells, date)
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range namesakes[t.dateKey(date, at)] {
-		existing, err := t.views.View(id)
-		if err != nil || existing != nil && !t.contradicts(cells, existing) {
+	for _, id := range namesakes[m.dateKey(date, at)] {
+		existing, err := m.views.View(id)
+		if err != nil || existing != nil && !m.contradicts(cells, existing) {
 			return existing, err
 		}
 	}
@@ -54,14 +54,14 @@ func (t recordMatcher) findByNameAndDate(cells []string) (*record.State, error) 
 }
 
 // recordsByDate returns the existing records with the row's name. It caches them, because a series may have thousands.
-func (t recordMatcher) recordsByDate(cells []string, date record.Definition) (byDate, error) {
-	name := nameKey{t.kind.Name, normaliseName(t.cellOf(cells, t.kind.Title))}
-	if known, read := t.dated[name]; read {
+func (m recordMatcher) recordsByDate(cells []string, date record.Definition) (byDate, error) {
+	name := nameKey{m.kind.Name, normaliseName(m.cellOf(cells, m.kind.Title))}
+	if known, read := m.dated[name]; read {
 		return known, nil
 	}
 	dated := byDate{}
-	for _, entry := range t.options.Directory.byName[name] {
-		existing, err := t.views.View(entry.ID)
+	for _, entry := range m.options.Directory.byName[name] {
+		existing, err := m.views.View(entry.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -70,18 +70,18 @@ func (t recordMatcher) recordsByDate(cells []string, date record.Definition) (by
 		}
 		at := existing.Shown(date.Name).AsInstant().Time()
 		// exported lists have no seconds
-		for _, second := range slices.Compact([]int64{t.dateKey(date, at), t.dateKey(date, at.Truncate(time.Minute))}) {
+		for _, second := range slices.Compact([]int64{m.dateKey(date, at), m.dateKey(date, at.Truncate(time.Minute))}) {
 			dated[second] = append(dated[second], entry.ID)
 		}
 	}
-	t.dated[name] = dated
+	m.dated[name] = dated
 	return dated, nil
 }
 
 // dateKey returns the key of a time in byDate. Date-only fields use midnight UTC of the date.
-func (t recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
+func (m recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
-		at = sla.DateFromStored(at, t.zone).Midnight(time.UTC)
+		at = sla.DateFromStored(at, m.zone).Midnight(time.UTC)
 	}
 	return at.Unix()
 }
@@ -97,20 +97,20 @@ func (t *Table) storedDate(cell time.Time) time.Time {
 
 // contradicts reports whether a row describes something other than the existing record. A different amount counts only for expenses;
 // for other kinds it may be a correction.
-func (t recordMatcher) contradicts(cells []string, existing *record.State) bool {
-	return slices.ContainsFunc(t.kind.Fields, func(field record.Definition) bool {
-		cell, stored := t.cellOf(cells, field.Name), existing.Shown(field.Name)
+func (m recordMatcher) contradicts(cells []string, existing *record.State) bool {
+	return slices.ContainsFunc(m.kind.Fields, func(field record.Definition) bool {
+		cell, stored := m.cellOf(cells, field.Name), existing.Shown(field.Name)
 		if cell == "" || len(stored) == 0 {
 			return false
 		}
 		switch field.Type {
 		case record.TypeRef:
-			return !slices.ContainsFunc(t.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool {
+			return !slices.ContainsFunc(m.options.Directory.Match(field.Target, cell), func(entry DirectoryEntry) bool {
 				return entry.ID == stored.AsRef()
 			})
 		case record.TypeMoney:
-			amount, _, _ := t.parseScalar(field, slices.Index(t.targets, field.Name), cell) // an unreadable amount is nil, and so differs
-			return t.kind.Name == finance.KindExpense && !amount.Equal(stored)
+			amount, _, _ := m.parseScalar(field, slices.Index(m.targets, field.Name), cell) // an unreadable amount is nil, and so differs
+			return m.kind.Name == finance.KindExpense && !amount.Equal(stored)
 		}
 		return false
 	})

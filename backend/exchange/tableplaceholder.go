@@ -16,8 +16,8 @@ func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 
 // storedIdentifier returns the tag or serial number of an existing record. Earlier releases stored placeholders, which identify
 // nothing.
-func (t recordMatcher) storedIdentifier(state *record.State, field record.Definition) string {
-	if value := valueText(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
+func (m recordMatcher) storedIdentifier(state *record.State, field record.Definition) string {
+	if value := valueText(state.Shown(field.Name)); !m.isPlaceholder(field, value) {
 		return value
 	}
 	return ""

@@ -6,24 +6,24 @@ import (
 )
 
 // firstSpelling returns a name as the table first spells it, so that other spellings refer to the same new record.
-func (t nameResolver) firstSpelling(kind, name string) string {
+func (r nameResolver) firstSpelling(kind, name string) string {
 	key := nameKey{kind, normaliseName(name)}
-	if _, seen := t.firstSpellings[key]; !seen {
-		t.firstSpellings[key] = name
+	if _, seen := r.firstSpellings[key]; !seen {
+		r.firstSpellings[key] = name
 	}
-	return t.firstSpellings[key]
+	return r.firstSpellings[key]
 }
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
-func (t nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
-	switch found := t.options.Directory.Match(ticket.Category, word); {
+func (r nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
+	switch found := r.options.Directory.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
-		t.reportMatch(item, ticket.Category, word, found[0])
+		r.reportMatch(item, ticket.Category, word, found[0])
 		return record.Text(found[0].Title), "", nil
 	case len(found) > 0:
 		return record.Text(word), "", nil
 	}
-	word = t.firstSpelling(ticket.Category, word)
-	_, err = t.ensureRecord(ticket.Category, word, item.Line)
+	word = r.firstSpelling(ticket.Category, word)
+	_, err = r.ensureRecord(ticket.Category, word, item.Line)
 	return record.Text(word), "", err
 }

@@ -125,24 +125,24 @@ func evidentKind(fits, named []kindFit) string {
 
 // chooseOrAsk takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
 // tickets, or people where the headings name them, and is not asked about.
-func (t kindDetector) chooseOrAsk() {
-	fits := rankKinds(t.Headings, t.kinds)
-	candidates := suggestKinds(t.Headings, fits)
-	mapped := kindFit{fields: t.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(t.Mapping.Fields) > 0
+func (d kindDetector) chooseOrAsk() {
+	fits := rankKinds(d.Headings, d.kinds)
+	candidates := suggestKinds(d.Headings, fits)
+	mapped := kindFit{fields: d.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(d.Mapping.Fields) > 0
 	switch {
 	case len(candidates) == 1:
-		t.Mapping.Kind = candidates[0]
+		d.Mapping.Kind = candidates[0]
 	case mapped && fitOf(fits, identity.Person).mapsAnyOf(identity.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
-		t.Mapping.Kind = identity.Person
+		d.Mapping.Kind = identity.Person
 	case mapped:
-		t.Mapping.Kind = ticket.Incident
+		d.Mapping.Kind = ticket.Incident
 	default:
 		var choices []QuestionChoice
 		for _, kind := range candidates {
 			fields := fitOf(fits, kind).fields
-			used := slices.DeleteFunc(slices.Clone(t.Headings), func(heading string) bool { return fields[heading] == "" })
+			used := slices.DeleteFunc(slices.Clone(d.Headings), func(heading string) bool { return fields[heading] == "" })
 			choices = append(choices, QuestionChoice{Key: kind, Sample: truncateSample(strings.Join(used, ", "))})
 		}
-		t.addQuestion(QuestionKind, "", choices...)
+		d.addQuestion(QuestionKind, "", choices...)
 	}
 }

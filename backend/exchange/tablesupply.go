@@ -11,14 +11,14 @@ func isStock(kind *record.Kind, field string) bool {
 }
 
 // findSupply returns the existing supply for a row. The same item in another location is another supply, with its own stock.
-func (t recordMatcher) findSupply(cells []string) (existing *record.State, problem string, err error) {
-	if existing, err = t.assignID(&Item{}, cells); existing != nil || err != nil {
+func (m recordMatcher) findSupply(cells []string) (existing *record.State, problem string, err error) {
+	if existing, err = m.assignID(&Item{}, cells); existing != nil || err != nil {
 		return existing, "", err
 	}
-	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldLocation)
+	name, location := m.cellOf(cells, m.kind.Title), m.cellOf(cells, supply.FieldLocation)
 	var found []*record.State
-	for _, known := range t.options.Directory.Match(t.kind.Name, name) {
-		state, err := t.views.View(known.ID)
+	for _, known := range m.options.Directory.Match(m.kind.Name, name) {
+		state, err := m.views.View(known.ID)
 		if err != nil {
 			return nil, "", err
 		}
@@ -35,7 +35,7 @@ func (t recordMatcher) findSupply(cells []string) (existing *record.State, probl
 	case 1:
 		return found[0], "", nil
 	}
-	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, len(found)), nil
+	return nil, m.ambiguityMessage(m.headingOf(m.kind.Title), name, m.kind.Name, len(found)), nil
 }
 
 // completeStock sets the quantity of an existing supply that was never counted. Otherwise the stock stays, because withdrawals since

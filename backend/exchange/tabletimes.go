@@ -70,8 +70,8 @@ func invalidDateMessage(heading, cell string) string {
 }
 
 // earliest returns the earliest known time, by which the ticket must have existed.
-func (m *rowTimes) earliest() time.Time {
-	known := slices.DeleteFunc([]time.Time{m.created, m.changed, m.resolved, m.closed}, time.Time.IsZero)
+func (t *rowTimes) earliest() time.Time {
+	known := slices.DeleteFunc([]time.Time{t.created, t.changed, t.resolved, t.closed}, time.Time.IsZero)
 	if len(known) == 0 {
 		return time.Time{}
 	}
@@ -80,19 +80,19 @@ func (m *rowTimes) earliest() time.Time {
 
 // completionTimes returns when a ticket in the given phase was resolved and closed, estimating from the other times where the row does
 // not say.
-func (m *rowTimes) completionTimes(phase string) (resolved, closed time.Time) {
-	last := m.changed
+func (t *rowTimes) completionTimes(phase string) (resolved, closed time.Time) {
+	last := t.changed
 	if last.IsZero() {
-		if last = m.created; m.lastComment.After(last) {
-			last = m.lastComment // people were still working on it
+		if last = t.created; t.lastComment.After(last) {
+			last = t.lastComment // people were still working on it
 		}
 	}
 	switch phase {
 	case "resolved":
-		resolved = firstNonZeroTime(m.resolved, m.closed, last)
+		resolved = firstNonZeroTime(t.resolved, t.closed, last)
 	case "closed":
-		closed = firstNonZeroTime(m.closed, m.resolved, last)
-		resolved = m.resolved
+		closed = firstNonZeroTime(t.closed, t.resolved, last)
+		resolved = t.resolved
 	}
 	if resolved.After(closed) && !closed.IsZero() {
 		resolved = closed

@@ -162,7 +162,8 @@ func (r *recordUpdate) isSameMinute(m *record.Mutation, shown record.Value) bool
 	field, _ := r.kind.Field(m.Field)
 	stored, imported := shown.AsInstant().Time(), m.Value.AsInstant().Time()
 	if field.Day { // the same date may have been written in another zone
-		stored, imported = sla.DateFromStored(stored, time.UTC).Midnight(time.UTC), sla.DateFromStored(imported, time.UTC).Midnight(time.UTC)
+		stored, imported = sla.DateFromStored(stored, time.UTC).Midnight(time.UTC),
+			sla.DateFromStored(imported, time.UTC).Midnight(time.UTC)
 	}
 	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 &&
 		stored.Truncate(time.Minute).Equal(imported.Truncate(time.Minute))

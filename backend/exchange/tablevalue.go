@@ -45,14 +45,14 @@ func (t *Table) requesterOf(cells []string) personRef {
 }
 
 // cellText formats the person as a single cell, which parsePerson reads back.
-func (c personRef) cellText() string {
+func (r personRef) cellText() string {
 	switch {
-	case c.address == "":
-		return c.name
-	case c.name == "":
-		return c.address
+	case r.address == "":
+		return r.name
+	case r.name == "":
+		return r.address
 	}
-	return c.name + " <" + c.address + ">"
+	return r.name + " <" + r.address + ">"
 }
 
 // parseScalar parses a date, an integer, an amount or a yes or no, according to the field's type.

@@ -20,17 +20,17 @@ func WithValidation(source Source, reason func(*Item) (string, error)) Source {
 
 // Next returns the next item, replaced by a Problem if it fails validation, and drops the continuation items of a rejected one. Skipped
 // items and attachment chunks are not validated.
-func (r *validatingSource) Next() (Item, error) {
-	item, err := r.Source.Next()
-	for err == nil && item.Continuation && r.rejected {
-		item, err = r.Source.Next()
+func (s *validatingSource) Next() (Item, error) {
+	item, err := s.Source.Next()
+	for err == nil && item.Continuation && s.rejected {
+		item, err = s.Source.Next()
 	}
 	if err != nil || item.Continuation || item.Skip != "" || item.Problem != "" || item.Chunk != nil {
 		return item, err
 	}
-	reason, err := r.validate(&item)
-	r.rejected = reason != ""
-	if err == nil && r.rejected {
+	reason, err := s.validate(&item)
+	s.rejected = reason != ""
+	if err == nil && s.rejected {
 		return Item{Line: item.Line, Record: item.Record, Problem: reason}, nil
 	}
 	return item, err

@@ -127,8 +127,8 @@ func fileError(err error, op, file string) error {
 }
 
 // writeFile writes the backup to the path part and syncs it. It is encrypted to both the recovery key and the trial key.
-func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
-	public, err := ssh.NewPublicKey(m.Recipient)
+func (r *Request) writeFile(ctx context.Context, part string, trial age.Recipient) (result Result, err error) {
+	public, err := ssh.NewPublicKey(r.Recipient)
 	if err != nil {
 		return result, err
 	}
@@ -146,7 +146,7 @@ func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipien
 	if err != nil {
 		return result, err
 	}
-	if err := m.writeContent(ctx, &pieceWriter{w: sealed}, &result); err != nil {
+	if err := r.writeContent(ctx, &pieceWriter{w: sealed}, &result); err != nil {
 		return result, err
 	}
 	if err := errors.Join(sealed.Close(), buffered.Flush(), file.Sync()); err != nil {
@@ -161,13 +161,13 @@ func (m *Request) writeFile(ctx context.Context, part string, trial age.Recipien
 
 // writeContent writes the header, the store's snapshot, the attached files and the end marker, and fills in result. Damaged attachments
 // are counted and left out.
-func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
-	snapshot, err := m.Store.FullSnapshot(ctx)
+func (r *Request) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
+	snapshot, err := r.Store.FullSnapshot(ctx)
 	if err != nil {
 		return err
 	}
 	defer snapshot.Close()
-	result.Head = m.Head
+	result.Head = r.Head
 	result.Head.Format = format
 	if result.Head.Frontiers, err = snapshot.Frontiers(); err != nil {
 		return err
@@ -182,8 +182,8 @@ func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 	if _, err := snapshot.WriteTo(&pieceStreamWriter{out, pieceSnapshot}); err != nil {
 		return err
 	}
-	err = m.Store.Blobs().Each(ctx, func(hash record.Hash) error {
-		err := m.writeBlob(hash, out)
+	err = r.Store.Blobs().Each(ctx, func(hash record.Hash) error {
+		err := r.writeBlob(hash, out)
 		if fault.Is(err, fault.NotFound) {
 			return nil // it is damaged, which must not prevent the backup of everything else
 		}
@@ -191,7 +191,7 @@ func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 		return err
 	})
 	if err == nil {
-		result.Damaged, err = m.Store.Blobs().Damaged()
+		result.Damaged, err = r.Store.Blobs().Damaged()
 	}
 	if err != nil {
 		return err
@@ -200,8 +200,8 @@ func (m *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 }
 
 // writeBlob writes an attached file to the backup as a hash piece followed by content pieces.
-func (m *Request) writeBlob(hash record.Hash, out *pieceWriter) error {
-	file, err := m.Store.Blobs().Open(hash)
+func (r *Request) writeBlob(hash record.Hash, out *pieceWriter) error {
+	file, err := r.Store.Blobs().Open(hash)
 	if err != nil {
 		return err
 	}

@@ -202,6 +202,6 @@ func trialRestore(ctx context.Context, file string, key age.Identity, scratch st
 // trialSigner is the throwaway device of a trial restore. It writes no edits.
 type trialSigner struct{ key ed25519.PrivateKey }
 
-func (n trialSigner) ID() record.DeviceID          { return record.DeviceOf(n.PublicKey()) }
-func (n trialSigner) Sign(message []byte) []byte   { return ed25519.Sign(n.key, message) }
-func (n trialSigner) PublicKey() ed25519.PublicKey { return n.key.Public().(ed25519.PublicKey) }
+func (s trialSigner) ID() record.DeviceID          { return record.DeviceOf(s.PublicKey()) }
+func (s trialSigner) Sign(message []byte) []byte   { return ed25519.Sign(s.key, message) }
+func (s trialSigner) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.PublicKey) }

@@ -92,28 +92,28 @@ type exporter struct {
 
 // selectSpaces returns the spaces that both this device and the intended reader may read, and collects the recipients of each. It fails
 // if no other device could read the bundle.
-func (x *exporter) selectSpaces() ([]record.Space, error) {
-	identity := x.cfg.Credentials.Identity()
-	all := slices.Concat(identity.Spaces(), x.cfg.Store.Spaces())
+func (e *exporter) selectSpaces() ([]record.Space, error) {
+	identity := e.cfg.Credentials.Identity()
+	all := slices.Concat(identity.Spaces(), e.cfg.Store.Spaces())
 	slices.Sort(all)
 	all = slices.DeleteFunc(slices.Compact(all), func(space record.Space) bool {
-		return !identity.MayRead(space) || !x.request.For.IsZero() && !x.cfg.MayRead(x.request.For, space)
+		return !identity.MayRead(space) || !e.request.For.IsZero() && !e.cfg.MayRead(e.request.For, space)
 	})
 	readerIDs := map[record.DeviceID]bool{}
 	for _, space := range all {
-		keys := x.cfg.Readers(space)
+		keys := e.cfg.Readers(space)
 		for _, key := range keys {
 			readerIDs[record.DeviceOf(key)] = true
 		}
-		own := x.cfg.Credentials.Device().PublicKey()
-		if !readerIDs[x.cfg.self()] {
+		own := e.cfg.Credentials.Device().PublicKey()
+		if !readerIDs[e.cfg.self()] {
 			keys = append(keys, own) // so that the writer can inspect its own bundle
 		}
-		x.readers[space] = recipientsOf(keys, x.cfg.Log)
+		e.readers[space] = recipientsOf(keys, e.cfg.Log)
 	}
-	delete(readerIDs, x.cfg.self())
-	x.result.Readers = len(readerIDs)
-	if x.result.Readers == 0 {
+	delete(readerIDs, e.cfg.self())
+	e.result.Readers = len(readerIDs)
+	if e.result.Readers == 0 {
 		return nil, fault.New(
 			NoReaders,
 			"bundle.Export",
@@ -125,26 +125,26 @@ func (x *exporter) selectSpaces() ([]record.Space, error) {
 
 // baseFrontier returns the frontier after which a space's commits are written: the lowest that the intended readers are known to hold.
 // It is the empty frontier if nothing useful is known about them, or if the request is not for missing commits only.
-func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
+func (e *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 	none := record.Frontier{Space: space}
-	if x.request.Commits == All || x.request.Commits == None {
+	if e.request.Commits == All || e.request.Commits == None {
 		return none, nil
 	}
-	devices := []record.DeviceID{x.request.For}
-	if x.request.For.IsZero() {
+	devices := []record.DeviceID{e.request.For}
+	if e.request.For.IsZero() {
 		var err error
-		if devices, err = peerprogress.Devices(x.cfg.Store); err != nil {
+		if devices, err = peerprogress.Devices(e.cfg.Store); err != nil {
 			return none, err
 		}
 	}
-	mine := x.cfg.Store.Frontier(space)
+	mine := e.cfg.Store.Frontier(space)
 	lowest := mine
 	anyKnown := false
 	for _, device := range devices {
-		if device == x.cfg.self() || x.cfg.Credentials.Revoked(device) || !x.cfg.MayRead(device, space) {
+		if device == e.cfg.self() || e.cfg.Credentials.Revoked(device) || !e.cfg.MayRead(device, space) {
 			continue
 		}
-		frontiers, err := peerprogress.Load(x.cfg.Store, device)
+		frontiers, err := peerprogress.Load(e.cfg.Store, device)
 		if err != nil {
 			return none, err
 		}
@@ -152,10 +152,10 @@ func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 		switch {
 		case at >= 0 && frontiers[at].Commit == 0:
 			return none, nil // it has nothing yet
-		case at >= 0 && !x.request.For.IsZero() && x.cfg.isAbandoned(frontiers[at]):
+		case at >= 0 && !e.request.For.IsZero() && e.cfg.isAbandoned(frontiers[at]):
 			return frontiers[at], nil // it needs a snapshot, which only a node can provide
 		case at < 0 || frontiers[at].Generation != mine.Generation:
-			if x.request.For.IsZero() {
+			if e.request.For.IsZero() {
 				continue // nothing useful is known about it
 			}
 			return none, nil
@@ -173,44 +173,44 @@ func (x *exporter) baseFrontier(space record.Space) (record.Frontier, error) {
 
 // writeSpace writes one space. It runs a session against a simulated peer that is at the base frontier, accepts everything and requests
 // only files.
-func (x *exporter) writeSpace(ctx context.Context, space record.Space) error {
-	base, err := x.baseFrontier(space)
+func (e *exporter) writeSpace(ctx context.Context, space record.Space) error {
+	base, err := e.baseFrontier(space)
 	if err != nil {
 		return err
 	}
-	x.space, x.offer, x.files = space, nil, map[record.Hash]bool{}
+	e.space, e.offer, e.files = space, nil, map[record.Hash]bool{}
 	cfg := session.Config{
-		Self: x.cfg.self(), Role: session.RoleDesktop, Cluster: x.cfg.cluster(), Spaces: []record.Space{space}, Devices: x.cfg.Devices,
-		Snapshots: x.cfg.Snapshots, SnapshotAbove: 1 << 62, Blobs: x.cfg.Blobs, Generations: x.cfg.generationsForExport(), Log: x.cfg.Log,
+		Self: e.cfg.self(), Role: session.RoleDesktop, Cluster: e.cfg.cluster(), Spaces: []record.Space{space}, Devices: e.cfg.Devices,
+		Snapshots: e.cfg.Snapshots, SnapshotAbove: 1 << 62, Blobs: e.cfg.Blobs, Generations: e.cfg.generationsForExport(), Log: e.cfg.Log,
 	}
-	s := session.New(cfg, x.cfg.Store)
+	s := session.New(cfg, e.cfg.Store)
 	defer s.End()
-	x.hello = s.Start()[0].(*session.Hello)
-	x.result.space(space).Generation = x.cfg.Store.Frontier(space).Generation
-	if err := x.beginSection(); err != nil {
+	e.hello = s.Start()[0].(*session.Hello)
+	e.result.space(space).Generation = e.cfg.Store.Frontier(space).Generation
+	if err := e.beginSection(); err != nil {
 		return err
 	}
 	reader := &session.Hello{
-		Protocol: x.hello.Protocol, Format: x.hello.Format, Cluster: cfg.Cluster, Role: session.RoleDesktop,
-		Positions: []session.Position{{Frontier: base}}, OwnCommits: x.request.Commits == None,
-		AcceptsReplacement: x.cfg.Credentials.Identity().Role == enrol.Node,
+		Protocol: e.hello.Protocol, Format: e.hello.Format, Cluster: cfg.Cluster, Role: session.RoleDesktop,
+		Positions: []session.Position{{Frontier: base}}, OwnCommits: e.request.Commits == None,
+		AcceptsReplacement: e.cfg.Credentials.Identity().Role == enrol.Node,
 	}
 	received := uint64(0)
-	if err := x.exchange(ctx, s, reader, &received); err != nil {
+	if err := e.exchange(ctx, s, reader, &received); err != nil {
 		return err
 	}
-	if err := x.addAllFilesIfNeeded(); err != nil {
+	if err := e.addAllFilesIfNeeded(); err != nil {
 		return err
 	}
-	if err := x.writeFiles(ctx, s, &received); err != nil {
+	if err := e.writeFiles(ctx, s, &received); err != nil {
 		return err
 	}
-	return x.endSection()
+	return e.endSection()
 }
 
 // exchange passes a message of the simulated reader to the session and writes the replies, acknowledging them until the session has
 // nothing more to send.
-func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.Message, received *uint64) error {
+func (e *exporter) exchange(ctx context.Context, s *session.Session, m session.Message, received *uint64) error {
 	for m != nil {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -222,12 +222,12 @@ func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.M
 		m = nil
 		before := *received
 		for _, reply := range replies {
-			offered, err := x.recordMessage(reply, received)
+			offered, err := e.recordMessage(reply, received)
 			if err != nil {
 				return err
 			}
 			if offered {
-				m = &session.SnapshotWant{Space: x.space}
+				m = &session.SnapshotWant{Space: e.space}
 			}
 		}
 		if m == nil && *received > before {
@@ -239,19 +239,19 @@ func (x *exporter) exchange(ctx context.Context, s *session.Session, m session.M
 
 // recordMessage writes a session's message to the bundle, counts it, notes the files that its edits refer to, and reports whether it is
 // a snapshot offer. It increments received for a message that must be acknowledged. Requests and missing files are not written.
-func (x *exporter) recordMessage(m session.Message, received *uint64) (offered bool, err error) {
-	counts := x.result.space(x.space)
+func (e *exporter) recordMessage(m session.Message, received *uint64) (offered bool, err error) {
+	counts := e.result.space(e.space)
 	switch m := m.(type) {
 	case *session.SnapshotOffer:
 		m.RecordsFirst = false // the reader relies on key order
-		x.offer = m
+		e.offer = m
 		counts.Snapshot, counts.To = true, m.Frontier.Commit
-		return true, x.write(m)
+		return true, e.write(m)
 	case *session.Snapshot:
 		*received++
-		err := x.write(m)
+		err := e.write(m)
 		if m.Chunk.Done {
-			x.offer = nil
+			e.offer = nil
 		}
 		return false, err
 	case *session.Commits:
@@ -259,23 +259,23 @@ func (x *exporter) recordMessage(m session.Message, received *uint64) (offered b
 		counts.addCommits(m.From, uint64(len(m.Rows)))
 		for i := range m.Rows {
 			if m.Rows[i].Sealed != nil {
-				x.addFilesOf(m.Rows[i].Sealed)
+				e.addFilesOf(m.Rows[i].Sealed)
 			}
 		}
 	case *session.Edits:
 		*received++
 		counts.Edits += len(m.Run)
 		for i := range m.Run {
-			x.addFilesOf(&m.Run[i])
+			e.addFilesOf(&m.Run[i])
 		}
 	case *session.BlobChunk:
 		if m.Missing {
-			x.result.FilesAbsent++
+			e.result.FilesAbsent++
 			return false, nil
 		}
 		*received++
 		if m.Offset+uint64(len(m.Bytes)) == m.Total {
-			x.result.Files++
+			e.result.Files++
 		}
 	case *session.OutOfReach:
 		counts.Incomplete = true
@@ -283,12 +283,12 @@ func (x *exporter) recordMessage(m session.Message, received *uint64) (offered b
 	default:
 		return false, nil // messages that expect an answer are not written
 	}
-	return false, x.write(m)
+	return false, e.write(m)
 }
 
 // addFilesOf marks the files that an edit refers to for inclusion, if files are requested.
-func (x *exporter) addFilesOf(sealed *record.Sealed) {
-	if !x.request.Files || x.cfg.Blobs == nil {
+func (e *exporter) addFilesOf(sealed *record.Sealed) {
+	if !e.request.Files || e.cfg.Blobs == nil {
 		return
 	}
 	edit, err := record.Open(*sealed)
@@ -296,33 +296,33 @@ func (x *exporter) addFilesOf(sealed *record.Sealed) {
 		return // made by a newer Holdfast: its files travel once it is understood
 	}
 	for _, hash := range edit.Blobs {
-		x.files[hash] = true
+		e.files[hash] = true
 	}
 }
 
 // addAllFilesIfNeeded includes every file of the space if its commits were written as a snapshot or left out, as happens after an
 // erasure. In that case no edit tells which files a reader lacks.
-func (x *exporter) addAllFilesIfNeeded() error {
-	counts := x.result.space(x.space)
-	if !counts.Snapshot && !counts.Incomplete || !x.request.Files || x.cfg.Blobs == nil {
+func (e *exporter) addAllFilesIfNeeded() error {
+	counts := e.result.space(e.space)
+	if !counts.Snapshot && !counts.Incomplete || !e.request.Files || e.cfg.Blobs == nil {
 		return nil
 	}
-	referenced, err := x.cfg.Blobs.ReferencedIn(x.space)
+	referenced, err := e.cfg.Blobs.ReferencedIn(e.space)
 	for _, hash := range referenced {
-		x.files[hash] = true
+		e.files[hash] = true
 	}
 	return err
 }
 
 // writeFiles writes the included files one by one, in order of their hashes.
-func (x *exporter) writeFiles(ctx context.Context, s *session.Session, received *uint64) error {
-	hashes := make([]record.Hash, 0, len(x.files))
-	for hash := range x.files {
+func (e *exporter) writeFiles(ctx context.Context, s *session.Session, received *uint64) error {
+	hashes := make([]record.Hash, 0, len(e.files))
+	for hash := range e.files {
 		hashes = append(hashes, hash)
 	}
 	slices.SortFunc(hashes, func(a, b record.Hash) int { return slices.Compare(a[:], b[:]) })
 	for _, hash := range hashes {
-		if err := x.exchange(ctx, s, &session.BlobWant{Hash: hash}, received); err != nil {
+		if err := e.exchange(ctx, s, &session.BlobWant{Hash: hash}, received); err != nil {
 			return err
 		}
 	}
@@ -331,97 +331,97 @@ func (x *exporter) writeFiles(ctx context.Context, s *session.Session, received 
 
 // write adds a message to the bundle and reports progress, starting a new part if the current one is full. It fails with fault.Invalid
 // if the message alone exceeds the part size.
-func (x *exporter) write(m session.Message) error {
-	frame, err := x.encode(m)
+func (e *exporter) write(m session.Message) error {
+	frame, err := e.encode(m)
 	if err != nil {
 		return err
 	}
-	if limit := x.request.PartBytes; limit > 0 && x.section.partSizeAfter(len(frame)) > limit {
-		if x.sectionEmpty && x.parts.hasSingleSection() {
+	if limit := e.request.PartBytes; limit > 0 && e.section.partSizeAfter(len(frame)) > limit {
+		if e.sectionEmpty && e.parts.hasSingleSection() {
 			return fault.Newf(
 				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
 				limit,
 			)
 		}
-		if err := x.continueInNewPart(); err != nil {
+		if err := e.continueInNewPart(); err != nil {
 			return err
 		}
-		if x.section.partSizeAfter(len(frame)) > limit {
+		if e.section.partSizeAfter(len(frame)) > limit {
 			return fault.Newf(
 				fault.Invalid, "bundle.Export", "Parts of %d bytes are too small: one message alone takes more. Choose larger parts.",
 				limit,
 			)
 		}
 	}
-	x.sectionEmpty = false
-	if err := x.section.write(frame); err != nil {
-		return x.parts.wrapError(err)
+	e.sectionEmpty = false
+	if err := e.section.write(frame); err != nil {
+		return e.parts.wrapError(err)
 	}
-	if x.request.Progress != nil {
-		x.request.Progress(x.parts.size())
+	if e.request.Progress != nil {
+		e.request.Progress(e.parts.size())
 	}
 	return nil
 }
 
 // encode returns a session message as a transport frame.
-func (x *exporter) encode(m session.Message) ([]byte, error) {
+func (e *exporter) encode(m session.Message) ([]byte, error) {
 	raw, err := session.Encode(m)
 	if err != nil {
 		return nil, err
 	}
-	return x.framing.frame(raw)
+	return e.framing.frame(raw)
 }
 
 // continueInNewPart ends the current part and reopens the space's section in a new one.
-func (x *exporter) continueInNewPart() error {
-	if err := x.endSection(); err != nil {
+func (e *exporter) continueInNewPart() error {
+	if err := e.endSection(); err != nil {
 		return err
 	}
-	if err := x.parts.closePart(); err != nil {
+	if err := e.parts.closePart(); err != nil {
 		return err
 	}
-	return x.beginSection()
+	return e.beginSection()
 }
 
 // beginSection starts the space's section with the writer's certificate, its Hello and any snapshot offer in progress.
-func (x *exporter) beginSection() error {
-	part, err := x.parts.partForNewSection()
+func (e *exporter) beginSection() error {
+	part, err := e.parts.partForNewSection()
 	if err != nil {
 		return err
 	}
-	if x.section, err = newSectionWriter(part, x.readers[x.space]); err != nil {
-		return x.parts.wrapError(err)
+	if e.section, err = newSectionWriter(part, e.readers[e.space]); err != nil {
+		return e.parts.wrapError(err)
 	}
 	raw, err := record.Encode(sectionHeader{
-		Bundle: x.result.Bundle, Number: uint64(x.parts.number()), Certificate: x.cfg.Credentials.Membership().Certificate, Space: x.space,
+		Bundle: e.result.Bundle, Number: uint64(e.parts.number()), Certificate: e.cfg.Credentials.Membership().Certificate, Space: e.space,
 	})
 	if err != nil {
 		return err
 	}
 	frames := make([][]byte, 0, 3)
-	first, err := x.framing.frame(raw)
+	first, err := e.framing.frame(raw)
 	if err != nil {
 		return err
 	}
 	frames = append(frames, first)
-	opening := []session.Message{x.hello}
-	if x.offer != nil {
-		opening = append(opening, x.offer)
+	opening := []session.Message{e.hello}
+	if e.offer != nil {
+		opening = append(opening, e.offer)
 	}
 	for _, m := range opening {
-		frame, err := x.encode(m)
+		frame, err := e.encode(m)
 		if err != nil {
 			return err
 		}
 		frames = append(frames, frame)
 	}
-	x.sectionEmpty = true
+	e.sectionEmpty = true
 	for _, frame := range frames {
-		if err := x.section.write(frame); err != nil {
-			return x.parts.wrapError(err)
+		if err := e.section.write(frame); err != nil {
+			return e.parts.wrapError(err)
 		}
 	}
 	return nil
 }
 
-func (x *exporter) endSection() error { return x.parts.wrapError(x.section.close()) }
+func (e *exporter) endSection() error { return e.parts.wrapError(e.section.close()) }

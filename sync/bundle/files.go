@@ -20,59 +20,59 @@ type sectionBlobs struct {
 }
 
 // Wanted returns the next file in the section, unless it is already stored.
-func (o *sectionBlobs) Wanted(int) []record.Hash {
-	return slices.DeleteFunc(slices.Clone(o.next), o.Has)
+func (b *sectionBlobs) Wanted(int) []record.Hash {
+	return slices.DeleteFunc(slices.Clone(b.next), b.Has)
 }
 
 // isWanted reports whether a stored edit refers to the file and the file was missing when this was first called.
-func (o *sectionBlobs) isWanted(hash record.Hash) bool {
-	if o.wanted == nil {
-		o.wanted = map[record.Hash]bool{}
-		for _, absent := range o.Blobs.Wanted(wantedMax) {
-			o.wanted[absent] = true
+func (b *sectionBlobs) isWanted(hash record.Hash) bool {
+	if b.wanted == nil {
+		b.wanted = map[record.Hash]bool{}
+		for _, absent := range b.Blobs.Wanted(wantedMax) {
+			b.wanted[absent] = true
 		}
 	}
-	return o.wanted[hash]
+	return b.wanted[hash]
 }
 
 // importFileChunk stores a chunk of an attached file if a stored edit refers to the file, skipping bytes that are already here. It
 // counts the file once it is complete.
-func (t *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) error {
-	if t.files == nil || m.Missing || len(m.Bytes) == 0 && m.Total > 0 {
+func (im *importer) importFileChunk(ctx context.Context, m *session.BlobChunk) error {
+	if im.files == nil || m.Missing || len(m.Bytes) == 0 && m.Total > 0 {
 		return nil
 	}
-	if m.Hash != t.file {
-		if err := t.beginFile(ctx, m.Hash); err != nil {
+	if m.Hash != im.file {
+		if err := im.beginFile(ctx, m.Hash); err != nil {
 			return err
 		}
 	}
 	end := int64(m.Offset) + int64(len(m.Bytes))
-	if t.fileOffset < 0 || int64(m.Offset) > t.fileOffset || end <= t.fileOffset && m.Total > 0 {
+	if im.fileOffset < 0 || int64(m.Offset) > im.fileOffset || end <= im.fileOffset && m.Total > 0 {
 		return nil
 	}
-	m.Bytes = m.Bytes[t.fileOffset-int64(m.Offset):]
-	m.Offset = uint64(t.fileOffset)
-	if err := t.step(ctx, m); err != nil {
+	m.Bytes = m.Bytes[im.fileOffset-int64(m.Offset):]
+	m.Offset = uint64(im.fileOffset)
+	if err := im.step(ctx, m); err != nil {
 		return err
 	}
-	t.fileOffset = end
+	im.fileOffset = end
 	if end == int64(m.Total) {
-		t.fileOffset = -1
-		if t.files.Has(m.Hash) {
-			t.result.Files++
+		im.fileOffset = -1
+		if im.files.Has(m.Hash) {
+			im.result.Files++
 		}
 	}
 	return nil
 }
 
 // beginFile makes the session request the next file, if it is wanted and no other session is fetching it.
-func (t *importer) beginFile(ctx context.Context, hash record.Hash) error {
-	t.file, t.fileOffset, t.files.next = hash, -1, nil
-	if !t.files.isWanted(hash) {
+func (im *importer) beginFile(ctx context.Context, hash record.Hash) error {
+	im.file, im.fileOffset, im.files.next = hash, -1, nil
+	if !im.files.isWanted(hash) {
 		return nil
 	}
-	t.files.next = []record.Hash{hash}
-	replies, err := t.session.Poll(ctx)
-	t.inspectReplies(replies)
+	im.files.next = []record.Hash{hash}
+	replies, err := im.session.Poll(ctx)
+	im.inspectReplies(replies)
 	return err
 }

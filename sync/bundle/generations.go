@@ -62,15 +62,15 @@ func (c *Config) areGenerationsExplained(mine, theirs record.Frontier) bool {
 
 // checkGenerations makes the importer skip the bundle's commits, with a reason, if a recovery separates them from the local ones.
 // Commits of an abandoned branch are then imported as tentative edits instead.
-func (t *importer) checkGenerations(mine record.Frontier) {
+func (im *importer) checkGenerations(mine record.Frontier) {
 	switch {
-	case t.cfg.isAbandoned(t.writerFrontier):
-		t.unsignedEdits = map[record.Incarnation][]record.Sealed{}
-		t.refuseCommits(session.CodeGenerationBehind, writerAbandonedMessage)
-	case t.cfg.isAbandoned(mine) && !t.trusted:
-		t.refuseCommits(session.CodeGenerationBehind, readerAbandonedMessage)
-	case !t.cfg.isAbandoned(mine) && !t.cfg.areGenerationsExplained(mine, t.writerFrontier):
-		t.refuseCommits(session.CodeGenerationBehind, unexplainedGenerationMessage)
+	case im.cfg.isAbandoned(im.writerFrontier):
+		im.unsignedEdits = map[record.Incarnation][]record.Sealed{}
+		im.refuseCommits(session.CodeGenerationBehind, writerAbandonedMessage)
+	case im.cfg.isAbandoned(mine) && !im.trusted:
+		im.refuseCommits(session.CodeGenerationBehind, readerAbandonedMessage)
+	case !im.cfg.isAbandoned(mine) && !im.cfg.areGenerationsExplained(mine, im.writerFrontier):
+		im.refuseCommits(session.CodeGenerationBehind, unexplainedGenerationMessage)
 	}
 }
 
@@ -78,25 +78,25 @@ func (t *importer) checkGenerations(mine record.Frontier) {
 const unsignedEditsMax = 4 * limit.BatchEdits
 
 // importCommitsAsEdits imports the commits of an abandoned branch as tentative edits, to be decided again.
-func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits) error {
+func (im *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits) error {
 	for i := range m.Rows {
 		header, err := record.DecodeOutcomeHeader(m.Rows[i].Outcome)
 		if err != nil {
 			return invalidContentError(err)
 		}
 		incarnation, sealed := header.Edit.Incarnation, m.Rows[i].Sealed
-		if sealed == nil || len(t.unsignedEdits[incarnation]) >= unsignedEditsMax || len(t.unsignedEdits) >= unsignedEditsMax {
-			delete(t.unsignedEdits, incarnation)
+		if sealed == nil || len(im.unsignedEdits[incarnation]) >= unsignedEditsMax || len(im.unsignedEdits) >= unsignedEditsMax {
+			delete(im.unsignedEdits, incarnation)
 			continue
 		}
-		run := append(t.unsignedEdits[incarnation], *sealed)
-		t.unsignedEdits[incarnation] = run
+		run := append(im.unsignedEdits[incarnation], *sealed)
+		im.unsignedEdits[incarnation] = run
 		if len(sealed.Signature) == 0 {
 			continue
 		}
-		delete(t.unsignedEdits, incarnation)
+		delete(im.unsignedEdits, incarnation)
 		from := header.Edit.Sequence + 1 - min(header.Edit.Sequence, uint64(len(run)))
-		if err := t.importEdits(ctx, &session.Edits{Space: t.space, Incarnation: incarnation, From: from, Run: run}); err != nil {
+		if err := im.importEdits(ctx, &session.Edits{Space: im.space, Incarnation: incarnation, From: from, Run: run}); err != nil {
 			return err
 		}
 	}
@@ -104,7 +104,7 @@ func (t *importer) importCommitsAsEdits(ctx context.Context, m *session.Commits)
 }
 
 // skipCommitsOnAbandonedBranch counts commits that cannot be applied because this device is itself on an abandoned branch.
-func (t *importer) skipCommitsOnAbandonedBranch(rows int) {
-	t.spaceResult.SkippedCommits += rows
-	t.spaceResult.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
+func (im *importer) skipCommitsOnAbandonedBranch(rows int) {
+	im.spaceResult.SkippedCommits += rows
+	im.spaceResult.addReason(fault.New(session.CodeGenerationBehind, "bundle.Read", readerAbandonedMessage))
 }

@@ -238,4 +238,4 @@ type forgedGenerations struct {
 	lie []byte
 }
 
-func (m forgedGenerations) Statements() [][]byte { return [][]byte{m.lie} }
+func (g forgedGenerations) Statements() [][]byte { return [][]byte{g.lie} }

@@ -32,9 +32,9 @@ type SpaceResult struct {
 }
 
 // addReason records why data was skipped, unless a reason with the same code is already recorded.
-func (t *SpaceResult) addReason(why *fault.Fault) {
-	if !slices.ContainsFunc(t.Reasons, func(f *fault.Fault) bool { return f.Code == why.Code }) {
-		t.Reasons = append(t.Reasons, why)
+func (r *SpaceResult) addReason(why *fault.Fault) {
+	if !slices.ContainsFunc(r.Reasons, func(f *fault.Fault) bool { return f.Code == why.Code }) {
+		r.Reasons = append(r.Reasons, why)
 	}
 }
 
@@ -56,24 +56,24 @@ type countingReplica struct {
 }
 
 // Receive stores a run of edits in the replica and counts how many were new, known or quarantined.
-func (t *countingReplica) Receive(
+func (r *countingReplica) Receive(
 	ctx context.Context, keys func(record.DeviceID) ed25519.PublicKey, space record.Space, run []record.Sealed,
 ) (store.Received, error) {
-	received, err := t.Replica.Receive(ctx, keys, space, run)
+	received, err := r.Replica.Receive(ctx, keys, space, run)
 	if err == nil {
-		t.accepted += received.Accepted
-		t.known += received.Known
-		t.quarantined += len(received.Quarantined)
+		r.accepted += received.Accepted
+		r.known += received.Known
+		r.quarantined += len(received.Quarantined)
 	}
 	return received, err
 }
 
 // ApplyRun applies entries to the replica and, if that succeeds, counts their commits.
-func (t *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, at store.RaftPosition) (bool, error) {
-	applied, err := t.Replica.ApplyRun(ctx, entries, at)
+func (r *countingReplica) ApplyRun(ctx context.Context, entries []record.Entry, at store.RaftPosition) (bool, error) {
+	applied, err := r.Replica.ApplyRun(ctx, entries, at)
 	if applied && err == nil {
 		for i := range entries {
-			t.applied += len(entries[i].Outcomes)
+			r.applied += len(entries[i].Outcomes)
 		}
 	}
 	return applied, err
@@ -141,66 +141,66 @@ func importSection(ctx context.Context, cfg *Config, o *openSection, author Auth
 }
 
 // startSession creates the session and decides what may be imported from the section. It rewrites hello to announce only that.
-func (t *importer) startSession(hello *session.Hello, author Author) {
-	t.writerFrontier.Space = t.space
+func (im *importer) startSession(hello *session.Hello, author Author) {
+	im.writerFrontier.Space = im.space
 	for _, position := range hello.Positions {
-		if position.Frontier.Space == t.space {
-			t.writerFrontier = position.Frontier
+		if position.Frontier.Space == im.space {
+			im.writerFrontier = position.Frontier
 		}
 	}
-	t.trusted = author.Role == enrol.Node && author.Trust == Trusted
-	mine := t.cfg.Store.Frontier(t.space)
+	im.trusted = author.Role == enrol.Node && author.Trust == Trusted
+	mine := im.cfg.Store.Frontier(im.space)
 	switch {
-	case t.cfg.CommitsFromRaft:
-		t.skipCommits, t.skipSilently = true, true
-		if t.cfg.isAbandoned(t.writerFrontier) {
-			t.skipSilently = false
-			t.checkGenerations(mine)
+	case im.cfg.CommitsFromRaft:
+		im.skipCommits, im.skipSilently = true, true
+		if im.cfg.isAbandoned(im.writerFrontier) {
+			im.skipSilently = false
+			im.checkGenerations(mine)
 		}
 	case author.Trust == Revoked:
-		t.refuseCommits(
+		im.refuseCommits(
 			"author_revoked",
 			"The device that wrote the bundle was shut out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
 		)
 	case author.Trust == Expired:
-		t.refuseCommits(
+		im.refuseCommits(
 			"author_expired",
 			"The certificate of the device that wrote the bundle had run out. The changes in it are signed by their authors and were taken; agreed changes are taken from other devices only.",
 		)
 	default:
-		t.checkGenerations(mine)
+		im.checkGenerations(mine)
 	}
-	position := session.Position{Frontier: t.writerFrontier}
-	if t.skipCommits {
-		position.Frontier = record.Frontier{Space: t.space}
+	position := session.Position{Frontier: im.writerFrontier}
+	if im.skipCommits {
+		position.Frontier = record.Frontier{Space: im.space}
 	}
 	hello.Positions, hello.Device = []session.Position{position}, author.Device
-	if author.Device == t.cfg.self() {
+	if author.Device == im.cfg.self() {
 		hello.Device = record.DeviceID{} // a device may read what it wrote itself
 	}
 	cfg := session.Config{
-		Self: t.cfg.self(), Role: session.RoleDesktop, Cluster: t.cfg.cluster(), Spaces: []record.Space{t.space},
-		CommitsFromRaft: t.cfg.CommitsFromRaft, Generation: t.cfg.Generation, Generations: t.cfg.Generations, Devices: t.cfg.Devices,
-		Snapshots: t.cfg.Snapshots, Claims: t.cfg.Claims, Trusted: t.trusted, ReceiveOnly: true, Log: t.cfg.Log,
+		Self: im.cfg.self(), Role: session.RoleDesktop, Cluster: im.cfg.cluster(), Spaces: []record.Space{im.space},
+		CommitsFromRaft: im.cfg.CommitsFromRaft, Generation: im.cfg.Generation, Generations: im.cfg.Generations, Devices: im.cfg.Devices,
+		Snapshots: im.cfg.Snapshots, Claims: im.cfg.Claims, Trusted: im.trusted, ReceiveOnly: true, Log: im.cfg.Log,
 	}
-	if t.cfg.Blobs != nil {
-		t.files = &sectionBlobs{Blobs: t.cfg.Blobs}
-		cfg.Blobs = t.files
+	if im.cfg.Blobs != nil {
+		im.files = &sectionBlobs{Blobs: im.cfg.Blobs}
+		cfg.Blobs = im.files
 	}
-	t.session = session.New(cfg, t.counter)
-	t.session.Start()
+	im.session = session.New(cfg, im.counter)
+	im.session.Start()
 }
 
 // refuseCommits makes the importer skip the section's commits and records the reason for the user.
-func (t *importer) refuseCommits(code fault.Code, sentence string) {
-	t.skipCommits = true
-	t.spaceResult.addReason(fault.New(code, "bundle.Read", sentence))
+func (im *importer) refuseCommits(code fault.Code, sentence string) {
+	im.skipCommits = true
+	im.spaceResult.addReason(fault.New(code, "bundle.Read", sentence))
 }
 
 // importMessages feeds the Hello and the section's messages to the session, and counts them. A differing history or generation ends the
 // section with a recorded reason instead of an error.
-func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *openSection) error {
-	err := t.step(ctx, hello)
+func (im *importer) importMessages(ctx context.Context, hello *session.Hello, o *openSection) error {
+	err := im.step(ctx, hello)
 	for err == nil {
 		var m session.Message
 		if m, err = o.next(); errors.Is(err, io.EOF) {
@@ -210,14 +210,14 @@ func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *
 			err = ctx.Err()
 		}
 		if err == nil {
-			countMessage(m, t.result.space(t.space), &t.result.Content)
-			err = t.importMessage(ctx, m)
+			countMessage(m, im.result.space(im.space), &im.result.Content)
+			err = im.importMessage(ctx, m)
 		}
 	}
 	switch fault.CodeOf(err) {
 	case session.CodeHistoryDiffers, session.CodeGenerationBehind:
 		// This concerns only this space, and nothing of it was written.
-		t.spaceResult.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
+		im.spaceResult.addReason(fault.New(fault.CodeOf(err), "bundle.Read", fault.SentenceOf(err)))
 		return nil
 	case session.CodeProtocol:
 		return fault.Wrap(
@@ -233,23 +233,23 @@ func (t *importer) importMessages(ctx context.Context, hello *session.Hello, o *
 }
 
 // importMessage passes a message to the importer for its kind. A kind that does not belong in a bundle is InvalidContent.
-func (t *importer) importMessage(ctx context.Context, m session.Message) error {
+func (im *importer) importMessage(ctx context.Context, m session.Message) error {
 	switch m := m.(type) {
 	case *session.Introductions:
-		return t.step(ctx, m)
+		return im.step(ctx, m)
 	case *session.Edits:
-		return t.importEdits(ctx, m)
+		return im.importEdits(ctx, m)
 	case *session.Commits:
-		return t.importCommits(ctx, m)
+		return im.importCommits(ctx, m)
 	case *session.OutOfReach:
-		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		im.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	case *session.SnapshotOffer:
-		return t.importOffer(ctx, m)
+		return im.importOffer(ctx, m)
 	case *session.Snapshot:
-		return t.importSnapshotChunk(ctx, m)
+		return im.importSnapshotChunk(ctx, m)
 	case *session.BlobChunk:
-		return t.importFileChunk(ctx, m)
+		return im.importFileChunk(ctx, m)
 	}
 	return invalidContentError(errors.New("a message stands in a file that belongs into a conversation"))
 }
@@ -257,60 +257,60 @@ func (t *importer) importMessage(ctx context.Context, m session.Message) error {
 const missingCommitsMessage = "Some of the bundle builds on agreed changes that this device lacks. Make a bundle with all agreed changes on the other device, or let the two meet."
 
 // importEdits passes tentative edits to the session, and counts those that it did not store as skipped.
-func (t *importer) importEdits(ctx context.Context, m *session.Edits) error {
-	before := t.counter.accepted + t.counter.known + t.counter.quarantined
-	err := t.step(ctx, m)
-	t.spaceResult.SkippedEdits += len(m.Run) - (t.counter.accepted + t.counter.known + t.counter.quarantined - before)
+func (im *importer) importEdits(ctx context.Context, m *session.Edits) error {
+	before := im.counter.accepted + im.counter.known + im.counter.quarantined
+	err := im.step(ctx, m)
+	im.spaceResult.SkippedEdits += len(m.Run) - (im.counter.accepted + im.counter.known + im.counter.quarantined - before)
 	return err
 }
 
 // importCommits passes commits to the session and counts those already known or skipped. It skips them all if commits are refused, this
 // device is on an abandoned branch, or earlier commits are missing. Commits of the writer's abandoned branch are imported as tentative
 // edits.
-func (t *importer) importCommits(ctx context.Context, m *session.Commits) error {
-	frontier, rows := t.cfg.Store.Frontier(t.space), uint64(len(m.Rows))
+func (im *importer) importCommits(ctx context.Context, m *session.Commits) error {
+	frontier, rows := im.cfg.Store.Frontier(im.space), uint64(len(m.Rows))
 	switch {
-	case t.skipCommits && t.skipSilently:
+	case im.skipCommits && im.skipSilently:
 		return nil
-	case t.skipCommits:
-		t.spaceResult.SkippedCommits += len(m.Rows)
-		if t.unsignedEdits != nil {
-			return t.importCommitsAsEdits(ctx, m)
+	case im.skipCommits:
+		im.spaceResult.SkippedCommits += len(m.Rows)
+		if im.unsignedEdits != nil {
+			return im.importCommitsAsEdits(ctx, m)
 		}
 		return nil
-	case t.cfg.isAbandoned(frontier):
-		t.skipCommitsOnAbandonedBranch(len(m.Rows))
+	case im.cfg.isAbandoned(frontier):
+		im.skipCommitsOnAbandonedBranch(len(m.Rows))
 		return nil
 	case m.From > frontier.Commit+1:
-		t.spaceResult.SkippedCommits += len(m.Rows)
-		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+		im.spaceResult.SkippedCommits += len(m.Rows)
+		im.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	}
 	known := 0
 	if frontier.Commit >= m.From {
 		known = int(min(frontier.Commit-m.From+1, rows))
 	}
-	before := t.counter.applied
-	err := t.step(ctx, m)
-	t.spaceResult.KnownCommits += known
-	t.spaceResult.SkippedCommits += max(0, len(m.Rows)-known-(t.counter.applied-before))
+	before := im.counter.applied
+	err := im.step(ctx, m)
+	im.spaceResult.KnownCommits += known
+	im.spaceResult.SkippedCommits += max(0, len(m.Rows)-known-(im.counter.applied-before))
 	return err
 }
 
 // importOffer passes a snapshot offer to the session if this device needs the snapshot and may accept it.
-func (t *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) error {
-	frontier := t.cfg.Store.Frontier(t.space)
-	if t.skipCommits || t.cfg.Snapshots == nil || frontier.Commit >= m.Frontier.Commit && !t.cfg.isAbandoned(frontier) {
+func (im *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) error {
+	frontier := im.cfg.Store.Frontier(im.space)
+	if im.skipCommits || im.cfg.Snapshots == nil || frontier.Commit >= m.Frontier.Commit && !im.cfg.isAbandoned(frontier) {
 		return nil
 	}
-	if frontier.Commit > 0 && !t.trusted {
-		t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+	if frontier.Commit > 0 && !im.trusted {
+		im.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		return nil
 	}
-	if err := t.step(ctx, m); err != nil {
+	if err := im.step(ctx, m); err != nil {
 		return err
 	}
-	if !t.importingSnapshot {
+	if !im.importingSnapshot {
 		return fault.New(
 			fault.Unavailable,
 			"bundle.Read",
@@ -321,49 +321,49 @@ func (t *importer) importOffer(ctx context.Context, m *session.SnapshotOffer) er
 }
 
 // importSnapshotChunk imports a chunk of a snapshot, without the rows that an earlier read has imported.
-func (t *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot) error {
-	if !t.importingSnapshot {
+func (im *importer) importSnapshotChunk(ctx context.Context, m *session.Snapshot) error {
+	if !im.importingSnapshot {
 		return nil
 	}
-	for len(m.Chunk.Rows) > 0 && bytes.Compare(m.Chunk.Rows[0].Key, t.snapshotCursor) <= 0 {
+	for len(m.Chunk.Rows) > 0 && bytes.Compare(m.Chunk.Rows[0].Key, im.snapshotCursor) <= 0 {
 		m.Chunk.Rows = m.Chunk.Rows[1:]
 	}
 	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
 		return nil
 	}
-	if err := t.step(ctx, m); err != nil {
+	if err := im.step(ctx, m); err != nil {
 		return err
 	}
-	t.snapshotCursor = m.Chunk.Last
+	im.snapshotCursor = m.Chunk.Last
 	if m.Chunk.Done {
-		t.importingSnapshot, t.spaceResult.Snapshot = false, true
+		im.importingSnapshot, im.spaceResult.Snapshot = false, true
 	}
 	return nil
 }
 
 // step passes a message to the session and inspects its replies.
-func (t *importer) step(ctx context.Context, m session.Message) error {
-	replies, err := t.session.Step(ctx, m)
-	t.inspectReplies(replies)
+func (im *importer) step(ctx context.Context, m session.Message) error {
+	replies, err := im.session.Step(ctx, m)
+	im.inspectReplies(replies)
 	return err
 }
 
 // inspectReplies derives from the session's requests, which a file cannot answer, what was skipped and where transfers continue.
-func (t *importer) inspectReplies(replies []session.Message) {
+func (im *importer) inspectReplies(replies []session.Message) {
 	for _, m := range replies {
 		switch m := m.(type) {
 		case *session.WantEdits, *session.WantCommits:
-			t.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
+			im.spaceResult.addReason(fault.New(MissingCommits, "bundle.Read", missingCommitsMessage))
 		case *session.WantDevices:
-			t.spaceResult.addReason(fault.New(
+			im.spaceResult.addReason(fault.New(
 				"author_unknown", "bundle.Read",
 				"Some changes are by devices that this device does not know yet. They are taken once it does.",
 			))
 		case *session.SnapshotWant:
-			t.importingSnapshot, t.snapshotCursor = true, m.After
+			im.importingSnapshot, im.snapshotCursor = true, m.After
 		case *session.BlobWant:
-			if m.Hash == t.file {
-				t.fileOffset = int64(m.Offset)
+			if m.Hash == im.file {
+				im.fileOffset = int64(m.Offset)
 			}
 		}
 	}

@@ -73,7 +73,7 @@ func encodeManifest(p *Part) ([]byte, error) {
 // Add verifies a part's file and moves it into the inbox. path must be on the same file system and owned by the caller, and is gone
 // afterwards. fresh is false if the part is already here or was read. An error says why the part is rejected; other parts are
 // unaffected.
-func (b *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh bool, err error) {
+func (i *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh bool, err error) {
 	defer os.Remove(path) // moved, or of no more use
 	if part, err = checkFile(ctx, path); err != nil {
 		return part, false, err
@@ -85,9 +85,9 @@ func (b *Inbox) Add(ctx context.Context, path, cluster string) (part Part, fresh
 			"This bundle belongs to another organisation's cluster. It was refused as a whole.",
 		)
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	fresh, err = b.storePart(path, &part)
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	fresh, err = i.storePart(path, &part)
 	return part, fresh, inboxError(err)
 }
 
@@ -103,8 +103,8 @@ func checkFile(ctx context.Context, path string) (Part, error) {
 
 // storePart moves a verified part into its bundle's folder, which it creates if needed. It returns false if the part is already there
 // or was read, and fails with Altered if the part does not match the bundle's manifest.
-func (b *Inbox) storePart(path string, part *Part) (bool, error) {
-	folder := filepath.Join(b.folder, part.Bundle.String())
+func (i *Inbox) storePart(path string, part *Part) (bool, error) {
+	folder := filepath.Join(i.folder, part.Bundle.String())
 	want, err := encodeManifest(part)
 	if err != nil {
 		return false, err
@@ -112,7 +112,7 @@ func (b *Inbox) storePart(path string, part *Part) (bool, error) {
 	have, err := os.ReadFile(filepath.Join(folder, manifestFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		if err := b.createBundleFolder(folder, want); err != nil {
+		if err := i.createBundleFolder(folder, want); err != nil {
 			return false, err
 		}
 	case err != nil:
@@ -137,14 +137,14 @@ func readMarkerName(number int) string { return strconv.Itoa(number) + ".read" }
 
 // createBundleFolder creates a bundle's folder, dropping the bundle that has waited longest if there are too many. Its parts can be
 // read again from their source.
-func (b *Inbox) createBundleFolder(folder string, manifestBytes []byte) error {
-	waiting, err := b.listPending()
+func (i *Inbox) createBundleFolder(folder string, manifestBytes []byte) error {
+	waiting, err := i.listPending()
 	if err != nil {
 		return err
 	}
 	if len(waiting) >= BundlesKeptMax {
 		oldest := slices.MinFunc(waiting, func(x, y PendingBundle) int { return int(x.lastModified - y.lastModified) })
-		if err := os.RemoveAll(filepath.Join(b.folder, oldest.Bundle.String())); err != nil {
+		if err := os.RemoveAll(filepath.Join(i.folder, oldest.Bundle.String())); err != nil {
 			return err
 		}
 	}
@@ -155,18 +155,18 @@ func (b *Inbox) createBundleFolder(folder string, manifestBytes []byte) error {
 }
 
 // Pending returns the incomplete bundles, in order of their IDs.
-func (b *Inbox) Pending() ([]PendingBundle, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	waiting, err := b.listPending()
+func (i *Inbox) Pending() ([]PendingBundle, error) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	waiting, err := i.listPending()
 	return waiting, inboxError(err)
 }
 
 // Find returns one bundle, or fault.NotFound if nothing of it is here.
-func (b *Inbox) Find(id ID) (PendingBundle, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	w, err := b.loadBundle(id)
+func (i *Inbox) Find(id ID) (PendingBundle, error) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	w, err := i.loadBundle(id)
 	if errors.Is(err, fs.ErrNotExist) {
 		return w, fault.New(fault.NotFound, "bundle.Inbox", "Nothing of this bundle is here any more. Read its parts again.")
 	}
@@ -174,8 +174,8 @@ func (b *Inbox) Find(id ID) (PendingBundle, error) {
 }
 
 // listPending loads every bundle in the inbox, skipping folders without a manifest. The caller holds mu.
-func (b *Inbox) listPending() ([]PendingBundle, error) {
-	entries, err := os.ReadDir(b.folder)
+func (i *Inbox) listPending() ([]PendingBundle, error) {
+	entries, err := os.ReadDir(i.folder)
 	if err != nil {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func (b *Inbox) listPending() ([]PendingBundle, error) {
 		if err != nil || len(raw) != len(ID{}) {
 			continue
 		}
-		w, err := b.loadBundle(ID(raw))
+		w, err := i.loadBundle(ID(raw))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue // a crash interrupted its creation
 		}
@@ -198,8 +198,8 @@ func (b *Inbox) listPending() ([]PendingBundle, error) {
 }
 
 // loadBundle reads from a bundle's folder which parts are read, waiting or missing.
-func (b *Inbox) loadBundle(id ID) (PendingBundle, error) {
-	folder := filepath.Join(b.folder, id.String())
+func (i *Inbox) loadBundle(id ID) (PendingBundle, error) {
+	folder := filepath.Join(i.folder, id.String())
 	raw, err := os.ReadFile(filepath.Join(folder, manifestFile))
 	if err != nil {
 		return PendingBundle{}, err
@@ -247,23 +247,23 @@ func (b *Inbox) loadBundle(id ID) (PendingBundle, error) {
 }
 
 // openPart opens a part that is here.
-func (b *Inbox) openPart(id ID, number int) (*os.File, error) {
-	file, err := os.Open(filepath.Join(b.folder, id.String(), partFileName(number)))
+func (i *Inbox) openPart(id ID, number int) (*os.File, error) {
+	file, err := os.Open(filepath.Join(i.folder, id.String(), partFileName(number)))
 	return file, inboxError(err)
 }
 
 // markRead records that a part was read and deletes its content. The bundle's folder is removed with its last part.
-func (b *Inbox) markRead(id ID, number int) error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	folder := filepath.Join(b.folder, id.String())
+func (i *Inbox) markRead(id ID, number int) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	folder := filepath.Join(i.folder, id.String())
 	if err := diskfile.Replace(filepath.Join(folder, readMarkerName(number)), nil, partMode); err != nil {
 		return inboxError(err)
 	}
 	if err := os.Remove(filepath.Join(folder, partFileName(number))); err != nil {
 		return inboxError(err)
 	}
-	w, err := b.loadBundle(id)
+	w, err := i.loadBundle(id)
 	if err == nil && len(w.Read) == w.Parts {
 		err = os.RemoveAll(folder)
 	}
@@ -271,17 +271,17 @@ func (b *Inbox) markRead(id ID, number int) error {
 }
 
 // dropPart deletes a part that could not be read to its end.
-func (b *Inbox) dropPart(id ID, number int) error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return inboxError(os.Remove(filepath.Join(b.folder, id.String(), partFileName(number))))
+func (i *Inbox) dropPart(id ID, number int) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return inboxError(os.Remove(filepath.Join(i.folder, id.String(), partFileName(number))))
 }
 
 // Discard deletes an incomplete bundle. What was already imported stays.
-func (b *Inbox) Discard(id ID) error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return inboxError(os.RemoveAll(filepath.Join(b.folder, id.String())))
+func (i *Inbox) Discard(id ID) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return inboxError(os.RemoveAll(filepath.Join(i.folder, id.String())))
 }
 
 // FormatPartNumbers lists part numbers for users: "2", "2 and 5", "2, 4 and 7", "2, 3, 4 and 95 more".

@@ -39,105 +39,105 @@ type writtenPart struct {
 }
 
 // number returns the number of the current or next part, counted from 1.
-func (v *partSet) number() int { return len(v.parts) + 1 }
+func (s *partSet) number() int { return len(s.parts) + 1 }
 
 // hasSingleSection reports whether the current part has only one section, in which case a new part would offer no more room.
-func (v *partSet) hasSingleSection() bool { return v.current != nil && v.current.sections == 1 }
+func (s *partSet) hasSingleSection() bool { return s.current != nil && s.current.sections == 1 }
 
 // size returns the bytes written so far to all parts.
-func (v *partSet) size() int64 {
+func (s *partSet) size() int64 {
 	size := int64(0)
-	for _, part := range v.parts {
+	for _, part := range s.parts {
 		size += part.size
 	}
-	if v.current != nil {
-		size += v.current.size
+	if s.current != nil {
+		size += s.current.size
 	}
 	return size
 }
 
 // partForNewSection returns the current part, creating one if needed, and counts a new section in it.
-func (v *partSet) partForNewSection() (*partWriter, error) {
-	if v.current != nil {
-		v.current.sections++
-		return v.current, nil
+func (s *partSet) partForNewSection() (*partWriter, error) {
+	if s.current != nil {
+		s.current.sections++
+		return s.current, nil
 	}
-	if v.number() > PartsMax {
+	if s.number() > PartsMax {
 		return nil, fault.Newf(fault.Invalid, "bundle.Export", "The bundle would have more than %d parts. Choose larger parts.", PartsMax)
 	}
-	file, err := os.OpenFile(filepath.Join(v.folder, PartName("part", v.number(), 0)), os.O_CREATE|os.O_EXCL|os.O_RDWR, partMode)
+	file, err := os.OpenFile(filepath.Join(s.folder, PartName("part", s.number(), 0)), os.O_CREATE|os.O_EXCL|os.O_RDWR, partMode)
 	if err != nil {
-		return nil, v.wrapError(err)
+		return nil, s.wrapError(err)
 	}
-	h := v.head
-	h.Number = uint64(v.number())
-	v.file = file
-	if v.current, err = newPartWriter(file, &h); err != nil {
-		return nil, v.wrapError(err)
+	h := s.head
+	h.Number = uint64(s.number())
+	s.file = file
+	if s.current, err = newPartWriter(file, &h); err != nil {
+		return nil, s.wrapError(err)
 	}
-	v.current.sections = 1
-	return v.current, nil
+	s.current.sections = 1
+	return s.current, nil
 }
 
 // closePart closes the current part, without its tail.
-func (v *partSet) closePart() error {
-	if v.current == nil {
+func (s *partSet) closePart() error {
+	if s.current == nil {
 		return nil
 	}
-	if err := v.current.out.Flush(); err != nil {
-		return v.wrapError(err)
+	if err := s.current.out.Flush(); err != nil {
+		return s.wrapError(err)
 	}
-	v.parts = append(v.parts, writtenPart{v.file.Name(), v.current.size, v.current.sum.Sum(nil)})
-	err := v.file.Close()
-	v.file, v.current = nil, nil
-	return v.wrapError(err)
+	s.parts = append(s.parts, writtenPart{s.file.Name(), s.current.size, s.current.sum.Sum(nil)})
+	err := s.file.Close()
+	s.file, s.current = nil, nil
+	return s.wrapError(err)
 }
 
 // finish closes the current part, appends a signed tail to every part, syncs them and returns their sizes.
-func (v *partSet) finish(sign func([]byte) []byte) ([]int64, error) {
-	if err := v.closePart(); err != nil {
+func (s *partSet) finish(sign func([]byte) []byte) ([]int64, error) {
+	if err := s.closePart(); err != nil {
 		return nil, err
 	}
-	sizes := make([]int64, 0, len(v.parts))
-	for _, part := range v.parts {
-		end, err := encodeTail(uint64(len(v.parts)), part.sum, sign)
+	sizes := make([]int64, 0, len(s.parts))
+	for _, part := range s.parts {
+		end, err := encodeTail(uint64(len(s.parts)), part.sum, sign)
 		if err != nil {
 			return nil, err
 		}
 		file, err := os.OpenFile(part.path, os.O_APPEND|os.O_WRONLY, partMode)
 		if err != nil {
-			return nil, v.wrapError(err)
+			return nil, s.wrapError(err)
 		}
 		_, err = file.Write(end)
 		if err == nil {
 			err = file.Sync()
 		}
 		if err = errors.Join(err, file.Close()); err != nil {
-			return nil, v.wrapError(err)
+			return nil, s.wrapError(err)
 		}
 		sizes = append(sizes, part.size+int64(len(end)))
 	}
-	v.complete = true
+	s.complete = true
 	return sizes, nil
 }
 
 // removeIfIncomplete removes the files of a bundle that was not finished.
-func (v *partSet) removeIfIncomplete() {
-	if v.complete {
+func (s *partSet) removeIfIncomplete() {
+	if s.complete {
 		return
 	}
-	if v.file != nil {
+	if s.file != nil {
 		// The file is discarded, so errors do not matter.
-		_ = v.file.Close()
-		_ = os.Remove(v.file.Name())
+		_ = s.file.Close()
+		_ = os.Remove(s.file.Name())
 	}
-	for _, part := range v.parts {
+	for _, part := range s.parts {
 		_ = os.Remove(part.path)
 	}
 }
 
 // wrapError gives a disk error a code and a user-facing message. Nil and errors that already have a code are returned unchanged.
-func (v *partSet) wrapError(err error) error {
+func (s *partSet) wrapError(err error) error {
 	if err == nil || fault.CodeOf(err) != fault.Internal {
 		return err
 	}

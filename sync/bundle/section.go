@@ -188,14 +188,14 @@ type headerLimiter struct {
 }
 
 // Read reads from the underlying reader. Until the header has been parsed, it fails once the limit is used up.
-func (g *headerLimiter) Read(p []byte) (int, error) {
-	if g.passed {
-		return g.from.Read(p)
+func (l *headerLimiter) Read(p []byte) (int, error) {
+	if l.passed {
+		return l.from.Read(p)
 	}
-	if g.left == 0 {
+	if l.left == 0 {
 		return 0, errors.New("the list of readers is too long")
 	}
-	n, err := g.from.Read(p[:min(len(p), g.left)])
-	g.left -= n
+	n, err := l.from.Read(p[:min(len(p), l.left)])
+	l.left -= n
 	return n, err
 }

@@ -133,7 +133,7 @@ type announcementSet []announcement
 
 // readSection adds the ports, salts and tags in one section of a DNS message to the set. It returns false if the rest of the message
 // cannot be read.
-func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, error), skip func() error, p *dnsmessage.Parser) bool {
+func (s *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, error), skip func() error, p *dnsmessage.Parser) bool {
 	for range recordsMax {
 		header, err := next()
 		if err != nil {
@@ -146,7 +146,7 @@ func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, er
 			if err != nil {
 				return false
 			}
-			if a := g.findOrAdd(instance); a != nil {
+			if a := s.findOrAdd(instance); a != nil {
 				a.port = r.Port
 			}
 		case is && header.Type == dnsmessage.TypeTXT && header.TTL > 0:
@@ -154,7 +154,7 @@ func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, er
 			if err != nil {
 				return false
 			}
-			if a := g.findOrAdd(instance); a != nil {
+			if a := s.findOrAdd(instance); a != nil {
 				a.readTXT(r.TXT)
 			}
 		default:
@@ -167,17 +167,17 @@ func (g *announcementSet) readSection(next func() (dnsmessage.ResourceHeader, er
 }
 
 // findOrAdd returns an instance's announcement, adding it if needed, or nil if the set is full.
-func (g *announcementSet) findOrAdd(instance string) *announcement {
-	for i := range *g {
-		if (*g)[i].instance == instance {
-			return &(*g)[i]
+func (s *announcementSet) findOrAdd(instance string) *announcement {
+	for i := range *s {
+		if (*s)[i].instance == instance {
+			return &(*s)[i]
 		}
 	}
-	if len(*g) >= answersMax {
+	if len(*s) >= answersMax {
 		return nil
 	}
-	*g = append(*g, announcement{instance: instance})
-	return &(*g)[len(*g)-1]
+	*s = append(*s, announcement{instance: instance})
+	return &(*s)[len(*s)-1]
 }
 
 // readTXT replaces the announcement's salt and tags with those in a TXT record, ignoring malformed values.
@@ -197,6 +197,6 @@ func (a *announcement) readTXT(texts []string) {
 }
 
 // complete returns the announcements that have a port, a salt and at least one tag.
-func (g announcementSet) complete() []announcement {
-	return slices.DeleteFunc(g, func(a announcement) bool { return a.port == 0 || a.salt == nil || len(a.tags) == 0 })
+func (s announcementSet) complete() []announcement {
+	return slices.DeleteFunc(s, func(a announcement) bool { return a.port == 0 || a.salt == nil || len(a.tags) == 0 })
 }

@@ -79,57 +79,57 @@ func New(c Config) (*Service, error) {
 }
 
 // Close stops the service and waits for its goroutines.
-func (n *Service) Close() error {
-	n.cancel()
-	n.running.Wait()
+func (se *Service) Close() error {
+	se.cancel()
+	se.running.Wait()
 	return nil
 }
 
 // SetSearching starts or stops sending queries. Devices that announce themselves are found either way.
-func (n *Service) SetSearching(on bool) {
-	n.mu.Lock()
-	changed := n.searching != on
-	n.searching = on
-	n.mu.Unlock()
+func (se *Service) SetSearching(on bool) {
+	se.mu.Lock()
+	changed := se.searching != on
+	se.searching = on
+	se.mu.Unlock()
 	if changed {
 		select {
-		case n.wake <- struct{}{}:
+		case se.wake <- struct{}{}:
 		default:
 		}
 	}
 }
 
-func (n *Service) isSearching() bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.searching
+func (se *Service) isSearching() bool {
+	se.mu.Lock()
+	defer se.mu.Unlock()
+	return se.searching
 }
 
 // run keeps a socket open, and reopens it whenever the interfaces change.
-func (n *Service) run(ctx context.Context) {
+func (se *Service) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		interfaces, err := n.cfg.Interfaces()
+		interfaces, err := se.cfg.Interfaces()
 		if err != nil || len(interfaces) == 0 {
-			n.logErrorOnce(err)
-			n.pause(ctx, interfaceCheckInterval)
+			se.logErrorOnce(err)
+			se.pause(ctx, interfaceCheckInterval)
 			continue
 		}
 		s, err := openSocket(interfaces)
 		if err != nil {
-			n.logErrorOnce(err)
-			n.pause(ctx, interfaceCheckInterval)
+			se.logErrorOnce(err)
+			se.pause(ctx, interfaceCheckInterval)
 			continue
 		}
 		var reading sync.WaitGroup
-		reading.Go(func() { n.receiveLoop(s) })
-		n.sendLoop(ctx, s, interfaces)
+		reading.Go(func() { se.receiveLoop(s) })
+		se.sendLoop(ctx, s, interfaces)
 		_ = s.conn.Close() // anything unsent is sent on the next socket
 		reading.Wait()
 	}
 }
 
 // pause sleeps for the given time or until ctx ends.
-func (n *Service) pause(ctx context.Context, length time.Duration) {
+func (se *Service) pause(ctx context.Context, length time.Duration) {
 	timer := time.NewTimer(length)
 	defer timer.Stop()
 	select {
@@ -139,8 +139,8 @@ func (n *Service) pause(ctx context.Context, length time.Duration) {
 }
 
 // sendLoop announces this device and sends queries while searching, until the interfaces change.
-func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
-	n.announce(s)
+func (se *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interface) {
+	se.announce(s)
 	reannounce := time.NewTimer(queryIntervalMin) // an announcement may be lost
 	defer reannounce.Stop()
 	interfaceCheck := time.NewTicker(interfaceCheckInterval)
@@ -153,18 +153,18 @@ func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interfac
 		case <-ctx.Done():
 			return
 		case <-reannounce.C:
-			n.announce(s)
-		case <-n.wake:
+			se.announce(s)
+		case <-se.wake:
 			pause = queryIntervalMin
 			queryTimer.Reset(0)
 		case <-queryTimer.C:
-			if n.isSearching() {
-				n.query(s)
+			if se.isSearching() {
+				se.query(s)
 				queryTimer.Reset(pause)
 				pause = min(2*pause, queryIntervalMax)
 			}
 		case <-interfaceCheck.C:
-			if now, err := n.cfg.Interfaces(); err != nil || !sameInterfaces(now, interfaces) {
+			if now, err := se.cfg.Interfaces(); err != nil || !sameInterfaces(now, interfaces) {
 				return
 			}
 		}
@@ -172,29 +172,29 @@ func (n *Service) sendLoop(ctx context.Context, s *socket, interfaces []Interfac
 }
 
 // announce multicasts this device's announcement, unless it listens on no port. A failure is only logged.
-func (n *Service) announce(s *socket) {
-	if n.cfg.Port != 0 {
-		n.logErrorOnce(s.send(n.own.pack))
+func (se *Service) announce(s *socket) {
+	if se.cfg.Port != 0 {
+		se.logErrorOnce(s.send(se.own.pack))
 	}
 }
 
 // query multicasts a query for Holdfast devices. A failure is only logged.
-func (n *Service) query(s *socket) {
-	n.logErrorOnce(s.send(func(netip.Addr) ([]byte, error) { return packQuery() }))
+func (se *Service) query(s *socket) {
+	se.logErrorOnce(s.send(func(netip.Addr) ([]byte, error) { return packQuery() }))
 }
 
 // logErrorOnce logs why discovery does not work, unless the same error was logged last. Nil resets it.
-func (n *Service) logErrorOnce(err error) {
+func (se *Service) logErrorOnce(err error) {
 	message := ""
 	if err != nil && !errors.Is(err, net.ErrClosed) {
 		message = err.Error()
 	}
-	n.mu.Lock()
-	isNew := message != n.lastError
-	n.lastError = message
-	n.mu.Unlock()
+	se.mu.Lock()
+	isNew := message != se.lastError
+	se.lastError = message
+	se.mu.Unlock()
 	if isNew && message != "" {
-		n.cfg.Log.Warn(
+		se.cfg.Log.Warn(
 			"Devices nearby cannot be looked for: this computer or its network does not let multicast pass. Devices whose address is known are reached as always.",
 			"error",
 			err,
@@ -203,7 +203,7 @@ func (n *Service) logErrorOnce(err error) {
 }
 
 // receiveLoop passes packets from the local network to handlePacket until the socket is closed or failuresMax reads in a row fail.
-func (n *Service) receiveLoop(s *socket) {
+func (se *Service) receiveLoop(s *socket) {
 	packet := make([]byte, packetBytesMax+1)
 	for failures := 0; failures < failuresMax; {
 		length, from, err := s.conn.ReadFromUDPAddrPort(packet)
@@ -216,32 +216,32 @@ func (n *Service) receiveLoop(s *socket) {
 		}
 		failures = 0
 		if ip := from.Addr().Unmap(); s.isOnLocalNetwork(ip) {
-			n.handlePacket(s, packet[:length], ip)
+			se.handlePacket(s, packet[:length], ip)
 		}
 	}
 }
 
 // handlePacket answers a query and reports the devices of the site. It uses the packet's source address, whatever the packet claims.
-func (n *Service) handlePacket(s *socket, packet []byte, from netip.Addr) {
+func (se *Service) handlePacket(s *socket, packet []byte, from netip.Addr) {
 	isQuery, answers := parse(packet)
-	if isQuery && n.takeAnswerSlot() {
-		n.announce(s)
+	if isQuery && se.takeAnswerSlot() {
+		se.announce(s)
 	}
 	for i := range answers {
-		if answers[i].instance != n.own.instance && answers[i].matchesSite(n.secret, n.cfg.Sites) {
-			n.cfg.Found(net.JoinHostPort(from.String(), strconv.Itoa(int(answers[i].port))))
+		if answers[i].instance != se.own.instance && answers[i].matchesSite(se.secret, se.cfg.Sites) {
+			se.cfg.Found(net.JoinHostPort(from.String(), strconv.Itoa(int(answers[i].port))))
 		}
 	}
 }
 
 // takeAnswerSlot reports whether answerPause has passed since the last answer, and if so records a new one.
-func (n *Service) takeAnswerSlot() bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
+func (se *Service) takeAnswerSlot() bool {
+	se.mu.Lock()
+	defer se.mu.Unlock()
 	now := time.Now()
-	if now.Sub(n.lastAnswer) < answerPause {
+	if now.Sub(se.lastAnswer) < answerPause {
 		return false
 	}
-	n.lastAnswer = now
+	se.lastAnswer = now
 	return true
 }

@@ -69,10 +69,10 @@ func announce(t *testing.T, authority string, port uint16, sites ...string) *tes
 	return s
 }
 
-func (s *testDevice) mustFind(t *testing.T, port string) {
+func (d *testDevice) mustFind(t *testing.T, port string) {
 	t.Helper()
 	select {
-	case got := <-s.found:
+	case got := <-d.found:
 		if _, found, err := net.SplitHostPort(got); found != port || err != nil {
 			t.Fatalf("it found %s, not one at port %s", got, port)
 		}

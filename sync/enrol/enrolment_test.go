@@ -33,16 +33,16 @@ type testCluster struct {
 	now         time.Time
 }
 
-func (o *testCluster) wall() time.Time {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.now
+func (c *testCluster) wall() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.now
 }
 
-func (o *testCluster) advanceClock(d time.Duration) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.now = o.now.Add(d)
+func (c *testCluster) advanceClock(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.now = c.now.Add(d)
 }
 
 func startTestCluster(t testing.TB, change func(*enrol.IssuerConfig)) *testCluster {
@@ -91,9 +91,9 @@ func serve(t testing.TB, issuer *enrol.Issuer, credentials *enrol.Credentials) (
 	return listener.Addr().String()
 }
 
-func (o *testCluster) invite(t testing.TB, role enrol.Role) enrol.Invite {
+func (c *testCluster) invite(t testing.TB, role enrol.Role) enrol.Invite {
 	t.Helper()
-	invite, err := o.issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: role, Addresses: []string{o.address}})
+	invite, err := c.issuer.Invite(t.Context(), enrol.InviteRequest{Site: "LYO", Role: role, Addresses: []string{c.address}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,12 +104,12 @@ func (o *testCluster) invite(t testing.TB, role enrol.Role) enrol.Invite {
 	return parsed
 }
 
-func (o *testCluster) applicant(t testing.TB) enrol.Applicant {
+func (c *testCluster) applicant(t testing.TB) enrol.Applicant {
 	return enrol.Applicant{
 		Device:     newDevice(t),
 		Name:       "Anna's laptop",
 		PersonName: "Anna",
-		Wall:       o.wall,
+		Wall:       c.wall,
 		Random:     rand.Reader,
 		Addresses:  []string{"10.0.0.9:7400"},
 	}

@@ -148,11 +148,11 @@ func (a Applicant) tryAddresses(
 }
 
 // refusal returns the issuer's reason for refusing, or nil if the request was granted.
-func (a *response) refusal() error {
-	if a.Code == "" {
+func (r *response) refusal() error {
+	if r.Code == "" {
 		return nil
 	}
-	return fault.New(a.Code, "enrol.Issuer", a.Sentence[:min(len(a.Sentence), sentenceBytesMax)])
+	return fault.New(r.Code, "enrol.Issuer", r.Sentence[:min(len(r.Sentence), sentenceBytesMax)])
 }
 
 // requestAt dials one address and runs the enrolment protocol there.

@@ -58,68 +58,68 @@ func OpenHistory(meta MetaStore, cluster string, verify func(message, signature 
 }
 
 // Lineage returns the currently known statements.
-func (b *History) Lineage() Lineage {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.lineage
+func (h *History) Lineage() Lineage {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.lineage
 }
 
 // Statements returns the signed statements, oldest first.
-func (b *History) Statements() [][]byte {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	all := make([][]byte, 0, len(b.lineage))
-	for _, s := range b.lineage {
-		all = append(all, b.raw[s.Generation])
+func (h *History) Statements() [][]byte {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	all := make([][]byte, 0, len(h.lineage))
+	for _, s := range h.lineage {
+		all = append(all, h.raw[s.Generation])
 	}
 	return all
 }
 
 // Learn stores the new statements durably, and calls onRecovery if the newest generation changed. If the authority has not signed one
 // of them, it returns an error and stores none.
-func (b *History) Learn(ctx context.Context, statements [][]byte) error {
+func (h *History) Learn(ctx context.Context, statements [][]byte) error {
 	opened := make([]*Statement, 0, len(statements))
 	for _, raw := range statements {
-		s, err := Open(raw, b.verify, b.cluster)
+		s, err := Open(raw, h.verify, h.cluster)
 		if err != nil {
 			return err
 		}
 		opened = append(opened, s)
 	}
-	newest, changed, err := b.storeNew(ctx, opened, statements)
-	if changed && b.onRecovery != nil {
-		b.onRecovery(newest)
+	newest, changed, err := h.storeNew(ctx, opened, statements)
+	if changed && h.onRecovery != nil {
+		h.onRecovery(newest)
 	}
 	return err
 }
 
 // storeNew stores the statements that are not yet known, and reports whether the newest generation changed.
-func (b *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	before := b.lineage.Generation()
+func (h *History) storeNew(ctx context.Context, opened []*Statement, raw [][]byte) (newest Lineage, changed bool, err error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	before := h.lineage.Generation()
 	for i, s := range opened {
-		extended, isNew := b.lineage.With(s)
+		extended, isNew := h.lineage.With(s)
 		if !isNew {
 			continue
 		}
-		if err := b.meta.SetMeta(ctx, fmt.Sprintf("%s%016x", keyPrefix, s.Generation), raw[i]); err != nil {
-			return b.lineage, b.lineage.Generation() != before, err
+		if err := h.meta.SetMeta(ctx, fmt.Sprintf("%s%016x", keyPrefix, s.Generation), raw[i]); err != nil {
+			return h.lineage, h.lineage.Generation() != before, err
 		}
-		b.lineage = extended
-		b.raw[s.Generation] = raw[i]
+		h.lineage = extended
+		h.raw[s.Generation] = raw[i]
 	}
-	return b.lineage, b.lineage.Generation() != before, nil
+	return h.lineage, h.lineage.Generation() != before, nil
 }
 
 // Generation returns the newest generation that is known, or 0.
-func (b *History) Generation() uint64 { return b.Lineage().Generation() }
+func (h *History) Generation() uint64 { return h.Lineage().Generation() }
 
 // IsAbandoned calls Lineage.IsAbandoned on the current lineage.
-func (b *History) IsAbandoned(f record.Frontier) bool { return b.Lineage().IsAbandoned(f) }
+func (h *History) IsAbandoned(f record.Frontier) bool { return h.Lineage().IsAbandoned(f) }
 
 // NextGeneration calls Lineage.NextGeneration on the current lineage.
-func (b *History) NextGeneration(f record.Frontier) uint64 { return b.Lineage().NextGeneration(f) }
+func (h *History) NextGeneration(f record.Frontier) uint64 { return h.Lineage().NextGeneration(f) }
 
 // LastCommonCommit calls Lineage.LastCommonCommit on the current lineage.
-func (b *History) LastCommonCommit(f record.Frontier) uint64 { return b.Lineage().LastCommonCommit(f) }
+func (h *History) LastCommonCommit(f record.Frontier) uint64 { return h.Lineage().LastCommonCommit(f) }

@@ -32,7 +32,7 @@ type fixture struct {
 	begun   []record.Frontier
 }
 
-func (b *fixture) KeyOf(record.DeviceID) ed25519.PublicKey    { return b.desktop.PublicKey() }
+func (f *fixture) KeyOf(record.DeviceID) ed25519.PublicKey    { return f.desktop.PublicKey() }
 func (*fixture) Spaces(record.DeviceID) []session.SpaceStatus { return nil }
 func (*fixture) Reconnect(record.DeviceID)                    {}
 

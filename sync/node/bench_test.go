@@ -147,24 +147,24 @@ func newTracker(s *store.Store) *tracker {
 	return k
 }
 
-func (k *tracker) wait(id record.EditID) {
-	k.mu.Lock()
-	if _, known := k.reached[id.Incarnation]; !known {
-		k.reached[id.Incarnation] = k.store.CommittedSequence(nodetest.Lyon, id.Incarnation)
+func (t *tracker) wait(id record.EditID) {
+	t.mu.Lock()
+	if _, known := t.reached[id.Incarnation]; !known {
+		t.reached[id.Incarnation] = t.store.CommittedSequence(nodetest.Lyon, id.Incarnation)
 	}
-	if id.Sequence <= k.reached[id.Incarnation] {
-		k.mu.Unlock()
+	if id.Sequence <= t.reached[id.Incarnation] {
+		t.mu.Unlock()
 		return
 	}
 	c := make(chan struct{})
-	k.waiting[id] = c
-	k.mu.Unlock()
+	t.waiting[id] = c
+	t.mu.Unlock()
 	<-c
 }
 
-func (k *tracker) close() {
-	k.changes.Close()
-	k.done.Wait()
+func (t *tracker) close() {
+	t.changes.Close()
+	t.done.Wait()
 }
 
 // noopMachine is a state machine that does nothing.

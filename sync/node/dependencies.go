@@ -13,8 +13,8 @@ const dependencyWaitMax = 10 * time.Second
 // awaitsDependency reports whether an edit must wait for another device's edit that its author had seen. Edits travel device by device,
 // so a transition can arrive before the transition or vote that it follows, and would then be parked. Plain values need not wait,
 // because they merge the same in any order.
-func (w *entryBuilder) awaitsDependency(e *record.Edit) bool {
-	if w.input.Awaits == nil {
+func (b *entryBuilder) awaitsDependency(e *record.Edit) bool {
+	if b.input.Awaits == nil {
 		return false
 	}
 	for i := range e.Mutations {
@@ -26,8 +26,8 @@ func (w *entryBuilder) awaitsDependency(e *record.Edit) bool {
 			if seen.Incarnation == e.ID.Incarnation {
 				continue
 			}
-			next := record.EditID{Incarnation: seen.Incarnation, Sequence: w.sequence(seen.Incarnation) + 1}
-			if seen.Sequence >= next.Sequence && w.input.Awaits(next) {
+			next := record.EditID{Incarnation: seen.Incarnation, Sequence: b.sequence(seen.Incarnation) + 1}
+			if seen.Sequence >= next.Sequence && b.input.Awaits(next) {
 				return true
 			}
 		}
@@ -48,11 +48,11 @@ type awaitedEdit struct {
 
 // shouldWait reports whether an edit has been awaited for less than dependencyWaitMax, and if so sets running. The first call for an
 // edit starts its timer; one that did not arrive in time is not awaited again.
-func (p *dependencyTimer) shouldWait(next record.EditID, now time.Time) bool {
-	if p.awaited[next.Incarnation].sequence != next.Sequence {
-		p.awaited = putInMap(p.awaited, next.Incarnation, awaitedEdit{sequence: next.Sequence, since: now})
+func (t *dependencyTimer) shouldWait(next record.EditID, now time.Time) bool {
+	if t.awaited[next.Incarnation].sequence != next.Sequence {
+		t.awaited = putInMap(t.awaited, next.Incarnation, awaitedEdit{sequence: next.Sequence, since: now})
 	}
-	waiting := now.Sub(p.awaited[next.Incarnation].since) < dependencyWaitMax
-	p.running = p.running || waiting
+	waiting := now.Sub(t.awaited[next.Incarnation].since) < dependencyWaitMax
+	t.running = t.running || waiting
 	return waiting
 }

@@ -43,20 +43,20 @@ func newLogStore(s *raftlog.Store, key []byte) (raft.LogStore, error) {
 }
 
 // checkKey decrypts the last entry. Raft would read it next, but does not preserve the error's code.
-func (s encryptedLog) checkKey() error {
-	last, err := s.LastIndex()
+func (l encryptedLog) checkKey() error {
+	last, err := l.LastIndex()
 	if err != nil || last == 0 {
 		return err
 	}
-	return s.GetLog(last, &raft.Log{})
+	return l.GetLog(last, &raft.Log{})
 }
 
 // GetLog reads an entry and decrypts its data. It fails with fault.Corrupt if the entry was written with another key.
-func (s encryptedLog) GetLog(index uint64, into *raft.Log) error {
-	if err := s.Store.GetLog(index, into); err != nil {
+func (l encryptedLog) GetLog(index uint64, into *raft.Log) error {
+	if err := l.Store.GetLog(index, into); err != nil {
 		return err
 	}
-	data, err := s.box.Open(nil, nil, into.Data, associatedData(into))
+	data, err := l.box.Open(nil, nil, into.Data, associatedData(into))
 	if err != nil {
 		return fault.Wrap(
 			err,
@@ -70,17 +70,17 @@ func (s encryptedLog) GetLog(index uint64, into *raft.Log) error {
 }
 
 // StoreLog implements raft.LogStore.
-func (s encryptedLog) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
+func (l encryptedLog) StoreLog(entry *raft.Log) error { return l.StoreLogs([]*raft.Log{entry}) }
 
 // StoreLogs implements raft.LogStore. It encrypts copies, because Raft keeps using the entries.
-func (s encryptedLog) StoreLogs(entries []*raft.Log) error {
+func (l encryptedLog) StoreLogs(entries []*raft.Log) error {
 	sealed := make([]*raft.Log, len(entries))
 	for i, entry := range entries {
 		encrypted := *entry
-		encrypted.Data = s.box.Seal(nil, nil, entry.Data, associatedData(entry))
+		encrypted.Data = l.box.Seal(nil, nil, entry.Data, associatedData(entry))
 		sealed[i] = &encrypted
 	}
-	return s.Store.StoreLogs(sealed)
+	return l.Store.StoreLogs(sealed)
 }
 
 // associatedData returns the authenticated data that binds a ciphertext to its entry.

@@ -24,8 +24,8 @@ func giveUpDraft(about record.ID, edits ...*record.Edit) record.Draft {
 }
 
 // touching implements PlanInput.Touching on the pending edits.
-func (b *planFixture) touching(id record.ID) (edits []*record.Edit) {
-	for _, e := range b.pending {
+func (f *planFixture) touching(id record.ID) (edits []*record.Edit) {
+	for _, e := range f.pending {
 		for i := range e.Mutations {
 			if e.Mutations[i].Record == id {
 				edits = append(edits, e)

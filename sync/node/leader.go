@@ -286,12 +286,12 @@ func (l *leaderTerm) expireProposals() {
 }
 
 // setResult stores Raft's response, or the error that leaves the entry's fate unknown.
-func (f *proposal) setResult(future raft.ApplyFuture, err error) {
+func (p *proposal) setResult(future raft.ApplyFuture, err error) {
 	if err != nil {
-		f.unknown = err
+		p.unknown = err
 		return
 	}
 	if v, ok := future.Response().(applyResult); ok {
-		f.result = v
+		p.result = v
 	}
 }

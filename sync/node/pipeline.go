@@ -40,146 +40,146 @@ type proposal struct {
 // canPropose reports whether another entry may be planned now. With none in flight, any tentative edit or a due generation change is
 // enough; otherwise the pipeline must be healthy and not full, with pipelineThreshold more edits waiting. A stopped leader proposes
 // only generation changes.
-func (w *pipeline) canPropose() bool {
-	st := w.node.cfg.Store
-	if w.node.isStopped() {
-		return len(w.proposals) == 0 && w.needsNewGeneration()
+func (p *pipeline) canPropose() bool {
+	st := p.node.cfg.Store
+	if p.node.isStopped() {
+		return len(p.proposals) == 0 && p.needsNewGeneration()
 	}
-	if len(w.proposals) == 0 {
-		return st.PendingIn(w.space) > 0 || w.needsNewGeneration()
+	if len(p.proposals) == 0 {
+		return st.PendingIn(p.space) > 0 || p.needsNewGeneration()
 	}
-	if w.broken || w.isolating > 0 || len(w.proposals) >= depthMax {
+	if p.broken || p.isolating > 0 || len(p.proposals) >= depthMax {
 		return false
 	}
 	editsInFlight := 0
-	for _, proposed := range w.proposals {
+	for _, proposed := range p.proposals {
 		editsInFlight += len(proposed.plan.Entry.Outcomes)
 	}
-	return st.PendingIn(w.space)-editsInFlight >= pipelineThreshold
+	return st.PendingIn(p.space)-editsInFlight >= pipelineThreshold
 }
 
 // needsNewGeneration reports whether the space is still in an earlier generation than the Raft cluster.
-func (w *pipeline) needsNewGeneration() bool {
-	frontier := w.node.cfg.Store.Frontier(w.space)
-	return frontier.Commit > 0 && frontier.Generation < w.generation
+func (p *pipeline) needsNewGeneration() bool {
+	frontier := p.node.cfg.Store.Frontier(p.space)
+	return frontier.Commit > 0 && frontier.Generation < p.generation
 }
 
 // planInput returns the planner's input for the state after the proposals in flight.
-func (w *pipeline) planInput(now clock.Stamp) PlanInput {
-	st := w.node.cfg.Store
+func (p *pipeline) planInput(now clock.Stamp) PlanInput {
+	st := p.node.cfg.Store
 	s := PlanInput{
-		Frontier: w.frontier(), Generation: w.generation, Now: now, Committed: w, Sequence: w.sequence, EditsMax: limit.EntryEdits,
-		PoisonReason: func(id record.EditID) string { return w.poisoned[id] },
-		Refused:      func(id record.ID) bool { return w.isCreationRefused(id) },
+		Frontier: p.frontier(), Generation: p.generation, Now: now, Committed: p, Sequence: p.sequence, EditsMax: limit.EntryEdits,
+		PoisonReason: func(id record.EditID) string { return p.poisoned[id] },
+		Refused:      func(id record.ID) bool { return p.isCreationRefused(id) },
 		Pending: func(after store.PendingCursor, pageSize int) []*record.Edit {
-			return st.PendingAfter(w.space, after, pageSize)
+			return st.PendingAfter(p.space, after, pageSize)
 		},
 		Touching: st.PendingOf,
-		Awaits:   func(next record.EditID) bool { return w.dependencies.shouldWait(next, time.Now()) },
+		Awaits:   func(next record.EditID) bool { return p.dependencies.shouldWait(next, time.Now()) },
 	}
-	if w.isolating > 0 {
+	if p.isolating > 0 {
 		s.EditsMax = 1
 	}
-	if len(w.proposals) == 0 {
-		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.PlanRedaction(ctx, w.space, r) }
+	if len(p.proposals) == 0 {
+		s.Redactable = func(ctx context.Context, r *record.Redaction) error { return st.PlanRedaction(ctx, p.space, r) }
 	}
 	return s
 }
 
 // plan plans the next entry, leaving out blocked incarnations.
-func (w *pipeline) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
-	s, planner := w.planInput(now), w.node.planner
-	if len(w.blocked) > 0 {
+func (p *pipeline) plan(ctx context.Context, now clock.Stamp) (*Plan, error) {
+	s, planner := p.planInput(now), p.node.planner
+	if len(p.blocked) > 0 {
 		s.Touching = nil // deciding that a blocked edit is given up could not be committed either
 		ready := planner.readyFunc()
 		planner.Ready = func(committed record.Reader, e *record.Edit) bool {
-			return !w.blocked[e.ID.Incarnation] && ready(committed, e)
+			return !p.blocked[e.ID.Incarnation] && ready(committed, e)
 		}
 	}
 	return planner.Plan(ctx, s)
 }
 
 // frontier returns the space's frontier after the proposals in flight.
-func (w *pipeline) frontier() record.Frontier {
-	if len(w.proposals) > 0 {
-		return w.proposals[len(w.proposals)-1].plan.Frontier
+func (p *pipeline) frontier() record.Frontier {
+	if len(p.proposals) > 0 {
+		return p.proposals[len(p.proposals)-1].plan.Frontier
 	}
-	frontier := w.node.cfg.Store.Frontier(w.space)
-	frontier.Space = w.space
+	frontier := p.node.cfg.Store.Frontier(p.space)
+	frontier.Space = p.space
 	return frontier
 }
 
 // sequence returns an incarnation's committed sequence after the proposals in flight.
-func (w *pipeline) sequence(incarnation record.Incarnation) uint64 {
-	for _, proposed := range slices.Backward(w.proposals) {
+func (p *pipeline) sequence(incarnation record.Incarnation) uint64 {
+	for _, proposed := range slices.Backward(p.proposals) {
 		if sequence, found := proposed.plan.Sequences[incarnation]; found {
 			return sequence
 		}
 	}
-	return w.node.cfg.Store.CommittedSequence(w.space, incarnation)
+	return p.node.cfg.Store.CommittedSequence(p.space, incarnation)
 }
 
 // Committed implements record.Reader for the state after the proposals in flight. Other spaces are read as currently committed.
-func (w *pipeline) Committed(id record.ID) (*record.State, error) {
-	for _, proposed := range slices.Backward(w.proposals) {
+func (p *pipeline) Committed(id record.ID) (*record.State, error) {
+	for _, proposed := range slices.Backward(p.proposals) {
 		if state, found := proposed.plan.States[id]; found {
 			return state, nil
 		}
 	}
-	return w.node.cfg.Store.Committed(id)
+	return p.node.cfg.Store.Committed(id)
 }
 
 // isCreationRefused reports whether the creation of a record was refused. A read error counts as not refused, so dependent edits keep
 // waiting.
-func (w *pipeline) isCreationRefused(id record.ID) bool {
-	refused, err := w.node.cfg.Store.CreationRejected(w.space, id)
+func (p *pipeline) isCreationRefused(id record.ID) bool {
+	refused, err := p.node.cfg.Store.CreationRejected(p.space, id)
 	return err == nil && refused
 }
 
 // complete records a proposal's result and removes finished proposals in order. Until then a later proposal's states hide an earlier
 // one's.
-func (w *pipeline) complete(proposed *proposal) {
-	if !slices.Contains(w.proposals, proposed) {
+func (p *pipeline) complete(proposed *proposal) {
+	if !slices.Contains(p.proposals, proposed) {
 		return // it timed out earlier
 	}
 	if !proposed.result.applied {
-		w.broken = true
+		p.broken = true
 	}
 	if proposed.result.err != nil {
-		w.isolateInvalidEdit(proposed)
-	} else if proposed.result.applied && w.isolating > 0 {
-		w.isolating -= len(proposed.plan.Entry.Outcomes)
+		p.isolateInvalidEdit(proposed)
+	} else if proposed.result.applied && p.isolating > 0 {
+		p.isolating -= len(proposed.plan.Entry.Outcomes)
 	}
-	for len(w.proposals) > 0 && w.proposals[0].done {
-		w.proposals = w.proposals[1:]
+	for len(p.proposals) > 0 && p.proposals[0].done {
+		p.proposals = p.proposals[1:]
 	}
-	if len(w.proposals) == 0 {
-		w.broken = false
+	if len(p.proposals) == 0 {
+		p.broken = false
 	}
 }
 
 // isolateInvalidEdit narrows down the edit that made an entry invalid. It first switches to one edit per entry, then marks the edit as
 // poison, and finally blocks its incarnation.
-func (w *pipeline) isolateInvalidEdit(proposed *proposal) {
-	log := w.node.cfg.Log
+func (p *pipeline) isolateInvalidEdit(proposed *proposal) {
+	log := p.node.cfg.Log
 	edits := proposed.plan.Entry.Edits
 	if len(edits) != 1 {
-		w.isolating = max(len(edits), 1)
+		p.isolating = max(len(edits), 1)
 		log.Warn(
 			"An entry was refused; its changes are tried one by one.",
-			"space", w.space, "changes", len(edits), "error", proposed.result.err,
+			"space", p.space, "changes", len(edits), "error", proposed.result.err,
 		)
 		return
 	}
 	for incarnation, sequence := range proposed.plan.Sequences {
 		id := record.EditID{Incarnation: incarnation, Sequence: sequence}
-		if _, alreadyPoison := w.poisoned[id]; alreadyPoison {
-			w.blocked = putInMap(w.blocked, incarnation, true)
-			log.Error("The changes of a device cannot be committed.", "space", w.space, "edit", id.String(), "error", proposed.result.err)
+		if _, alreadyPoison := p.poisoned[id]; alreadyPoison {
+			p.blocked = putInMap(p.blocked, incarnation, true)
+			log.Error("The changes of a device cannot be committed.", "space", p.space, "edit", id.String(), "error", proposed.result.err)
 			return
 		}
-		w.poisoned = putInMap(w.poisoned, id, "It cannot be committed: "+fault.SentenceOf(proposed.result.err))
-		log.Error("A change cannot be committed and becomes poison.", "space", w.space, "edit", id.String(), "error", proposed.result.err)
+		p.poisoned = putInMap(p.poisoned, id, "It cannot be committed: "+fault.SentenceOf(proposed.result.err))
+		log.Error("A change cannot be committed and becomes poison.", "space", p.space, "edit", id.String(), "error", proposed.result.err)
 	}
 }
 

@@ -132,16 +132,16 @@ type entryBuilder struct {
 }
 
 // Committed implements record.Reader, including the effects of the edits planned so far.
-func (w *entryBuilder) Committed(id record.ID) (*record.State, error) {
-	if state, decided := w.states[id]; decided {
+func (b *entryBuilder) Committed(id record.ID) (*record.State, error) {
+	if state, decided := b.states[id]; decided {
 		return state, nil
 	}
-	if state, known := w.read[id]; known {
+	if state, known := b.read[id]; known {
 		return state, nil
 	}
-	state, err := w.input.Committed.Committed(id)
+	state, err := b.input.Committed.Committed(id)
 	if err == nil {
-		w.read[id] = state
+		b.read[id] = state
 	}
 	return state, err
 }
@@ -151,9 +151,9 @@ func (w *entryBuilder) Committed(id record.ID) (*record.State, error) {
 type readinessReader struct{ *entryBuilder }
 
 // Committed returns a record's state including the edits planned so far, or an empty state if its creation was refused.
-func (x readinessReader) Committed(id record.ID) (*record.State, error) {
-	state, err := x.entryBuilder.Committed(id)
-	if state != nil || err != nil || x.input.Refused == nil || !x.input.Refused(id) {
+func (r readinessReader) Committed(id record.ID) (*record.State, error) {
+	state, err := r.entryBuilder.Committed(id)
+	if state != nil || err != nil || r.input.Refused == nil || !r.input.Refused(id) {
 		return state, err
 	}
 	return &record.State{ID: id}, nil
@@ -162,20 +162,20 @@ func (x readinessReader) Committed(id record.ID) (*record.State, error) {
 const pageEdits = 512
 
 // addPendingEdits adds pending edits to the entry, page by page, until it is full or none is left.
-func (w *entryBuilder) addPendingEdits(ctx context.Context) error {
+func (b *entryBuilder) addPendingEdits(ctx context.Context) error {
 	var after store.PendingCursor
 	for {
-		page := w.input.Pending(after, pageEdits)
+		page := b.input.Pending(after, pageEdits)
 		for _, edit := range page {
 			for edit != nil {
 				if err := ctx.Err(); err != nil {
 					return err
 				}
-				added, full := w.consider(ctx, edit)
+				added, full := b.consider(ctx, edit)
 				if full {
 					return nil
 				}
-				edit = w.deferredSuccessor(edit, added)
+				edit = b.deferredSuccessor(edit, added)
 			}
 		}
 		if len(page) < pageEdits {
@@ -188,118 +188,118 @@ func (w *entryBuilder) addPendingEdits(ctx context.Context) error {
 
 // deferredSuccessor removes and returns the next edit of e's incarnation if it was deferred because it came before e. It returns nil if
 // there is none or e was not added.
-func (w *entryBuilder) deferredSuccessor(e *record.Edit, added bool) *record.Edit {
+func (b *entryBuilder) deferredSuccessor(e *record.Edit, added bool) *record.Edit {
 	if !added {
 		return nil
 	}
 	next := record.EditID{Incarnation: e.ID.Incarnation, Sequence: e.ID.Sequence + 1}
-	found := w.early[next]
-	delete(w.early, next)
+	found := b.early[next]
+	delete(b.early, next)
 	return found
 }
 
 // sequence returns an incarnation's committed sequence, including the edits planned so far.
-func (w *entryBuilder) sequence(incarnation record.Incarnation) uint64 {
-	if sequence, planned := w.sequences[incarnation]; planned {
+func (b *entryBuilder) sequence(incarnation record.Incarnation) uint64 {
+	if sequence, planned := b.sequences[incarnation]; planned {
 		return sequence
 	}
-	return w.input.Sequence(incarnation)
+	return b.input.Sequence(incarnation)
 }
 
 // consider decides an edit and adds it to the entry if it is next in its incarnation. An edit that comes early is deferred, and one
 // that must wait holds back the rest of its incarnation. It reports whether the edit was added and whether the entry is full.
-func (w *entryBuilder) consider(ctx context.Context, e *record.Edit) (added, full bool) {
+func (b *entryBuilder) consider(ctx context.Context, e *record.Edit) (added, full bool) {
 	incarnation := e.ID.Incarnation
-	committed := w.sequence(incarnation)
+	committed := b.sequence(incarnation)
 	switch {
 	case e.ID.Sequence <= committed:
 		return false, false // already in flight
-	case w.stuck[incarnation]:
-		w.waiting++
+	case b.stuck[incarnation]:
+		b.waiting++
 		return false, false
 	case e.ID.Sequence > committed+1:
-		w.early[e.ID] = e
+		b.early[e.ID] = e
 		return false, false
 	}
-	outcome, states := w.decide(ctx, e)
+	outcome, states := b.decide(ctx, e)
 	if outcome != nil && outcome.Redacts != nil {
-		if len(w.entry.Outcomes) > 0 {
+		if len(b.entry.Outcomes) > 0 {
 			return false, true // a redaction needs an entry of its own
 		}
-		outcome, states = w.completeRedaction(ctx, e, outcome, states)
+		outcome, states = b.completeRedaction(ctx, e, outcome, states)
 	}
 	if outcome == nil {
-		w.stuck[incarnation] = true
-		w.waiting++
+		b.stuck[incarnation] = true
+		b.waiting++
 		return false, false
 	}
-	added, full = w.add(e, outcome, states)
+	added, full = b.add(e, outcome, states)
 	return added, full || outcome.Redacts != nil
 }
 
 // completeRedaction completes a redaction's outcome. It returns nil if the redaction must wait, as while entries are in flight.
-func (w *entryBuilder) completeRedaction(
+func (b *entryBuilder) completeRedaction(
 	ctx context.Context,
 	e *record.Edit,
 	o *record.Outcome,
 	states map[record.ID]*record.State,
 ) (*record.Outcome, map[record.ID]*record.State) {
-	if w.input.Redactable == nil {
+	if b.input.Redactable == nil {
 		return nil, nil
 	}
-	err := w.input.Redactable(ctx, o.Redacts)
+	err := b.input.Redactable(ctx, o.Redacts)
 	switch {
 	case err == nil:
 		return o, states
 	case fault.Is(err, fault.Invalid):
-		return w.poisonOutcome(e, fault.SentenceOf(err)), nil
+		return b.poisonOutcome(e, fault.SentenceOf(err)), nil
 	}
-	w.failed = err
+	b.failed = err
 	return nil, nil
 }
 
 // add numbers an edit's outcome and appends both to the entry, with the new record states, unless that would exceed the entry's size
 // limit. The first edit is always added. It reports whether the edit was added and whether the entry is full.
-func (w *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (added, full bool) {
+func (b *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[record.ID]*record.State) (added, full bool) {
 	outcome.Edit, outcome.Hash = e.ID, e.Sealed.Hash()
-	outcome.Commit = w.entry.EvaluatedAt + uint64(len(w.entry.Outcomes)) + 1
+	outcome.Commit = b.entry.EvaluatedAt + uint64(len(b.entry.Outcomes)) + 1
 	encoded := record.EncodeOutcome(outcome)
 	size := len(encoded) + len(e.Sealed.Header) + len(e.Sealed.Payload) + len(e.Sealed.Signature)
-	if len(w.entry.Outcomes) > 0 && w.bytes+size > limit.EntryBytes {
+	if len(b.entry.Outcomes) > 0 && b.bytes+size > limit.EntryBytes {
 		return false, true
 	}
-	w.bytes += size
+	b.bytes += size
 	if outcome.Result == record.Poison {
-		w.poisonCauses = append(w.poisonCauses, e.ID.String()+" "+outcome.PanicMessage)
+		b.poisonCauses = append(b.poisonCauses, e.ID.String()+" "+outcome.PanicMessage)
 	}
-	w.entry.Edits = append(w.entry.Edits, e.Sealed)
-	w.entry.Outcomes = append(w.entry.Outcomes, encoded)
+	b.entry.Edits = append(b.entry.Edits, e.Sealed)
+	b.entry.Outcomes = append(b.entry.Outcomes, encoded)
 	for id, state := range states {
-		w.states[id] = state
+		b.states[id] = state
 	}
-	w.sequences[e.ID.Incarnation] = e.ID.Sequence
-	return true, len(w.entry.Outcomes) >= w.input.EditsMax
+	b.sequences[e.ID.Incarnation] = e.ID.Sequence
+	return true, len(b.entry.Outcomes) >= b.input.EditsMax
 }
 
 // decide returns an edit's outcome and the new record states, or nil if the edit has to wait. An invalid edit becomes poison; any other
 // error of the decider is kept in w.failed and leaves the edit waiting.
-func (w *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
-	if w.input.PoisonReason != nil {
-		if reason := w.input.PoisonReason(e.ID); reason != "" {
-			return w.poisonOutcome(e, reason), nil
+func (b *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
+	if b.input.PoisonReason != nil {
+		if reason := b.input.PoisonReason(e.ID); reason != "" {
+			return b.poisonOutcome(e, reason), nil
 		}
 	}
-	if w.awaitsDependency(e) {
+	if b.awaitsDependency(e) {
 		return nil, nil
 	}
-	outcome, states, err := w.callDecider(ctx, e)
+	outcome, states, err := b.callDecider(ctx, e)
 	if err == nil {
 		return outcome, states
 	}
 	if fault.Is(err, fault.Invalid) {
-		return w.poisonOutcome(e, fault.SentenceOf(err)), nil
+		return b.poisonOutcome(e, fault.SentenceOf(err)), nil
 	}
-	w.failed = err
+	b.failed = err
 	return nil, nil
 }
 
@@ -316,20 +316,20 @@ func (p *Planner) readyFunc() func(record.Reader, *record.Edit) bool {
 
 // callDecider evaluates an edit. It returns a nil outcome if this release does not understand the edit, or if the edit is not ready and
 // has not been given up. A panic becomes a poison outcome.
-func (w *entryBuilder) callDecider(
+func (b *entryBuilder) callDecider(
 	ctx context.Context, e *record.Edit,
 ) (outcome *record.Outcome, states map[record.ID]*record.State, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			outcome, states, err = w.poisonOutcome(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
+			outcome, states, err = b.poisonOutcome(e, fmt.Sprintf("Deciding on it failed: %v.", r)), nil, nil
 		}
 	}()
-	ready := w.planner.readyFunc()
-	versions, checksVersions := w.planner.Decider.(VersionChecker)
-	if checksVersions && !versions.Understands(e) || !ready(readinessReader{w}, e) && !w.isGivenUp(e) {
+	ready := b.planner.readyFunc()
+	versions, checksVersions := b.planner.Decider.(VersionChecker)
+	if checksVersions && !versions.Understands(e) || !ready(readinessReader{b}, e) && !b.isGivenUp(e) {
 		return nil, nil, nil
 	}
-	outcome, states, err = w.planner.Decider.Decide(ctx, w, e, w.input.Now)
+	outcome, states, err = b.planner.Decider.Decide(ctx, b, e, b.input.Now)
 	if err == nil && outcome == nil {
 		err = fault.New(fault.Internal, "node.Plan", "A change was left without a decision. It is tried again.")
 	}
@@ -338,21 +338,21 @@ func (w *entryBuilder) callDecider(
 
 // isGivenUp reports whether e waits for a missing record that no tentative edit here creates, and an authorised tentative edit has
 // asked to stop waiting for it. e is then decided as it stands, and parked.
-func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
-	if w.input.Touching == nil {
+func (b *entryBuilder) isGivenUp(e *record.Edit) bool {
+	if b.input.Touching == nil {
 		return false
 	}
-	missing, err := record.MissingRecords(readinessReader{w}, e)
+	missing, err := record.MissingRecords(readinessReader{b}, e)
 	if err != nil {
 		return false
 	}
 	givenUp := false
 	for _, id := range missing {
-		for _, other := range w.input.Touching(id) {
+		for _, other := range b.input.Touching(id) {
 			if other.Creates(id) {
 				return false
 			}
-			givenUp = givenUp || other.ResolvesParked(e.ID) && w.planner.Decider.MayGiveUp(w, other, e)
+			givenUp = givenUp || other.ResolvesParked(e.ID) && b.planner.Decider.MayGiveUp(b, other, e)
 		}
 	}
 	return givenUp
@@ -362,27 +362,27 @@ func (w *entryBuilder) isGivenUp(e *record.Edit) bool {
 const sentenceBytesMax = 500
 
 // poisonOutcome returns the outcome that marks an edit as poison, with the reason cut to sentenceBytesMax.
-func (w *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
+func (b *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{
 		Edit: e.ID, Hash: e.Sealed.Hash(), Result: record.Poison, PanicMessage: why,
-		Effective: min(e.Time, w.input.Now.Add(limit.ClockTolerance)),
+		Effective: min(e.Time, b.input.Now.Add(limit.ClockTolerance)),
 		Reason:    &record.Reason{Code: record.ReasonPoison, Sentence: why},
 	}
 }
 
 // build returns the finished plan.
-func (w *entryBuilder) build() *Plan {
-	after := w.input.Frontier
-	after.Commit += uint64(len(w.entry.Outcomes))
-	for _, outcome := range w.entry.Outcomes {
+func (b *entryBuilder) build() *Plan {
+	after := b.input.Frontier
+	after.Commit += uint64(len(b.entry.Outcomes))
+	for _, outcome := range b.entry.Outcomes {
 		after.Chain = record.ChainHash(after.Chain, outcome)
 	}
-	if len(w.entry.Outcomes) > 0 {
-		after.Generation, after.Time = w.entry.Generation, w.entry.Time
+	if len(b.entry.Outcomes) > 0 {
+		after.Generation, after.Time = b.entry.Generation, b.entry.Time
 	}
 	return &Plan{
-		Entry: w.entry, Frontier: after, States: w.states, Sequences: w.sequences, Waiting: w.waiting + len(w.early), Failed: w.failed,
-		PoisonCauses: w.poisonCauses,
+		Entry: b.entry, Frontier: after, States: b.states, Sequences: b.sequences, Waiting: b.waiting + len(b.early), Failed: b.failed,
+		PoisonCauses: b.poisonCauses,
 	}
 }

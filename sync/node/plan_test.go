@@ -53,33 +53,33 @@ func newPlanFixture(pending ...*record.Edit) *planFixture {
 
 func byTime(a, b *record.Edit) int { return cmp.Or(cmp.Compare(a.Time, b.Time), a.ID.Compare(b.ID)) }
 
-func (b *planFixture) Committed(id record.ID) (*record.State, error) { return b.states[id], nil }
+func (f *planFixture) Committed(id record.ID) (*record.State, error) { return f.states[id], nil }
 
-func (b *planFixture) planInput(now clock.Stamp) node.PlanInput {
+func (f *planFixture) planInput(now clock.Stamp) node.PlanInput {
 	return node.PlanInput{
-		Frontier: b.frontier, Generation: 1, Now: now, Committed: b,
-		Sequence: func(of record.Incarnation) uint64 { return b.sequences[of] },
+		Frontier: f.frontier, Generation: 1, Now: now, Committed: f,
+		Sequence: func(of record.Incarnation) uint64 { return f.sequences[of] },
 		Pending: func(after store.PendingCursor, most int) []*record.Edit {
 			from := 0
-			for from < len(b.pending) &&
-				cmp.Or(cmp.Compare(b.pending[from].Time, after.Time), b.pending[from].ID.Compare(after.Edit)) <= 0 {
+			for from < len(f.pending) &&
+				cmp.Or(cmp.Compare(f.pending[from].Time, after.Time), f.pending[from].ID.Compare(after.Edit)) <= 0 {
 				from++
 			}
-			return b.pending[from:min(len(b.pending), from+most)]
+			return f.pending[from:min(len(f.pending), from+most)]
 		},
 	}
 }
 
 // apply treats a plan as committed.
-func (b *planFixture) apply(p *node.Plan) {
+func (f *planFixture) apply(p *node.Plan) {
 	for id, state := range p.States {
-		b.states[id] = state
+		f.states[id] = state
 	}
 	for of, sequence := range p.Sequences {
-		b.sequences[of] = sequence
+		f.sequences[of] = sequence
 	}
-	b.frontier = p.Frontier
-	b.pending = slices.DeleteFunc(b.pending, func(e *record.Edit) bool { return e.ID.Sequence <= b.sequences[e.ID.Incarnation] })
+	f.frontier = p.Frontier
+	f.pending = slices.DeleteFunc(f.pending, func(e *record.Edit) bool { return e.ID.Sequence <= f.sequences[e.ID.Incarnation] })
 }
 
 func plan(t interface{ Fatal(...any) }, s node.PlanInput) *node.Plan {

@@ -43,23 +43,23 @@ func newRaftLogger(lifetime context.Context, to *slog.Logger, wall clock.Wall) r
 
 // isRepeat reports whether a message about the same member was logged within repeatInterval. If not, it records the message as logged
 // now.
-func (s *repeatFilter) isRepeat(message string, args []any) bool {
+func (f *repeatFilter) isRepeat(message string, args []any) bool {
 	key := message
 	for i := 0; i+1 < len(args); i += 2 {
 		if name := args[i]; name == "target" || name == "peer" || name == "server-id" || name == "remote-addr" {
 			key += fmt.Sprint("\x00", args[i+1])
 		}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	now := s.wall()
-	if last, known := s.last[key]; known && now.Sub(last).Abs() < repeatInterval {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	now := f.wall()
+	if last, known := f.last[key]; known && now.Sub(last).Abs() < repeatInterval {
 		return true
 	}
-	if len(s.last) >= rememberedMessagesMax {
-		clear(s.last)
+	if len(f.last) >= rememberedMessagesMax {
+		clear(f.last)
 	}
-	s.last[key] = now
+	f.last[key] = now
 	return false
 }
 
@@ -85,7 +85,7 @@ var peerDownMessages = map[string]string{
 var _ hclog.Logger = raftLogger{}
 
 // slogLevel maps Raft's errors to warnings, its warnings to information, and everything else to debug.
-func (q raftLogger) slogLevel(level hclog.Level) slog.Level {
+func (l raftLogger) slogLevel(level hclog.Level) slog.Level {
 	switch level {
 	case hclog.Error:
 		return slog.LevelWarn
@@ -97,99 +97,99 @@ func (q raftLogger) slogLevel(level hclog.Level) slog.Level {
 
 // Log writes a Raft message to slog one level lower, dropping trace and debug messages. A repeated error is demoted to debug. A message
 // that only means that a peer is down is reworded and logged as information at most.
-func (q raftLogger) Log(level hclog.Level, message string, args ...any) {
-	to := q.slogLevel(level)
-	if to >= slog.LevelWarn && q.repeats.isRepeat(message, args) {
+func (l raftLogger) Log(level hclog.Level, message string, args ...any) {
+	to := l.slogLevel(level)
+	if to >= slog.LevelWarn && l.repeats.isRepeat(message, args) {
 		to = slog.LevelDebug
 	}
 	sentence := "raft: " + message
 	if plain, ordinary := peerDownMessages[message]; ordinary {
 		sentence = plain
 		to = min(to, slog.LevelInfo)
-		if q.lifetime.Err() != nil {
+		if l.lifetime.Err() != nil {
 			to = slog.LevelDebug // this node is the one shutting down
 		}
 	}
-	if level >= hclog.Info && q.target.Enabled(context.Background(), to) {
-		args = append(q.with[:len(q.with):len(q.with)], args...)
+	if level >= hclog.Info && l.target.Enabled(context.Background(), to) {
+		args = append(l.with[:len(l.with):len(l.with)], args...)
 		for i, arg := range args {
 			if f, deferred := arg.(hclog.Format); deferred && len(f) > 0 {
 				args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
 			}
 		}
-		q.target.Log(context.Background(), to, sentence, args...)
+		l.target.Log(context.Background(), to, sentence, args...)
 	}
 }
 
 // Trace implements hclog.Logger.
-func (q raftLogger) Trace(string, ...any) {}
+func (l raftLogger) Trace(string, ...any) {}
 
 // Debug implements hclog.Logger.
-func (q raftLogger) Debug(string, ...any) {}
+func (l raftLogger) Debug(string, ...any) {}
 
 // Info implements hclog.Logger.
-func (q raftLogger) Info(message string, args ...any) { q.Log(hclog.Info, message, args...) }
+func (l raftLogger) Info(message string, args ...any) { l.Log(hclog.Info, message, args...) }
 
 // Warn implements hclog.Logger.
-func (q raftLogger) Warn(message string, args ...any) { q.Log(hclog.Warn, message, args...) }
+func (l raftLogger) Warn(message string, args ...any) { l.Log(hclog.Warn, message, args...) }
 
 // Error implements hclog.Logger.
-func (q raftLogger) Error(message string, args ...any) { q.Log(hclog.Error, message, args...) }
+func (l raftLogger) Error(message string, args ...any) { l.Log(hclog.Error, message, args...) }
 
 // IsTrace implements hclog.Logger.
-func (q raftLogger) IsTrace() bool { return false }
+func (l raftLogger) IsTrace() bool { return false }
 
 // IsDebug implements hclog.Logger.
-func (q raftLogger) IsDebug() bool { return false }
+func (l raftLogger) IsDebug() bool { return false }
 
 // IsInfo implements hclog.Logger.
-func (q raftLogger) IsInfo() bool {
-	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Info))
+func (l raftLogger) IsInfo() bool {
+	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Info))
 }
 
 // IsWarn implements hclog.Logger.
-func (q raftLogger) IsWarn() bool {
-	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Warn))
+func (l raftLogger) IsWarn() bool {
+	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Warn))
 }
 
 // IsError implements hclog.Logger.
-func (q raftLogger) IsError() bool {
-	return q.target.Enabled(context.Background(), q.slogLevel(hclog.Error))
+func (l raftLogger) IsError() bool {
+	return l.target.Enabled(context.Background(), l.slogLevel(hclog.Error))
 }
 
 // ImpliedArgs implements hclog.Logger.
-func (q raftLogger) ImpliedArgs() []any { return q.with }
+func (l raftLogger) ImpliedArgs() []any { return l.with }
 
 // With implements hclog.Logger.
-func (q raftLogger) With(args ...any) hclog.Logger {
-	q.with = append(q.with[:len(q.with):len(q.with)], args...)
-	return q
+func (l raftLogger) With(args ...any) hclog.Logger {
+	l.with = append(l.with[:len(l.with):len(l.with)], args...)
+	return l
 }
 
 // Name implements hclog.Logger.
-func (q raftLogger) Name() string { return q.name }
+func (l raftLogger) Name() string { return l.name }
 
 // Named implements hclog.Logger.
-func (q raftLogger) Named(name string) hclog.Logger { return q.ResetNamed(q.name + "." + name) }
+func (l raftLogger) Named(name string) hclog.Logger { return l.ResetNamed(l.name + "." + name) }
 
 // ResetNamed implements hclog.Logger.
-func (q raftLogger) ResetNamed(name string) hclog.Logger {
-	q.name = name
-	return q
+func (l raftLogger) ResetNamed(name string) hclog.Logger {
+	l.name = name
+	return l
 }
 
 // SetLevel implements hclog.Logger; slog's handler decides.
-func (q raftLogger) SetLevel(hclog.Level) {}
+func (l raftLogger) SetLevel(hclog.Level) {}
 
 // GetLevel implements hclog.Logger.
-func (q raftLogger) GetLevel() hclog.Level { return hclog.Info }
+func (l raftLogger) GetLevel() hclog.Level { return hclog.Info }
 
 // StandardLogger implements hclog.Logger.
-func (q raftLogger) StandardLogger(*hclog.StandardLoggerOptions) *log.Logger {
-	return slog.NewLogLogger(q.target.Handler(), slog.LevelDebug)
+func (l raftLogger) StandardLogger(*hclog.StandardLoggerOptions) *log.Logger {
+	return slog.NewLogLogger(l.target.Handler(), slog.LevelDebug)
 }
 
 // StandardWriter implements hclog.Logger.
-func (q raftLogger) StandardWriter(o *hclog.StandardLoggerOptions) io.Writer {
-	return q.StandardLogger(o).Writer()
+func (l raftLogger) StandardWriter(o *hclog.StandardLoggerOptions) io.Writer {
+	return l.StandardLogger(o).Writer()
 }

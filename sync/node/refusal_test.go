@@ -18,16 +18,16 @@ type interferingDecider struct {
 	done  bool
 }
 
-func (m *interferingDecider) Decide(
+func (d *interferingDecider) Decide(
 	ctx context.Context,
 	committed record.Reader,
 	e *record.Edit,
 	received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
-	o, states, err := m.Decider.Decide(ctx, committed, e, received)
-	if !m.done {
-		m.done = true
-		if applied, err := m.store.Apply(ctx, m.entry, store.RaftPosition{}); err != nil || !applied {
+	o, states, err := d.Decider.Decide(ctx, committed, e, received)
+	if !d.done {
+		d.done = true
+		if applied, err := d.store.Apply(ctx, d.entry, store.RaftPosition{}); err != nil || !applied {
 			return nil, nil, err
 		}
 	}

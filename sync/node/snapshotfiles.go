@@ -49,15 +49,15 @@ func newSnapshotDir(dir string, key []byte) (snapshotDir, error) {
 }
 
 // createTemp creates an empty temporary file.
-func (c snapshotDir) createTemp(prefix string) (snapshotFile, error) {
-	part, err := os.CreateTemp(c.dir, prefix+"-*"+partSuffix)
+func (d snapshotDir) createTemp(prefix string) (snapshotFile, error) {
+	part, err := os.CreateTemp(d.dir, prefix+"-*"+partSuffix)
 	if err != nil {
 		return nil, err
 	}
-	if c.box == nil {
+	if d.box == nil {
 		return plainFile{part}, nil
 	}
-	sealing, err := c.box.Extend(part.Name())
+	sealing, err := d.box.Extend(part.Name())
 	if err = errors.Join(err, part.Close()); err != nil {
 		return nil, err
 	}
@@ -65,35 +65,35 @@ func (c snapshotDir) createTemp(prefix string) (snapshotFile, error) {
 }
 
 // promote renames a temporary file to the name of the received snapshot id. The caller must sync the folder.
-func (c snapshotDir) promote(part, id string) error {
+func (d snapshotDir) promote(part, id string) error {
 	suffix := plainSuffix
-	if c.box != nil {
+	if d.box != nil {
 		suffix = sealedSuffix
 	}
-	return diskfile.Rename(part, filepath.Join(c.dir, id+suffix))
+	return diskfile.Rename(part, filepath.Join(d.dir, id+suffix))
 }
 
 // open opens the received snapshot id. The file is unencrypted if an older release received it.
-func (c snapshotDir) open(id string) (snapshotFile, error) {
-	if c.box != nil {
-		path := filepath.Join(c.dir, id+sealedSuffix)
+func (d snapshotDir) open(id string) (snapshotFile, error) {
+	if d.box != nil {
+		path := filepath.Join(d.dir, id+sealedSuffix)
 		_, err := os.Stat(path)
 		if err == nil {
-			file, err := c.box.Open(path)
+			file, err := d.box.Open(path)
 			return encryptedFile{file, path}, err
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
 	}
-	file, err := os.Open(filepath.Join(c.dir, id+plainSuffix))
+	file, err := os.Open(filepath.Join(d.dir, id+plainSuffix))
 	return plainFile{file}, err
 }
 
 // removeStale removes all received snapshots except wanted. If removeTemp is true it also removes temporary files, which must not be in
 // use.
-func (c snapshotDir) removeStale(wanted string, removeTemp bool) error {
-	entries, err := os.ReadDir(c.dir)
+func (d snapshotDir) removeStale(wanted string, removeTemp bool) error {
+	entries, err := os.ReadDir(d.dir)
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (c snapshotDir) removeStale(wanted string, removeTemp bool) error {
 		default:
 			continue
 		}
-		if err := os.Remove(filepath.Join(c.dir, entry.Name())); err != nil {
+		if err := os.Remove(filepath.Join(d.dir, entry.Name())); err != nil {
 			return err
 		}
 	}
@@ -135,15 +135,15 @@ type encryptedFile struct {
 }
 
 // Write encrypts p and appends it to the file.
-func (s encryptedFile) Write(p []byte) (int, error) {
-	if err := s.Append(p); err != nil {
+func (f encryptedFile) Write(p []byte) (int, error) {
+	if err := f.Append(p); err != nil {
 		return 0, err
 	}
 	return len(p), nil
 }
 
 // Size returns how many bytes of content the file holds.
-func (s encryptedFile) Size() (int64, error) { return s.File.Size(), nil }
+func (f encryptedFile) Size() (int64, error) { return f.File.Size(), nil }
 
 // Name returns the file's path.
-func (s encryptedFile) Name() string { return s.name }
+func (f encryptedFile) Name() string { return f.name }

@@ -96,42 +96,42 @@ func folderError(err error, dir string) error {
 }
 
 // removeStale removes all snapshot files except the newest snapshot's, and temporary files too if removeTemp is true.
-func (n *snapshotStore) removeStale(removeTemp bool) error {
+func (s *snapshotStore) removeStale(removeTemp bool) error {
 	wanted := ""
-	if n.hasContent {
-		wanted = n.newest.ID
+	if s.hasContent {
+		wanted = s.newest.ID
 	}
-	return folderError(n.files.removeStale(wanted, removeTemp), n.files.dir)
+	return folderError(s.files.removeStale(wanted, removeTemp), s.files.dir)
 }
 
 // markRestored records that the database now holds the newest snapshot's content, and up to which index, and removes the file.
-func (n *snapshotStore) markRestored() {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if !n.hasContent {
+func (s *snapshotStore) markRestored() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.hasContent {
 		return
 	}
-	n.ahead = max(n.ahead, n.store.RaftPosition().Index)
-	if err := n.writeMark(n.newest, false); err != nil {
+	s.ahead = max(s.ahead, s.store.RaftPosition().Index)
+	if err := s.writeMark(s.newest, false); err != nil {
 		return // the file stays until the next start or snapshot
 	}
-	n.hasContent = false
-	_ = n.removeStale(false) // what is left over goes at the next start
+	s.hasContent = false
+	_ = s.removeStale(false) // what is left over goes at the next start
 }
 
 // List returns the metadata of the newest snapshot, the only one that is kept, or nothing if there is none.
-func (n *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.newest == nil {
+func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.newest == nil {
 		return nil, nil
 	}
-	meta := *n.newest
+	meta := *s.newest
 	return []*raft.SnapshotMeta{&meta}, nil
 }
 
 // Create begins a snapshot and returns a sink that writes to a temporary file. It becomes the newest snapshot when the sink is closed.
-func (n *snapshotStore) Create(
+func (s *snapshotStore) Create(
 	version raft.SnapshotVersion,
 	index, term uint64,
 	configuration raft.Configuration,
@@ -139,35 +139,35 @@ func (n *snapshotStore) Create(
 	_ raft.Transport,
 ) (raft.SnapshotSink, error) {
 	id := fmt.Sprintf("%d-%d", term, index)
-	part, err := n.files.createTemp(id)
+	part, err := s.files.createTemp(id)
 	if err != nil {
-		return nil, folderError(err, n.files.dir)
+		return nil, folderError(err, s.files.dir)
 	}
-	return &snapshotSink{snapshots: n, part: part, out: bufio.NewWriterSize(part, sealedfile.ChunkBytes), meta: &raft.SnapshotMeta{
+	return &snapshotSink{snapshots: s, part: part, out: bufio.NewWriterSize(part, sealedfile.ChunkBytes), meta: &raft.SnapshotMeta{
 		Version: version, ID: id, Index: index, Term: term, Configuration: configuration, ConfigurationIndex: configurationIndex,
 	}}, nil
 }
 
 // setNewest makes a snapshot the newest, saves its mark and removes older snapshot files. It rejects a local snapshot that Raft began
 // before another node's snapshot arrived and finished after it, because the log in between is missing.
-func (n *snapshotStore) setNewest(meta *raft.SnapshotMeta, hasContent bool) error {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if !hasContent && n.newest != nil && meta.Index < n.newest.Index {
+func (s *snapshotStore) setNewest(meta *raft.SnapshotMeta, hasContent bool) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !hasContent && s.newest != nil && meta.Index < s.newest.Index {
 		return fault.New(fault.Conflict, "node.snapshots", "A newer state was taken over meanwhile.")
 	}
-	if err := n.writeMark(meta, hasContent); err != nil {
+	if err := s.writeMark(meta, hasContent); err != nil {
 		return err
 	}
-	n.newest, n.hasContent = meta, hasContent
-	return n.removeStale(false)
+	s.newest, s.hasContent = meta, hasContent
+	return s.removeStale(false)
 }
 
 // writeMark replaces the mark file with a snapshot's metadata and a checksum. hasContent says whether the snapshot's content is in a
 // file.
-func (n *snapshotStore) writeMark(meta *raft.SnapshotMeta, hasContent bool) error {
+func (s *snapshotStore) writeMark(meta *raft.SnapshotMeta, hasContent bool) error {
 	f := markFile{
-		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: hasContent, Ahead: n.ahead,
+		Format: markFormat, ID: meta.ID, Index: meta.Index, Term: meta.Term, Held: hasContent, Ahead: s.ahead,
 		Configuration: raft.EncodeConfiguration(meta.Configuration), ConfigurationIndex: meta.ConfigurationIndex,
 	}
 	f.Checksum = f.sum()
@@ -175,7 +175,7 @@ func (n *snapshotStore) writeMark(meta *raft.SnapshotMeta, hasContent bool) erro
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(filepath.Join(n.files.dir, markName), raw, fileMode)
+	return diskfile.Replace(filepath.Join(s.files.dir, markName), raw, fileMode)
 }
 
 // snapshotSink receives one snapshot.
@@ -187,24 +187,24 @@ type snapshotSink struct {
 }
 
 // ID implements raft.SnapshotSink.
-func (k *snapshotSink) ID() string { return k.meta.ID }
+func (s *snapshotSink) ID() string { return s.meta.ID }
 
 // Write buffers content for the temporary file and adds it to the snapshot's size.
-func (k *snapshotSink) Write(p []byte) (int, error) {
-	written, err := k.out.Write(p)
-	k.meta.Size += int64(written)
-	return written, folderError(err, k.snapshots.files.dir)
+func (s *snapshotSink) Write(p []byte) (int, error) {
+	written, err := s.out.Write(p)
+	s.meta.Size += int64(written)
+	return written, folderError(err, s.snapshots.files.dir)
 }
 
 // Close makes the snapshot durable and the newest. A snapshot without content, which is a local one, is stored only as a mark.
-func (k *snapshotSink) Close() error {
-	if k.meta.Size == 0 {
-		return errors.Join(k.Cancel(), k.snapshots.setNewest(k.meta, false))
+func (s *snapshotSink) Close() error {
+	if s.meta.Size == 0 {
+		return errors.Join(s.Cancel(), s.snapshots.setNewest(s.meta, false))
 	}
-	files := k.snapshots.files
-	err := errors.Join(k.out.Flush(), k.part.Sync(), k.part.Close())
+	files := s.snapshots.files
+	err := errors.Join(s.out.Flush(), s.part.Sync(), s.part.Close())
 	if err == nil {
-		err = files.promote(k.part.Name(), k.meta.ID)
+		err = files.promote(s.part.Name(), s.meta.ID)
 	}
 	if err == nil {
 		err = diskfile.SyncFolder(files.dir)
@@ -212,50 +212,50 @@ func (k *snapshotSink) Close() error {
 	if err != nil {
 		return folderError(err, files.dir)
 	}
-	return k.snapshots.setNewest(k.meta, true)
+	return s.snapshots.setNewest(s.meta, true)
 }
 
 // Cancel closes and removes the temporary file.
-func (k *snapshotSink) Cancel() error {
-	return folderError(errors.Join(k.part.Close(), os.Remove(k.part.Name())), k.snapshots.files.dir)
+func (s *snapshotSink) Cancel() error {
+	return folderError(errors.Join(s.part.Close(), os.Remove(s.part.Name())), s.snapshots.files.dir)
 }
 
 // Open returns the newest snapshot's metadata and content. For a local snapshot it first copies the current database into a temporary
 // file. Any other id is fault.NotFound.
-func (n *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	n.mu.Lock()
-	newest, hasContent := n.newest, n.hasContent
-	n.mu.Unlock()
+func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
+	s.mu.Lock()
+	newest, hasContent := s.newest, s.hasContent
+	s.mu.Unlock()
 	if newest == nil || newest.ID != id {
 		return nil, nil, fault.New(fault.NotFound, "node.snapshots", "The snapshot was replaced by a newer one.")
 	}
 	meta := *newest
-	file, err := n.openContent(&meta, hasContent)
+	file, err := s.openContent(&meta, hasContent)
 	if err != nil {
 		return nil, nil, err
 	}
 	if meta.Size, err = file.Size(); err != nil {
-		return nil, nil, errors.Join(folderError(err, n.files.dir), file.Close())
+		return nil, nil, errors.Join(folderError(err, s.files.dir), file.Close())
 	}
 	return &meta, file, nil
 }
 
 // openContent opens the file with a snapshot's content, spooling a temporary one if there is none.
-func (n *snapshotStore) openContent(meta *raft.SnapshotMeta, hasContent bool) (snapshotFile, error) {
+func (s *snapshotStore) openContent(meta *raft.SnapshotMeta, hasContent bool) (snapshotFile, error) {
 	if !hasContent {
-		return n.spool(meta.Index)
+		return s.spool(meta.Index)
 	}
-	file, err := n.files.open(meta.ID)
+	file, err := s.files.open(meta.ID)
 	if err != nil {
-		return nil, folderError(err, n.files.dir)
+		return nil, folderError(err, s.files.dir)
 	}
 	return file, nil
 }
 
 // spool writes the database's content to a temporary file that is removed on closing, because Raft has to know the size before it sends
 // it. It fails with fault.Corrupt if the database is behind the Raft index from.
-func (n *snapshotStore) spool(from uint64) (snapshotFile, error) {
-	snapshot, err := n.store.Snapshot(n.lifetime)
+func (s *snapshotStore) spool(from uint64) (snapshotFile, error) {
+	snapshot, err := s.store.Snapshot(s.lifetime)
 	if err != nil {
 		return nil, err
 	}
@@ -265,9 +265,9 @@ func (n *snapshotStore) spool(from uint64) (snapshotFile, error) {
 			fault.Corrupt, "node.snapshots", "This node's data is older than its log. Remove the node from the cluster and add it again.",
 		)
 	}
-	file, err := n.files.createTemp("stream")
+	file, err := s.files.createTemp("stream")
 	if err != nil {
-		return nil, folderError(err, n.files.dir)
+		return nil, folderError(err, s.files.dir)
 	}
 	_, err = snapshot.WriteTo(file)
 	if err == nil {

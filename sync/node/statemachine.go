@@ -197,15 +197,15 @@ type snapshotMark struct {
 }
 
 // Persist makes the database durable and writes nothing to the sink; see snapshotStore.
-func (k *snapshotMark) Persist(raft.SnapshotSink) error {
-	if err := k.machine.store.NotePosition(k.machine.lifetime, k.at); err != nil {
+func (m *snapshotMark) Persist(raft.SnapshotSink) error {
+	if err := m.machine.store.NotePosition(m.machine.lifetime, m.at); err != nil {
 		return err
 	}
-	return k.machine.store.Sync()
+	return m.machine.store.Sync()
 }
 
 // Release has nothing to release.
-func (k *snapshotMark) Release() {}
+func (m *snapshotMark) Release() {}
 
 // Restore durably replaces the store's content with another node's, and resumes a halted state machine. The stream may be newer than
 // its Raft index; entries that Raft sends again are skipped.

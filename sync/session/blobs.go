@@ -40,94 +40,94 @@ type blobTransfer struct{ *Session }
 func (s *Session) blobTransfer() blobTransfer { return blobTransfer{s} }
 
 // requestBlobs asks the peer for blobs that stored edits refer to and that are missing here.
-func (s blobTransfer) requestBlobs() {
-	if s.cfg.Blobs == nil || len(s.downloads) >= concurrentBlobsMax {
+func (t blobTransfer) requestBlobs() {
+	if t.cfg.Blobs == nil || len(t.downloads) >= concurrentBlobsMax {
 		return
 	}
-	for _, hash := range s.cfg.Blobs.Wanted(blobCandidatesMax + len(s.peerLacks)) {
-		if len(s.downloads) >= concurrentBlobsMax {
+	for _, hash := range t.cfg.Blobs.Wanted(blobCandidatesMax + len(t.peerLacks)) {
+		if len(t.downloads) >= concurrentBlobsMax {
 			return
 		}
-		if s.downloads[hash] != nil || s.peerLacks[hash] || !s.cfg.Claims.tryAcquire(blobClaimKey(hash)) {
+		if t.downloads[hash] != nil || t.peerLacks[hash] || !t.cfg.Claims.tryAcquire(blobClaimKey(hash)) {
 			continue
 		}
-		from := uint64(s.cfg.Blobs.Partial(hash))
-		s.downloads[hash] = &blobDownload{from: from}
-		s.controlQueue = append(s.controlQueue, &BlobWant{Hash: hash, Offset: from})
+		from := uint64(t.cfg.Blobs.Partial(hash))
+		t.downloads[hash] = &blobDownload{from: from}
+		t.controlQueue = append(t.controlQueue, &BlobWant{Hash: hash, Offset: from})
 	}
 }
 
 // handleBlobWant queues a requested blob for sending, or replies that it is missing.
-func (s blobTransfer) handleBlobWant(m *BlobWant) error {
-	if len(s.uploads) >= 2*concurrentBlobsMax {
+func (t blobTransfer) handleBlobWant(m *BlobWant) error {
+	if len(t.uploads) >= 2*concurrentBlobsMax {
 		return violation("session.BlobWant", "too many files are wanted at once")
 	}
-	if s.cfg.Blobs == nil || !s.cfg.Blobs.Has(m.Hash) {
-		s.reportBlobMissing(m.Hash)
+	if t.cfg.Blobs == nil || !t.cfg.Blobs.Has(m.Hash) {
+		t.reportBlobMissing(m.Hash)
 		return nil
 	}
-	s.uploads = append(s.uploads, blobUpload{BlobWant: *m})
+	t.uploads = append(t.uploads, blobUpload{BlobWant: *m})
 	return nil
 }
 
 // reportBlobMissing tells the peer that a blob is not stored here, and remembers to announce the blob when it arrives.
-func (s blobTransfer) reportBlobMissing(hash record.Hash) {
-	if len(s.blobsToAnnounce) < missingBlobsMax {
-		s.blobsToAnnounce[hash] = true
+func (t blobTransfer) reportBlobMissing(hash record.Hash) {
+	if len(t.blobsToAnnounce) < missingBlobsMax {
+		t.blobsToAnnounce[hash] = true
 	}
-	s.controlQueue = append(s.controlQueue, &BlobChunk{Hash: hash, Missing: true})
+	t.controlQueue = append(t.controlQueue, &BlobChunk{Hash: hash, Missing: true})
 }
 
 // nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window
 // is full.
-func (s blobTransfer) nextBlobMessages() ([]Message, error) {
-	if s.cfg.Blobs == nil {
+func (t blobTransfer) nextBlobMessages() ([]Message, error) {
+	if t.cfg.Blobs == nil {
 		return nil, nil
 	}
 	var out []Message
-	for _, hash := range slices.SortedFunc(maps.Keys(s.blobsToAnnounce), func(a, b record.Hash) int { return bytes.Compare(a[:], b[:]) }) {
-		if s.cfg.Blobs.Has(hash) {
-			delete(s.blobsToAnnounce, hash)
+	for _, hash := range slices.SortedFunc(maps.Keys(t.blobsToAnnounce), func(a, b record.Hash) int { return bytes.Compare(a[:], b[:]) }) {
+		if t.cfg.Blobs.Has(hash) {
+			delete(t.blobsToAnnounce, hash)
 			out = append(out, &BlobHave{Hash: hash})
 		}
 	}
-	for len(s.uploads) > 0 && s.inFlightBytes < windowBytes {
-		want := &s.uploads[0]
-		chunk, err := s.readChunk(want)
+	for len(t.uploads) > 0 && t.inFlightBytes < windowBytes {
+		want := &t.uploads[0]
+		chunk, err := t.readChunk(want)
 		if fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) { // a damaged file counts as missing
-			s.cfg.Log.Warn("a file on this device is damaged or gone", "hash", want.Hash, "error", err)
-			if s.cfg.Blobs.Has(want.Hash) { // it could not be set aside, so it must not be announced as arrived
-				s.controlQueue = append(s.controlQueue, &BlobChunk{Hash: want.Hash, Missing: true})
+			t.cfg.Log.Warn("a file on this device is damaged or gone", "hash", want.Hash, "error", err)
+			if t.cfg.Blobs.Has(want.Hash) { // it could not be set aside, so it must not be announced as arrived
+				t.controlQueue = append(t.controlQueue, &BlobChunk{Hash: want.Hash, Missing: true})
 			} else {
-				s.reportBlobMissing(want.Hash)
+				t.reportBlobMissing(want.Hash)
 			}
-			s.uploads = s.uploads[1:]
+			t.uploads = t.uploads[1:]
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
 		out = append(out, chunk)
-		s.trackInFlight(len(chunk.Bytes))
+		t.trackInFlight(len(chunk.Bytes))
 		want.Offset += uint64(len(chunk.Bytes))
 		if want.Offset >= chunk.Total {
-			s.uploads = s.uploads[1:]
+			t.uploads = t.uploads[1:]
 		}
 	}
 	return out, nil
 }
 
 // readChunk reads the next chunk of an upload. The file is checked against its hash only for the first chunk.
-func (s blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
-	size, err := s.cfg.Blobs.Size(want.Hash)
+func (t blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
+	size, err := t.cfg.Blobs.Size(want.Hash)
 	if err != nil {
 		return nil, err
 	}
 	m := &BlobChunk{Hash: want.Hash, Offset: min(want.Offset, uint64(size)), Total: uint64(size)}
 	m.Bytes = make([]byte, min(m.Total-m.Offset, limit.BlobChunkBytes))
-	open := s.cfg.Blobs.Open
+	open := t.cfg.Blobs.Open
 	if want.verified {
-		open = s.cfg.Blobs.Reopen
+		open = t.cfg.Blobs.Reopen
 	}
 	want.verified = true
 	file, err := open(want.Hash)
@@ -143,92 +143,92 @@ func (s blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
 }
 
 // handleBlobChunk stores a chunk of a requested blob. A corrupt blob or a full disk ends that download but not the session.
-func (s blobTransfer) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
-	if s.peerLacks[m.Hash] && !m.Missing {
-		s.receivedCount++ // the rest of an abandoned download
+func (t blobTransfer) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
+	if t.peerLacks[m.Hash] && !m.Missing {
+		t.receivedCount++ // the rest of an abandoned download
 		return nil
 	}
-	download := s.downloads[m.Hash]
+	download := t.downloads[m.Hash]
 	if download == nil {
 		return violation("session.BlobChunk", "a file came that was not asked for")
 	}
 	if m.Missing {
-		s.endDownload(m.Hash)
-		s.notePeerLacksBlob(m.Hash)
+		t.endDownload(m.Hash)
+		t.notePeerLacksBlob(m.Hash)
 		return nil
 	}
-	s.receivedCount++
+	t.receivedCount++
 	last := m.Offset+uint64(len(m.Bytes)) == m.Total
 	if download.discard {
 		if last {
-			delete(s.downloads, m.Hash)
+			delete(t.downloads, m.Hash)
 		}
 		return nil
 	}
-	done, err := s.cfg.Blobs.WriteChunk(ctx, m.Hash, int64(m.Offset), int64(m.Total), m.Bytes)
+	done, err := t.cfg.Blobs.WriteChunk(ctx, m.Hash, int64(m.Offset), int64(m.Total), m.Bytes)
 	switch {
 	case fault.Is(err, fault.Corrupt) && download.from > 0:
 		// The first part came from another peer and may have been the corrupt one, so this peer will be asked for the whole blob.
-		s.cfg.Log.Warn("a file that came in parts is not what it should be", "peer", s.peer.Device, "hash", m.Hash)
-		s.stopDownload(m.Hash, download, last)
+		t.cfg.Log.Warn("a file that came in parts is not what it should be", "peer", t.peer.Device, "hash", m.Hash)
+		t.stopDownload(m.Hash, download, last)
 	case fault.Is(err, fault.Corrupt), fault.Is(err, fault.Invalid), err == nil && !done && last:
 		// The peer's copy does not match its hash. Another peer may hold a good one.
-		s.cfg.Log.Warn("a file from a peer is not what it should be", "peer", s.peer.Device, "hash", m.Hash)
-		s.notePeerLacksBlob(m.Hash)
-		s.endDownload(m.Hash)
+		t.cfg.Log.Warn("a file from a peer is not what it should be", "peer", t.peer.Device, "hash", m.Hash)
+		t.notePeerLacksBlob(m.Hash)
+		t.endDownload(m.Hash)
 	case fault.Is(err, fault.DiskFull):
 		// Edits may still fit where files do not, so the session continues without the file.
-		s.cfg.Log.Warn("there is no room for a file from a peer", "hash", m.Hash)
-		s.stopDownload(m.Hash, download, last)
+		t.cfg.Log.Warn("there is no room for a file from a peer", "hash", m.Hash)
+		t.stopDownload(m.Hash, download, last)
 	case fault.Is(err, fault.Forbidden): // it was erased during the transfer
-		s.stopDownload(m.Hash, download, last)
+		t.stopDownload(m.Hash, download, last)
 	case err != nil:
 		return err
 	case done:
-		s.stopDownload(m.Hash, download, last)
-		s.notePeerHasBlob(m.Hash)
-		s.controlQueue = append(s.controlQueue, &BlobHave{Hash: m.Hash})
+		t.stopDownload(m.Hash, download, last)
+		t.notePeerHasBlob(m.Hash)
+		t.controlQueue = append(t.controlQueue, &BlobHave{Hash: m.Hash})
 	}
 	return nil
 }
 
 // stopDownload releases a blob so that another session may fetch it. Unless this was the last chunk, the remaining ones are ignored.
-func (s blobTransfer) stopDownload(hash record.Hash, download *blobDownload, last bool) {
-	s.endDownload(hash)
+func (t blobTransfer) stopDownload(hash record.Hash, download *blobDownload, last bool) {
+	t.endDownload(hash)
 	if !last {
 		download.discard = true
-		s.downloads[hash] = download
+		t.downloads[hash] = download
 	}
 }
 
 // notePeerHasBlob tells Config.OnPeerHasBlob that the peer holds a blob.
-func (s blobTransfer) notePeerHasBlob(hash record.Hash) {
-	if s.cfg.OnPeerHasBlob != nil {
-		s.cfg.OnPeerHasBlob(hash)
+func (t blobTransfer) notePeerHasBlob(hash record.Hash) {
+	if t.cfg.OnPeerHasBlob != nil {
+		t.cfg.OnPeerHasBlob(hash)
 	}
 }
 
 // notePeerLacksBlob records that the peer does not hold a blob, so that it is not requested again.
-func (s blobTransfer) notePeerLacksBlob(hash record.Hash) {
-	if len(s.peerLacks) < missingBlobsMax {
-		s.peerLacks[hash] = true
+func (t blobTransfer) notePeerLacksBlob(hash record.Hash) {
+	if len(t.peerLacks) < missingBlobsMax {
+		t.peerLacks[hash] = true
 	}
 }
 
 // endDownload forgets a download and releases its claim.
-func (s blobTransfer) endDownload(hash record.Hash) {
-	delete(s.downloads, hash)
-	s.cfg.Claims.release(blobClaimKey(hash))
+func (t blobTransfer) endDownload(hash record.Hash) {
+	delete(t.downloads, hash)
+	t.cfg.Claims.release(blobClaimKey(hash))
 }
 
 // releaseBlobs releases the claims on all downloads when the session ends.
-func (s blobTransfer) releaseBlobs() {
-	for hash, download := range s.downloads {
+func (t blobTransfer) releaseBlobs() {
+	for hash, download := range t.downloads {
 		if !download.discard {
-			s.cfg.Claims.release(blobClaimKey(hash))
+			t.cfg.Claims.release(blobClaimKey(hash))
 		}
 	}
-	clear(s.downloads)
+	clear(t.downloads)
 }
 
 func blobClaimKey(hash record.Hash) string { return "blob/" + string(hash[:]) }

@@ -85,8 +85,8 @@ func TestOneFileInThreeEditsTravelsOnce(t *testing.T) {
 // corruptBlobs finds its files damaged after the first chunk.
 type corruptBlobs struct{ session.Blobs }
 
-func (r corruptBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) {
-	f, err := r.Blobs.Reopen(hash)
+func (b corruptBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) {
+	f, err := b.Blobs.Reopen(hash)
 	return corruptFile{f}, err
 }
 
@@ -122,16 +122,16 @@ type wrongContentBlobs struct {
 	content []byte
 }
 
-func (l wrongContentBlobs) Has(record.Hash) bool                               { return true }
-func (l wrongContentBlobs) Size(record.Hash) (int64, error)                    { return int64(len(l.content)), nil }
-func (l wrongContentBlobs) Wanted(int) []record.Hash                           { return nil }
-func (l wrongContentBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) { return l.Open(hash) }
+func (b wrongContentBlobs) Has(record.Hash) bool                               { return true }
+func (b wrongContentBlobs) Size(record.Hash) (int64, error)                    { return int64(len(b.content)), nil }
+func (b wrongContentBlobs) Wanted(int) []record.Hash                           { return nil }
+func (b wrongContentBlobs) Reopen(hash record.Hash) (io.ReadSeekCloser, error) { return b.Open(hash) }
 
-func (l wrongContentBlobs) Open(record.Hash) (io.ReadSeekCloser, error) {
+func (b wrongContentBlobs) Open(record.Hash) (io.ReadSeekCloser, error) {
 	return struct {
 		io.ReadSeeker
 		io.Closer
-	}{bytes.NewReader(l.content), io.NopCloser(nil)}, nil
+	}{bytes.NewReader(b.content), io.NopCloser(nil)}, nil
 }
 
 func TestWrongBytesAreRefusedAndAskedOfSomebodyElse(t *testing.T) {
@@ -187,15 +187,15 @@ type fullBlobs struct {
 	room bool
 }
 
-func (c *fullBlobs) Wanted(most int) []record.Hash {
-	return c.Blobs.Wanted(most)
+func (b *fullBlobs) Wanted(most int) []record.Hash {
+	return b.Blobs.Wanted(most)
 }
 
-func (c *fullBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
-	if !c.room && offset > 0 {
-		return false, fault.New(c.why, "test", "It is not taken.")
+func (b *fullBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
+	if !b.room && offset > 0 {
+		return false, fault.New(b.why, "test", "It is not taken.")
 	}
-	return c.Blobs.WriteChunk(ctx, h, offset, total, chunk)
+	return b.Blobs.WriteChunk(ctx, h, offset, total, chunk)
 }
 
 // The session continues, and so does the file once there is room.
@@ -254,11 +254,11 @@ type hookedBlobs struct {
 	then func()
 }
 
-func (m *hookedBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
-	done, err := m.Blobs.WriteChunk(ctx, h, offset, total, chunk)
-	if m.then != nil {
-		m.then()
-		m.then = nil
+func (b *hookedBlobs) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
+	done, err := b.Blobs.WriteChunk(ctx, h, offset, total, chunk)
+	if b.then != nil {
+		b.then()
+		b.then = nil
 	}
 	return done, err
 }

@@ -84,22 +84,22 @@ func Decode(frame []byte) (Message, error) {
 }
 
 // validate describes what is wrong with the version ranges, cluster ID, role, recovery statements or positions, or returns "".
-func (m *Hello) validate() string {
+func (h *Hello) validate() string {
 	switch {
-	case m.Protocol.From > m.Protocol.To || m.Format.From > m.Format.To:
+	case h.Protocol.From > h.Protocol.To || h.Format.From > h.Format.To:
 		return "a range of versions is upside down"
-	case len(m.Cluster) > ClusterBytesMax:
+	case len(h.Cluster) > ClusterBytesMax:
 		return "the cluster's id is too long"
-	case len(m.Role) > limit.NameBytesMax:
+	case len(h.Role) > limit.NameBytesMax:
 		return "the role is too long"
 	}
-	if problem := validateStatements(m.Generations); problem != "" {
+	if problem := validateStatements(h.Generations); problem != "" {
 		return problem
 	}
-	return validatePositions(m.Positions)
+	return validatePositions(h.Positions)
 }
 
-func (m *Progress) validate() string { return validatePositions(m.Positions) }
+func (p *Progress) validate() string { return validatePositions(p.Positions) }
 
 // validatePositions describes why positions are invalid (too many spaces or tails, a bad space name, spaces out of order), or returns
 // "".
@@ -155,46 +155,46 @@ func validateSealed(s *record.Sealed) string {
 }
 
 // validate describes what is wrong with the sizes of the rows, their numbers or the space's name, or returns "".
-func (m *Commits) validate() string {
-	for i := range m.Rows {
-		if len(m.Rows[i].Outcome) == 0 {
+func (c *Commits) validate() string {
+	for i := range c.Rows {
+		if len(c.Rows[i].Outcome) == 0 {
 			return "an outcome is empty"
 		}
-		if s := m.Rows[i].Sealed; s != nil {
+		if s := c.Rows[i].Sealed; s != nil {
 			if problem := validateSealed(s); problem != "" {
 				return problem
 			}
 		}
 	}
-	return validateRun(m.Space, m.From, len(m.Rows))
+	return validateRun(c.Space, c.From, len(c.Rows))
 }
 
-func (m *OutOfReach) validate() string { return validateSpace(m.Space) }
+func (r *OutOfReach) validate() string { return validateSpace(r.Space) }
 
-func (m *WantCommits) validate() string { return validateRun(m.Space, m.From, 1) }
+func (c *WantCommits) validate() string { return validateRun(c.Space, c.From, 1) }
 
 // validate describes what is wrong with the sizes or numbers of the edits or the space's name, or returns "". The last edit must carry
 // a signature.
-func (m *Edits) validate() string {
-	for i := range m.Run {
-		if problem := validateSealed(&m.Run[i]); problem != "" {
+func (e *Edits) validate() string {
+	for i := range e.Run {
+		if problem := validateSealed(&e.Run[i]); problem != "" {
 			return problem
 		}
 	}
-	if n := len(m.Run); n > 0 && len(m.Run[n-1].Signature) == 0 {
+	if n := len(e.Run); n > 0 && len(e.Run[n-1].Signature) == 0 {
 		return "a run does not end on a signed edit"
 	}
-	return validateRun(m.Space, m.From, len(m.Run))
+	return validateRun(e.Space, e.From, len(e.Run))
 }
 
-func (m *WantEdits) validate() string { return validateRun(m.Space, m.From, 1) }
+func (e *WantEdits) validate() string { return validateRun(e.Space, e.From, 1) }
 
 // validate returns a description if the number of devices or the size of a key or certificate is out of bounds, and otherwise "".
-func (m *Introductions) validate() string {
-	if len(m.Devices) == 0 || len(m.Devices) > DevicesMax {
+func (i *Introductions) validate() string {
+	if len(i.Devices) == 0 || len(i.Devices) > DevicesMax {
 		return "there are no devices or too many"
 	}
-	for _, d := range m.Devices {
+	for _, d := range i.Devices {
 		if len(d.Key) != ed25519.PublicKeySize || len(d.Certificate) > CertificateBytesMax {
 			return "a device's key or certificate has the wrong length"
 		}
@@ -203,50 +203,50 @@ func (m *Introductions) validate() string {
 }
 
 // validate returns a description if no devices or more than DevicesMax are requested, and otherwise "".
-func (m *WantDevices) validate() string {
-	if len(m.IDs) == 0 || len(m.IDs) > DevicesMax {
+func (d *WantDevices) validate() string {
+	if len(d.IDs) == 0 || len(d.IDs) > DevicesMax {
 		return "there are no devices or too many"
 	}
 	return ""
 }
 
-func (m *SnapshotOffer) validate() string { return validateSpace(m.Frontier.Space) }
+func (o *SnapshotOffer) validate() string { return validateSpace(o.Frontier.Space) }
 
 // validate returns a description if the resume key is too long or the space's name is invalid, and otherwise "".
-func (m *SnapshotWant) validate() string {
-	if len(m.After) > snapshotKeyBytesMax {
+func (w *SnapshotWant) validate() string {
+	if len(w.After) > snapshotKeyBytesMax {
 		return "a snapshot's key is too long"
 	}
-	return validateSpace(m.Space)
+	return validateSpace(w.Space)
 }
 
 // validate returns a description if a chunk other than the last is empty, a key is too long or the space's name is invalid, and
 // otherwise "".
-func (m *Snapshot) validate() string {
-	if len(m.Chunk.Rows) == 0 && !m.Chunk.Done {
+func (s *Snapshot) validate() string {
+	if len(s.Chunk.Rows) == 0 && !s.Chunk.Done {
 		return "a piece of a snapshot is empty"
 	}
-	for _, row := range m.Chunk.Rows {
+	for _, row := range s.Chunk.Rows {
 		if len(row.Key) > snapshotKeyBytesMax {
 			return "a snapshot's key is too long"
 		}
 	}
-	return validateSpace(m.Space)
+	return validateSpace(s.Space)
 }
 
 // validate returns a description if there are no states or more than RowsMax, or the space's name is invalid, and otherwise "".
-func (m *Preview) validate() string {
-	if len(m.States) == 0 || len(m.States) > RowsMax {
+func (p *Preview) validate() string {
+	if len(p.States) == 0 || len(p.States) > RowsMax {
 		return "a preview is empty or too long"
 	}
-	return validateSpace(m.Space)
+	return validateSpace(p.Space)
 }
 
-func (m *BlobHave) validate() string { return "" }
+func (h *BlobHave) validate() string { return "" }
 
 // validate returns a description if the offset exceeds the largest allowed blob, and otherwise "".
-func (m *BlobWant) validate() string {
-	if m.Offset > limit.BlobBytesMax {
+func (w *BlobWant) validate() string {
+	if w.Offset > limit.BlobBytesMax {
 		return "a blob's offset is out of range"
 	}
 	return ""
@@ -254,20 +254,20 @@ func (m *BlobWant) validate() string {
 
 // validate returns a description if the chunk lies outside its blob, either is too large, or the chunk is empty without reason, and
 // otherwise "".
-func (m *BlobChunk) validate() string {
-	size := uint64(len(m.Bytes))
+func (c *BlobChunk) validate() string {
+	size := uint64(len(c.Bytes))
 	switch {
-	case m.Total > limit.BlobBytesMax || m.Offset > m.Total || size > m.Total-m.Offset:
+	case c.Total > limit.BlobBytesMax || c.Offset > c.Total || size > c.Total-c.Offset:
 		return "a blob's size is out of range"
-	case size > limit.BlobChunkBytes || size == 0 && m.Offset < m.Total && !m.Missing:
+	case size > limit.BlobChunkBytes || size == 0 && c.Offset < c.Total && !c.Missing:
 		return "a blob's chunk is empty or too long"
 	}
 	return ""
 }
 
 // validate returns a description if the code is empty or the code or sentence is too long, and otherwise "".
-func (m *Goodbye) validate() string {
-	if m.Code == "" || len(m.Code) > limit.NameBytesMax || len(m.Sentence) > SentenceBytesMax {
+func (g *Goodbye) validate() string {
+	if g.Code == "" || len(g.Code) > limit.NameBytesMax || len(g.Sentence) > SentenceBytesMax {
 		return "a farewell is empty or too long"
 	}
 	return ""

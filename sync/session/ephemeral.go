@@ -22,7 +22,7 @@ type EphemeralQueue interface {
 // Kind names the message's kind.
 func (*Ephemeral) Kind() Kind { return KindEphemeral }
 
-func (m *Ephemeral) validate() string { return validateSpace(m.Space) }
+func (e *Ephemeral) validate() string { return validateSpace(e.Space) }
 
 // nextEphemeralMessages drains the queue and returns its messages for shared spaces. A peer of an older release gets none, because it
 // would end the session over the unknown kind.

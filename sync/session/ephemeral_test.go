@@ -14,13 +14,13 @@ type fakeQueue struct {
 	waiting, delivered []*session.Ephemeral
 }
 
-func (e *fakeQueue) Drain() []*session.Ephemeral {
-	said := e.waiting
-	e.waiting = nil
+func (q *fakeQueue) Drain() []*session.Ephemeral {
+	said := q.waiting
+	q.waiting = nil
 	return said
 }
 
-func (e *fakeQueue) Deliver(m *session.Ephemeral) { e.delivered = append(e.delivered, m) }
+func (q *fakeQueue) Deliver(m *session.Ephemeral) { q.delivered = append(q.delivered, m) }
 
 // liveSession returns a session that has received a peer's Hello, and the peer's ID.
 func liveSession(t *testing.T, own session.EphemeralQueue, node bool, hear bool) (*session.Session, record.DeviceID) {

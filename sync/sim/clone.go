@@ -12,21 +12,21 @@ import (
 
 // cloneDesktop copies a desktop's disk, including its key, and runs both copies, as after restoring an image on a second machine. It
 // happens at most once per run. If the device was stopped cleanly, both copies believe that they may continue its incarnations.
-func (w faults) cloneDesktop() error {
-	d := pick(w.world, w.devices)
-	if d.node || w.cloned || d.disk.limitedSpace > 0 || w.revocation.device == d {
+func (f faults) cloneDesktop() error {
+	d := pick(f.world, f.devices)
+	if d.node || f.cloned || d.disk.limitedSpace > 0 || f.revocation.device == d {
 		return nil
 	}
-	w.cloned, w.clonedID = true, d.ID()
-	w.network().disconnect(d)
-	running := w.chance(30)
-	w.tracef("%s is cloned, running: %v", d.name, running)
+	f.cloned, f.clonedID = true, d.ID()
+	f.network().disconnect(d)
+	running := f.chance(30)
+	f.tracef("%s is cloned, running: %v", d.name, running)
 	twin := *d
 	twin.name, twin.claims, twin.lastFrontiers = d.name+"'", session.NewClaims(), map[record.Space]record.Frontier{}
-	twin.dir, twin.random, twin.disk = filepath.Join(w.dir, twin.name), newRandomSource(w.rand.Uint64()), newDisk(w.rand.Uint64())
+	twin.dir, twin.random, twin.disk = filepath.Join(f.dir, twin.name), newRandomSource(f.rand.Uint64()), newDisk(f.rand.Uint64())
 	copied := func() error { return copyFolder(d.dir, twin.dir) }
 	stopped := func() error { return d.store.Close() }
-	order := []func() error{stopped, copied, func() error { return w.matchCleanMarker(d, &twin) }}
+	order := []func() error{stopped, copied, func() error { return f.matchCleanMarker(d, &twin) }}
 	if running {
 		order = []func() error{copied, stopped}
 	}
@@ -35,19 +35,19 @@ func (w faults) cloneDesktop() error {
 			return err
 		}
 	}
-	w.devices = append(w.devices, &twin)
-	err := w.openUndamaged(d)
-	return errors.Join(err, w.openUndamaged(&twin))
+	f.devices = append(f.devices, &twin)
+	err := f.openUndamaged(d)
+	return errors.Join(err, f.openUndamaged(&twin))
 }
 
 // matchCleanMarker makes the stopped copy's clean marker match its folder, as on a copied virtual disk, where the folder keeps its
 // number. Opening and closing the copy leaves a matching marker, which then receives the original's incarnations.
-func (w faults) matchCleanMarker(d, twin *device) error {
+func (f faults) matchCleanMarker(d, twin *device) error {
 	var original, copied cleanMarker
 	if err := readMarker(d.dir, &original); err != nil {
 		return err
 	}
-	if err := w.openUndamaged(twin); err != nil {
+	if err := f.openUndamaged(twin); err != nil {
 		return err
 	}
 	if err := twin.store.Close(); err != nil {
@@ -85,20 +85,20 @@ func readMarker(dir string, into *cleanMarker) error {
 
 // finalOutcome returns the outcome of an edit. If another edit was committed under the same ID, it returns the outcome of the edit's
 // resubmission under a new ID.
-func (w checker) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
+func (ch checker) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
 	if o := outcomes[e.id]; o != nil && o.Hash == e.hash {
 		return o, nil
 	}
 	if e.by.gone {
 		return nil, nil
 	}
-	quarantined, err := e.by.store.Quarantine(w.ctx)
+	quarantined, err := e.by.store.Quarantine(ch.ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, q := range quarantined {
 		if q.Edit == e.id && q.Sealed.Hash() == e.hash && !q.NewID.IsZero() {
-			w.tally["offered again"]++
+			ch.tally["offered again"]++
 			return outcomes[q.NewID], nil
 		}
 	}

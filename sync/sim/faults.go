@@ -17,32 +17,32 @@ type faults struct{ *world }
 func (w *world) faults() faults { return faults{w} }
 
 // restart stops a device cleanly and starts it again. Sometimes its disk is unreadable at first, which must change nothing.
-func (w faults) restart() error {
-	d := pick(w.world, w.devices)
-	w.tracef("%s restarts", d.name)
-	w.network().disconnect(d)
+func (f faults) restart() error {
+	d := pick(f.world, f.devices)
+	f.tracef("%s restarts", d.name)
+	f.network().disconnect(d)
 	if err := d.store.Close(); err != nil {
 		return err
 	}
-	if w.chance(30) {
-		if err := w.tryOpenUnreadable(d); err != nil {
+	if f.chance(30) {
+		if err := f.tryOpenUnreadable(d); err != nil {
 			return err
 		}
 	}
-	return w.openUndamaged(d)
+	return f.openUndamaged(d)
 }
 
 // tryOpenUnreadable checks that a store whose journal cannot be read fails to open, with a clear error.
-func (w faults) tryOpenUnreadable(d *device) error {
-	w.tracef("%s cannot read its disk", d.name)
-	w.tally["unreadable"]++
+func (f faults) tryOpenUnreadable(d *device) error {
+	f.tracef("%s cannot read its disk", d.name)
+	f.tally["unreadable"]++
 	d.disk.unreadable = true
 	defer func() { d.disk.unreadable = false }()
 	entries, err := os.ReadDir(filepath.Join(d.dir, "journal"))
 	if err != nil || len(entries) == 0 {
 		return err // there is nothing to read yet
 	}
-	if err = w.openStore(d); err == nil {
+	if err = f.openStore(d); err == nil {
 		return errors.Join(fmt.Errorf("%s opened without reading its journal", d.name), d.store.Close())
 	}
 	if fault.CodeOf(err) == "" || fault.SentenceOf(err) == "" {
@@ -53,35 +53,35 @@ func (w faults) tryOpenUnreadable(d *device) error {
 
 // crash kills a random device or cuts its power, and reopens it. After a kill the disk holds all that was written; after a power cut
 // unsynced writes may be missing.
-func (w faults) crash() error {
-	d := pick(w.world, w.devices)
+func (f faults) crash() error {
+	d := pick(f.world, f.devices)
 	switch {
-	case w.chance(40):
-		w.tracef("%s is killed", d.name)
-		return w.killAndReopen(d, d.dir)
-	case w.chance(50):
-		return w.cutPowerWhileSaving(d)
-	case !w.mayLoseData(d):
+	case f.chance(40):
+		f.tracef("%s is killed", d.name)
+		return f.killAndReopen(d, d.dir)
+	case f.chance(50):
+		return f.cutPowerWhileSaving(d)
+	case !f.mayLoseData(d):
 		return nil
 	}
-	w.tally["power cut"]++
-	return w.withDataLoss(d, func() error {
-		w.tracef("%s has a power cut", d.name)
-		since, part := d.memoryTableStart, w.rand.Float64()
-		return w.reopen(d, d.dir, func(dir string) error { return dropUnsyncedWrites(dir, since, part) })
+	f.tally["power cut"]++
+	return f.withDataLoss(d, func() error {
+		f.tracef("%s has a power cut", d.name)
+		since, part := d.memoryTableStart, f.rand.Float64()
+		return f.reopen(d, d.dir, func(dir string) error { return dropUnsyncedWrites(dir, since, part) })
 	})
 }
 
 // killAndReopen disconnects a device, kills it and restarts it on a copy of a folder.
-func (w faults) killAndReopen(d *device, folder string) error {
-	w.network().disconnect(d)
-	return w.reopen(d, folder, func(string) error { return nil })
+func (f faults) killAndReopen(d *device, folder string) error {
+	f.network().disconnect(d)
+	return f.reopen(d, folder, func(string) error { return nil })
 }
 
 // reopen stops a device abruptly and opens it on a copy of a folder, after change has modified the copy.
-func (w faults) reopen(d *device, folder string, change func(dir string) error) error {
+func (f faults) reopen(d *device, folder string, change func(dir string) error) error {
 	d.reopenCount++
-	newDir := filepath.Join(w.dir, fmt.Sprintf("%s.%d", d.name, d.reopenCount))
+	newDir := filepath.Join(f.dir, fmt.Sprintf("%s.%d", d.name, d.reopenCount))
 	if err := copyFolder(folder, newDir); err != nil {
 		return err
 	}
@@ -92,8 +92,8 @@ func (w faults) reopen(d *device, folder string, change func(dir string) error) 
 	if err := d.store.Close(); err != nil && !lostPower {
 		return err
 	}
-	d.dir, d.disk = newDir, newDisk(w.rand.Uint64())
-	return w.openUndamaged(d)
+	d.dir, d.disk = newDir, newDisk(f.rand.Uint64())
+	return f.openUndamaged(d)
 }
 
 // maxSavesToPowerCut limits the saves needed to reach the write at which the power fails.
@@ -101,46 +101,46 @@ const maxSavesToPowerCut = 12
 
 // cutPowerWhileSaving cuts the power at one of the journal's next writes. Acknowledged saves must survive, and the others must be
 // complete or absent.
-func (w faults) cutPowerWhileSaving(d *device) error {
-	w.tracef("%s has a power cut while it saves", d.name)
-	w.tally["stop while saving"]++
-	w.network().disconnect(d)
-	d.disk.powerCutAt = d.disk.writes + 1 + w.rand.IntN(6)
+func (f faults) cutPowerWhileSaving(d *device) error {
+	f.tracef("%s has a power cut while it saves", d.name)
+	f.tally["stop while saving"]++
+	f.network().disconnect(d)
+	d.disk.powerCutAt = d.disk.writes + 1 + f.rand.IntN(6)
 	for range maxSavesToPowerCut {
 		if d.disk.hasLostPower() {
 			break
 		}
-		if err := w.users().editOn(d); err != nil {
+		if err := f.users().editOn(d); err != nil {
 			return err
 		}
 	}
-	if err := w.killAndReopen(d, d.dir); err != nil {
+	if err := f.killAndReopen(d, d.dir); err != nil {
 		return err
 	}
-	w.users().adoptUnacknowledged(d)
+	f.users().adoptUnacknowledged(d)
 	return nil
 }
 
 // toggleFullDisk fills a random device's disk and sometimes restarts the device, or frees the disk if it is full.
-func (w faults) toggleFullDisk() error {
-	d := pick(w.world, w.devices)
+func (f faults) toggleFullDisk() error {
+	d := pick(f.world, f.devices)
 	if d.disk.limitedSpace > 0 {
-		return w.freeDisk(d)
+		return f.freeDisk(d)
 	}
-	d.disk.limitedSpace = pick(w.world, []uint64{nearlyFull, completelyFull})
-	w.tracef("the disk of %s fills up to %d MiB", d.name, d.disk.limitedSpace>>20)
-	if w.chance(50) {
-		w.network().disconnect(d)
+	d.disk.limitedSpace = pick(f.world, []uint64{nearlyFull, completelyFull})
+	f.tracef("the disk of %s fills up to %d MiB", d.name, d.disk.limitedSpace>>20)
+	if f.chance(50) {
+		f.network().disconnect(d)
 		if err := d.store.Close(); err != nil {
 			return err
 		}
-		return w.openUndamaged(d)
+		return f.openUndamaged(d)
 	}
 	return nil
 }
 
-func (w faults) freeDisk(d *device) error {
-	w.tracef("the disk of %s has room again", d.name)
+func (f faults) freeDisk(d *device) error {
+	f.tracef("the disk of %s has room again", d.name)
 	d.disk.limitedSpace = 0
 	return nil
 }
@@ -157,12 +157,12 @@ func (w *world) isExpectedDiskFull(d *device, err error) bool {
 
 // damageDatabase damages a stopped device's database. The store must still open, with what it can salvage and what its journal and
 // peers hold.
-func (w faults) damageDatabase() error {
-	d := pick(w.world, w.devices)
-	if !w.mayLoseData(d) || d.disk.limitedSpace > 0 {
+func (f faults) damageDatabase() error {
+	d := pick(f.world, f.devices)
+	if !f.mayLoseData(d) || d.disk.limitedSpace > 0 {
 		return nil
 	}
-	return w.withDataLoss(d, func() error {
+	return f.withDataLoss(d, func() error {
 		if err := d.store.Close(); err != nil {
 			return err
 		}
@@ -170,13 +170,13 @@ func (w faults) damageDatabase() error {
 		if err != nil {
 			return err
 		}
-		w.tracef("the database of %s is damaged: %s", d.name, what)
-		if err := w.openStore(d); err != nil {
+		f.tracef("the database of %s is damaged: %s", d.name, what)
+		if err := f.openStore(d); err != nil {
 			return err
 		}
 		if d.store.Health().Rebuilt != "" {
-			w.tracef("%s sets its database aside", d.name)
-			w.tally["rebuilt"]++
+			f.tracef("%s sets its database aside", d.name)
+			f.tally["rebuilt"]++
 		}
 		return nil
 	})
@@ -184,16 +184,16 @@ func (w faults) damageDatabase() error {
 
 // backUp keeps a copy of a random device's folder for restoreBackup, taken while it runs or after a clean stop. Half of the time an
 // existing backup is kept instead.
-func (w faults) backUp() error {
-	d := pick(w.world, w.devices)
-	if w.backups[d] != "" && w.chance(50) {
+func (f faults) backUp() error {
+	d := pick(f.world, f.devices)
+	if f.backups[d] != "" && f.chance(50) {
 		return nil
 	}
-	w.tracef("%s is backed up", d.name)
-	folder := filepath.Join(w.dir, fmt.Sprintf("%s.old%d", d.name, w.tally["backup"]))
-	running := w.chance(50)
+	f.tracef("%s is backed up", d.name)
+	folder := filepath.Join(f.dir, fmt.Sprintf("%s.old%d", d.name, f.tally["backup"]))
+	running := f.chance(50)
 	if !running {
-		w.network().disconnect(d)
+		f.network().disconnect(d)
 		if err := d.store.Close(); err != nil {
 			return err
 		}
@@ -201,23 +201,23 @@ func (w faults) backUp() error {
 	if err := copyFolder(d.dir, folder); err != nil {
 		return err
 	}
-	w.backups[d] = folder
+	f.backups[d] = folder
 	if running {
 		return nil
 	}
-	return w.openUndamaged(d)
+	return f.openUndamaged(d)
 }
 
 // restoreBackup restarts a random device on its backup, if it has one and may lose data.
-func (w faults) restoreBackup() error {
-	d := pick(w.world, w.devices)
-	folder := w.backups[d]
-	if folder == "" || !w.mayLoseData(d) {
+func (f faults) restoreBackup() error {
+	d := pick(f.world, f.devices)
+	folder := f.backups[d]
+	if folder == "" || !f.mayLoseData(d) {
 		return nil
 	}
-	w.tracef("%s is restored from an old copy", d.name)
-	w.tally["restored"]++
-	return w.withDataLoss(d, func() error { return w.reopen(d, folder, func(string) error { return nil }) })
+	f.tracef("%s is restored from an old copy", d.name)
+	f.tally["restored"]++
+	return f.withDataLoss(d, func() error { return f.reopen(d, folder, func(string) error { return nil }) })
 }
 
 // The times of a clock that lost its battery and of one that is set decades ahead.
@@ -227,9 +227,9 @@ var (
 )
 
 // skewClock sets a device's clock to a wrong time, sometimes absurdly so, or corrects it.
-func (w faults) skewClock() error {
-	d := pick(w.world, w.devices)
-	d.skew = pick(w.world, []time.Duration{0, 0, -2 * time.Hour, 3 * time.Minute, 26 * time.Hour, longAgo.Sub(w.now), farAhead.Sub(w.now)})
-	w.tracef("%s's clock says %s", d.name, w.now.Add(d.skew).Format(time.DateOnly))
+func (f faults) skewClock() error {
+	d := pick(f.world, f.devices)
+	d.skew = pick(f.world, []time.Duration{0, 0, -2 * time.Hour, 3 * time.Minute, 26 * time.Hour, longAgo.Sub(f.now), farAhead.Sub(f.now)})
+	f.tracef("%s's clock says %s", d.name, f.now.Add(d.skew).Format(time.DateOnly))
 	return nil
 }

@@ -16,62 +16,62 @@ type checker struct{ *world }
 func (w *world) checker() checker { return checker{w} }
 
 // checkAll returns every invariant violation that remains after healing.
-func (w checker) checkAll() error {
+func (ch checker) checkAll() error {
 	var all []error
-	for _, d := range w.devices {
-		all = append(all, w.checkDevice(d))
+	for _, d := range ch.devices {
+		all = append(all, ch.checkDevice(d))
 	}
-	n := w.finalLeader()
+	n := ch.finalLeader()
 	outcomes := map[record.EditID]*record.Outcome{}
 	for _, space := range n.spaces {
-		all = append(all, w.collectOutcomes(n, space, outcomes))
+		all = append(all, ch.collectOutcomes(n, space, outcomes))
 	}
-	all = append(all, w.markQuarantinedByPeers(outcomes), w.markUnsyncedEdits(n, outcomes))
-	w.dropLostEdits(outcomes)
+	all = append(all, ch.markQuarantinedByPeers(outcomes), ch.markUnsyncedEdits(n, outcomes))
+	ch.dropLostEdits(outcomes)
 	for _, space := range n.spaces {
-		all = append(all, w.checkNumbers(n, space), w.checkUnique(n, space), w.checkModel(n, space), w.checkFormerNumbers(n, space))
+		all = append(all, ch.checkNumbers(n, space), ch.checkUnique(n, space), ch.checkModel(n, space), ch.checkFormerNumbers(n, space))
 	}
-	revocations, err := w.revocationsByCommit()
+	revocations, err := ch.revocationsByCommit()
 	all = append(all, err)
-	for _, entry := range w.ledger.edits {
+	for _, entry := range ch.ledger.edits {
 		if !entry.ticket {
-			all = append(all, w.checkSavedEdit(n, entry, outcomes, revocations))
+			all = append(all, ch.checkSavedEdit(n, entry, outcomes, revocations))
 		}
 	}
-	if w.moving {
-		all = append(all, w.mover.check(w.world, n, outcomes, revocations))
+	if ch.moving {
+		all = append(all, ch.mover.check(ch.world, n, outcomes, revocations))
 	}
-	all = append(all, w.checkCounters(n, outcomes))
+	all = append(all, ch.checkCounters(n, outcomes))
 	for _, o := range outcomes {
-		w.tally[string(o.Result)]++
+		ch.tally[string(o.Result)]++
 	}
-	if len(outcomes) != len(w.ledger.edits)-len(w.revocation.unsynced) {
-		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(w.ledger.edits), len(outcomes)))
+	if len(outcomes) != len(ch.ledger.edits)-len(ch.revocation.unsynced) {
+		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(ch.ledger.edits), len(outcomes)))
 	}
 	return errors.Join(all...)
 }
 
 // checkDevice verifies a device's store and checks that nothing is quarantined, unless the run has a clone or rollback. Unless the
 // device is excluded, it also checks that every view equals the committed state.
-func (w checker) checkDevice(d *device) error {
-	findings, err := d.store.Verify(w.ctx)
+func (ch checker) checkDevice(d *device) error {
+	findings, err := d.store.Verify(ch.ctx)
 	if err != nil {
 		return err
 	}
 	if d.journalDamaged { // It keeps reporting what its journal lacked when it was opened.
 		findings = slices.DeleteFunc(findings, func(f store.Finding) bool { return slices.Contains(d.store.Health().Damage, f.What) })
 	}
-	quarantined, err := d.store.Quarantine(w.ctx)
+	quarantined, err := d.store.Quarantine(ch.ctx)
 	if err != nil {
 		return err
 	}
-	if len(findings) > 0 || len(quarantined) > 0 && !w.cloned {
+	if len(findings) > 0 || len(quarantined) > 0 && !ch.cloned {
 		return fmt.Errorf("%s: findings %v, set aside %d", d.name, findings, len(quarantined))
 	}
-	if excluded, err := w.isExcluded(d, w.finalLeader()); excluded || err != nil {
+	if excluded, err := ch.isExcluded(d, ch.finalLeader()); excluded || err != nil {
 		return err
 	}
-	return d.store.EachView(w.ctx, func(view *record.State) error {
+	return d.store.EachView(ch.ctx, func(view *record.State) error {
 		committed, err := d.store.Committed(view.ID)
 		if err != nil {
 			return err
@@ -84,11 +84,11 @@ func (w checker) checkDevice(d *device) error {
 }
 
 // collectOutcomes adds a space's outcomes to the map, and checks that commit numbers have no gaps and that no edit was decided twice.
-func (w checker) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
-	if err := w.archiveCommits(n, space); err != nil {
+func (ch checker) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
+	if err := ch.archiveCommits(n, space); err != nil {
 		return err
 	}
-	history := w.finalHistory(space)
+	history := ch.finalHistory(space)
 	for i := range history {
 		if err := addOutcome(&history[i], uint64(i)+1, outcomes); err != nil {
 			return fmt.Errorf("%s: %w", space, err)
@@ -118,15 +118,15 @@ func addOutcome(commit *store.Commit, number uint64, outcomes map[record.EditID]
 
 // checkSavedEdit checks that an acknowledged edit has the expected outcome and that everything the user typed can still be found. Edits
 // that never reached a leader are exempt, and those affected by the revocation are left to checkRevokedEdit.
-func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
-	if w.revocation.unsynced[e] {
+func (ch checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
+	if ch.revocation.unsynced[e] {
 		return nil
 	}
-	o, err := w.finalOutcome(e, outcomes)
+	o, err := ch.finalOutcome(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := w.checkRevokedEdit(n, e, o, revocations); done || err != nil {
+	if done, err := ch.checkRevokedEdit(n, e, o, revocations); done || err != nil {
 		return err
 	}
 	if o == nil {
@@ -146,7 +146,7 @@ func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Edi
 	if len(e.value) == 0 && !e.refused {
 		return nil
 	}
-	found, err := w.isValueFindable(n, e, o)
+	found, err := ch.isValueFindable(n, e, o)
 	if err == nil && !found {
 		err = fmt.Errorf("the value %q of edit %s (%s %s, %s) cannot be found", e.value.AsText(), shortID(e.id), e.op, e.field, o.Result)
 	}
@@ -154,23 +154,23 @@ func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.Edi
 }
 
 // isValueFindable reports whether the edit's value is in the record's history, or the edit is kept as a parked one.
-func (w checker) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
+func (ch checker) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
 	if o.Result == record.Parked {
 		stored, err := n.store.Edit(o.Edit)
 		return err == nil && stored != nil && len(stored.Mutations) > 0 && o.Reason != nil, err
 	}
-	rows, err := n.store.History(w.ctx, e.record)
+	rows, err := n.store.History(ch.ctx, e.record)
 	return slices.ContainsFunc(rows, func(c record.Change) bool { return c.Edit == o.Edit && c.To.Equal(e.value) }), err
 }
 
 // checkCounters checks that each counter equals the sum of the deltas of the edits that were not parked.
-func (w checker) checkCounters(n *device, outcomes map[record.EditID]*record.Outcome) error {
+func (ch checker) checkCounters(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	sums := map[record.ID]int64{}
-	for _, e := range w.ledger.edits {
-		if e.op != record.OpCount && e.op != opRaise || w.revocation.unsynced[e] {
+	for _, e := range ch.ledger.edits {
+		if e.op != record.OpCount && e.op != opRaise || ch.revocation.unsynced[e] {
 			continue
 		}
-		o, err := w.finalOutcome(e, outcomes)
+		o, err := ch.finalOutcome(e, outcomes)
 		if err != nil {
 			return err
 		}
@@ -191,9 +191,9 @@ func (w checker) checkCounters(n *device, outcomes map[record.EditID]*record.Out
 }
 
 // checkNumbers checks that the numbers of a space's records are distinct and have no gaps.
-func (w checker) checkNumbers(n *device, space record.Space) error {
+func (ch checker) checkNumbers(n *device, space record.Space) error {
 	var numbers []string
-	for _, id := range w.ledger.records[space] {
+	for _, id := range ch.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)
@@ -214,9 +214,9 @@ func (w checker) checkNumbers(n *device, space record.Space) error {
 }
 
 // checkUnique checks that a duplicate serial number is flagged on all of its records but one.
-func (w checker) checkUnique(n *device, space record.Space) error {
+func (ch checker) checkUnique(n *device, space record.Space) error {
 	holders := map[string]int{}
-	for _, id := range w.ledger.records[space] {
+	for _, id := range ch.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)

@@ -33,7 +33,9 @@ func (w *world) recoverOnIsolatedLeader() error {
 	if err := w.leadInIsolation(founder); err != nil {
 		return err
 	}
-	others := slices.DeleteFunc(w.nodes(), func(n *device) bool { return n == founder || n.activeIn != original || n.disk.limitedSpace > 0 })
+	others := slices.DeleteFunc(w.nodes(), func(n *device) bool {
+		return n == founder || n.activeIn != original || n.disk.limitedSpace > 0
+	})
 	if len(others) > 0 {
 		if err := w.writeAndCommit(pick(w, others)); err != nil {
 			return err

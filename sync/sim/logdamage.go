@@ -12,25 +12,25 @@ const logDamageTables = 3
 
 // damageCommitLog damages the part of a node's database table that holds the commit log, with later commits in another table. The
 // salvaged log must end on an entry boundary, because no later Raft entry would apply in the middle of one.
-func (w faults) damageCommitLog() error {
-	eligible := slices.DeleteFunc(w.nodes(), func(n *device) bool { return !w.mayLoseData(n) || n.disk.limitedSpace > 0 })
+func (f faults) damageCommitLog() error {
+	eligible := slices.DeleteFunc(f.nodes(), func(n *device) bool { return !f.mayLoseData(n) || n.disk.limitedSpace > 0 })
 	if len(eligible) == 0 {
 		return nil
 	}
-	n := pick(w.world, eligible)
+	n := pick(f.world, eligible)
 	for range logDamageTables {
-		if err := w.commitManyEdits(n); err != nil {
+		if err := f.commitManyEdits(n); err != nil {
 			return err
 		}
-		w.network().disconnect(n)
+		f.network().disconnect(n)
 		if err := n.store.Close(); err != nil {
 			return err
 		}
-		if err := w.openUndamaged(n); err != nil {
+		if err := f.openUndamaged(n); err != nil {
 			return err
 		}
 	}
-	return w.withDataLoss(n, func() error {
+	return f.withDataLoss(n, func() error {
 		if err := n.store.Close(); err != nil {
 			return err
 		}
@@ -38,35 +38,35 @@ func (w faults) damageCommitLog() error {
 		if err != nil {
 			return err
 		}
-		w.tracef("the log of %s is damaged: %s", n.name, what)
-		if err := w.openStore(n); err != nil {
+		f.tracef("the log of %s is damaged: %s", n.name, what)
+		if err := f.openStore(n); err != nil {
 			return err
 		}
 		if n.store.Health().Rebuilt == "" {
 			return fmt.Errorf("%s does not say that its database is damaged", n.name)
 		}
-		w.tally["gouged"]++
+		f.tally["gouged"]++
 		for _, space := range n.spaces {
-			w.tally["gouged log taken up in part"] += btoi(n.store.Frontier(space).Commit > 0)
+			f.tally["gouged log taken up in part"] += btoi(n.store.Frontier(space).Commit > 0)
 		}
 		return nil
 	})
 }
 
 // commitManyEdits lets a node save a dozen edits and commit them in entries of several edits.
-func (w faults) commitManyEdits(n *device) error {
-	if err := w.raft().catchUp(n); err != nil {
+func (f faults) commitManyEdits(n *device) error {
+	if err := f.raft().catchUp(n); err != nil {
 		return err
 	}
 	for range 12 {
-		if err := w.users().editOn(n); err != nil {
+		if err := f.users().editOn(n); err != nil {
 			return err
 		}
 	}
-	if err := w.raft().proposeEntries(n); err != nil {
+	if err := f.raft().proposeEntries(n); err != nil {
 		return err
 	}
-	return w.raft().catchUp(n)
+	return f.raft().catchUp(n)
 }
 
 // corruptOldestTable flips bytes near the start of the database's oldest table, where the commit log's rows are.

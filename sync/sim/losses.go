@@ -109,24 +109,24 @@ func (w *world) mayLoseData(d *device) bool {
 }
 
 // dropLostEdits removes from the ledger the edits and records that were lost with a disk and never came back.
-func (w checker) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
+func (ch checker) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
 	gone := map[record.ID]bool{}
-	kept := w.ledger.edits[:0]
-	for _, e := range w.ledger.edits {
-		if o := outcomes[e.id]; e.possiblyLost && !w.revocation.unsynced[e] && (o == nil || o.Hash != e.hash) {
+	kept := ch.ledger.edits[:0]
+	for _, e := range ch.ledger.edits {
+		if o := outcomes[e.id]; e.possiblyLost && !ch.revocation.unsynced[e] && (o == nil || o.Hash != e.hash) {
 			gone[e.record] = gone[e.record] || e.creates
 			continue
 		}
 		kept = append(kept, e)
 	}
-	w.ledger.edits = kept
-	for space, ids := range w.ledger.records {
+	ch.ledger.edits = kept
+	for space, ids := range ch.ledger.records {
 		var left []record.ID
 		for _, id := range ids {
 			if !gone[id] {
 				left = append(left, id)
 			}
 		}
-		w.ledger.records[space] = left
+		ch.ledger.records[space] = left
 	}
 }

@@ -48,11 +48,11 @@ func newModel() *model {
 }
 
 // checkModel compares a space's records with the model.
-func (w checker) checkModel(n *device, space record.Space) error {
+func (ch checker) checkModel(n *device, space record.Space) error {
 	m := newModel()
-	history := w.finalHistory(space)
+	history := ch.finalHistory(space)
 	for i := range history {
-		if err := m.applyCommit(&history[i], w.mover); err != nil {
+		if err := m.applyCommit(&history[i], ch.mover); err != nil {
 			return fmt.Errorf("commit %d of %s: %w", i+1, space, err)
 		}
 	}

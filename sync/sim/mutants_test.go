@@ -89,8 +89,8 @@ var mutants = []mutant{
 	{
 		"a refused transition happens",
 		"backend/engine/record/evaluate.go",
-		"return v.rules.Transition(v.reader, s, v.edit, m)",
-		"_ = v.rules.Transition(v.reader, s, v.edit, m)\n\t\treturn nil",
+		"return e.rules.Transition(e.reader, s, e.edit, m)",
+		"_ = e.rules.Transition(e.reader, s, e.edit, m)\n\t\treturn nil",
 	},
 	{
 		"a remove wins over an add that it did not see",
@@ -99,8 +99,8 @@ var mutants = []mutant{
 		"return id == self || saw.has(id) || len(seen) > 0 }\n\tdropped",
 	},
 	{
-		"who builds on a refused record waits for ever", "sync/node/plan.go", "|| !x.input.Refused(id) {",
-		"|| x.input.Refused != nil {",
+		"who builds on a refused record waits for ever", "sync/node/plan.go", "|| !r.input.Refused(id) {",
+		"|| r.input.Refused != nil {",
 	},
 	{
 		"who is behind a recovery stays behind",
@@ -127,8 +127,8 @@ var mutants = []mutant{
 	{
 		"a damaged log is taken up to within an entry",
 		"backend/engine/store/salvage.go",
-		"w.broken[space], w.entry = true, record.Entry{}\n",
-		"err := w.flush(ctx)\n\t\tw.broken[space] = true\n\t\treturn err\n",
+		"r.broken[space], r.entry = true, record.Entry{}\n",
+		"err := r.flush(ctx)\n\t\tr.broken[space] = true\n\t\treturn err\n",
 	},
 	{
 		"a ticket that was moved goes on changing where it was",

@@ -40,31 +40,31 @@ type network struct{ *world }
 func (w *world) network() network { return network{w} }
 
 // connectRandomPair connects two random devices, unless they share an ID, are partitioned or are already linked.
-func (w network) connectRandomPair() error {
-	a, b := pick(w.world, w.devices), pick(w.world, w.devices)
-	if a.ID() == b.ID() || w.partitionSide[a] != w.partitionSide[b] || w.areLinked(a, b) {
+func (n network) connectRandomPair() error {
+	a, b := pick(n.world, n.devices), pick(n.world, n.devices)
+	if a.ID() == b.ID() || n.partitionSide[a] != n.partitionSide[b] || n.areLinked(a, b) {
 		return nil
 	}
-	return w.connect(a, b)
+	return n.connect(a, b)
 }
 
-func (w network) areLinked(a, b *device) bool {
-	return slices.ContainsFunc(w.links, func(l *link) bool {
+func (n network) areLinked(a, b *device) bool {
+	return slices.ContainsFunc(n.links, func(l *link) bool {
 		return l.ends[0].device == a && l.ends[1].device == b || l.ends[0].device == b && l.ends[1].device == a
 	})
 }
 
 // connect starts a session between two devices and sends their Hellos. If one knows that the other is revoked, it starts none and
 // carries out a requested wipe instead.
-func (w network) connect(a, b *device) error {
-	if refused, err := w.isEitherRevoked(a, b); err != nil || refused {
-		w.tally["refused an outcast"] += btoi(refused)
+func (n network) connect(a, b *device) error {
+	if refused, err := n.isEitherRevoked(a, b); err != nil || refused {
+		n.tally["refused an outcast"] += btoi(refused)
 		if err != nil {
 			return err
 		}
-		return w.wipeIfRequested(a, b)
+		return n.wipeIfRequested(a, b)
 	}
-	w.tracef("%s and %s connect", a.name, b.name)
+	n.tracef("%s and %s connect", a.name, b.name)
 	var common []record.Space
 	for _, space := range a.spaces {
 		if slices.Contains(b.spaces, space) {
@@ -74,29 +74,29 @@ func (w network) connect(a, b *device) error {
 	var generations [2]session.Generations
 	for i, d := range []*device{a, b} {
 		var err error
-		if generations[i], err = w.sessionGenerations(d); err != nil {
+		if generations[i], err = n.sessionGenerations(d); err != nil {
 			return err
 		}
 	}
-	l := &link{slow: w.chance(15)}
+	l := &link{slow: n.chance(15)}
 	for i, d := range []*device{a, b} {
 		l.ends[i] = &endpoint{device: d, link: l}
 		l.ends[i].session = session.New(session.Config{
 			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil,
 			Generation: d.raftGeneration(), Generations: generations[i], Devices: d.roster, Snapshots: session.SnapshotsOf(d.store),
-			SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
+			SnapshotAbove: 1 + n.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
 		}, d.store)
 	}
-	w.links = append(w.links, l)
+	n.links = append(n.links, l)
 	for _, e := range l.ends {
-		w.send(e, e.session.Start())
+		n.send(e, e.session.Start())
 	}
 	return nil
 }
 
 // send encodes messages and puts them in flight to the other end of the link.
-func (w network) send(from *endpoint, messages []session.Message) {
+func (n network) send(from *endpoint, messages []session.Message) {
 	to := from.peer()
 	for _, m := range messages {
 		frame, err := session.Encode(m)
@@ -108,53 +108,53 @@ func (w network) send(from *endpoint, messages []session.Message) {
 }
 
 // cut ends both sessions of a link and removes it, losing the frames in flight.
-func (w network) cut(l *link) {
+func (n network) cut(l *link) {
 	for _, e := range l.ends {
 		e.session.End()
 	}
-	w.links = slices.DeleteFunc(w.links, func(other *link) bool { return other == l })
+	n.links = slices.DeleteFunc(n.links, func(other *link) bool { return other == l })
 }
 
 // disconnect cuts all of a device's links.
-func (w network) disconnect(d *device) {
-	for _, l := range slices.Clone(w.links) {
+func (n network) disconnect(d *device) {
+	for _, l := range slices.Clone(n.links) {
 		if l.ends[0].device == d || l.ends[1].device == d {
-			w.cut(l)
+			n.cut(l)
 		}
 	}
 }
 
 // cutRandomLink cuts one link, if there is any.
-func (w network) cutRandomLink() error {
-	if len(w.links) > 0 {
-		l := pick(w.world, w.links)
-		w.tracef("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
-		w.cut(l)
+func (n network) cutRandomLink() error {
+	if len(n.links) > 0 {
+		l := pick(n.world, n.links)
+		n.tracef("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
+		n.cut(l)
 	}
 	return nil
 }
 
 // partition splits the devices into two random sides, or removes the partition.
-func (w network) partition() error {
-	clear(w.partitionSide)
-	if w.chance(50) {
-		for _, d := range w.devices {
-			w.partitionSide[d] = w.chance(50)
+func (n network) partition() error {
+	clear(n.partitionSide)
+	if n.chance(50) {
+		for _, d := range n.devices {
+			n.partitionSide[d] = n.chance(50)
 		}
 	}
-	w.tracef("the network is parted anew")
-	for _, l := range slices.Clone(w.links) {
-		if w.partitionSide[l.ends[0].device] != w.partitionSide[l.ends[1].device] {
-			w.cut(l)
+	n.tracef("the network is parted anew")
+	for _, l := range slices.Clone(n.links) {
+		if n.partitionSide[l.ends[0].device] != n.partitionSide[l.ends[1].device] {
+			n.cut(l)
 		}
 	}
 	return nil
 }
 
 // endpointsWithFrames returns the endpoints that have frames in flight.
-func (w network) endpointsWithFrames() []*endpoint {
+func (n network) endpointsWithFrames() []*endpoint {
 	var all []*endpoint
-	for _, l := range w.links {
+	for _, l := range n.links {
 		for _, e := range l.ends {
 			if len(e.inbox) > 0 {
 				all = append(all, e)
@@ -165,44 +165,44 @@ func (w network) endpointsWithFrames() []*endpoint {
 }
 
 // duplicateFrame makes a frame arrive twice.
-func (w network) duplicateFrame() error {
-	w.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
+func (n network) duplicateFrame() error {
+	n.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
 	return nil
 }
 
 // dropFrame discards a frame in flight.
-func (w network) dropFrame() error {
-	w.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
+func (n network) dropFrame() error {
+	n.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
 	return nil
 }
 
 // reorderFrame delays a frame until after all that follow it.
-func (w network) reorderFrame() error {
-	w.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
+func (n network) reorderFrame() error {
+	n.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
 	return nil
 }
 
 // tamper modifies the frames in flight to a random endpoint.
-func (w network) tamper(how string, change func([][]byte) [][]byte) {
-	if all := w.endpointsWithFrames(); len(all) > 0 {
-		e := pick(w.world, all)
-		w.tracef("a message to %s %s", e.device.name, how)
+func (n network) tamper(how string, change func([][]byte) [][]byte) {
+	if all := n.endpointsWithFrames(); len(all) > 0 {
+		e := pick(n.world, all)
+		n.tracef("a message to %s %s", e.device.name, how)
 		e.inbox, e.link.tampered = change(slices.Clone(e.inbox)), true
 	}
 }
 
 // deliverSome delivers up to six frames, and usually skips those on slow links.
-func (w network) deliverSome() error {
-	for range 1 + w.rand.IntN(6) {
-		all := w.endpointsWithFrames()
+func (n network) deliverSome() error {
+	for range 1 + n.rand.IntN(6) {
+		all := n.endpointsWithFrames()
 		if len(all) == 0 {
 			return nil
 		}
-		e := pick(w.world, all)
-		if e.link.slow && w.chance(70) {
+		e := pick(n.world, all)
+		if e.link.slow && n.chance(70) {
 			continue
 		}
-		if err := w.deliver(e); err != nil {
+		if err := n.deliver(e); err != nil {
 			return err
 		}
 	}
@@ -211,65 +211,65 @@ func (w network) deliverSome() error {
 
 // deliver hands the next frame to an endpoint's session, sends the replies, cuts the link if the session ended, and settles and checks
 // the device. It fails if no injected fault explains a session's error.
-func (w network) deliver(e *endpoint) error {
+func (n network) deliver(e *endpoint) error {
 	frame := e.inbox[0]
 	e.inbox = e.inbox[1:]
 	m, err := session.Decode(frame)
 	if err != nil {
 		return err
 	}
-	w.tally[strings.TrimPrefix(fmt.Sprintf("%T", m), "*session.")]++
-	if err := w.expectFormerNumbers(e.device); err != nil {
+	n.tally[strings.TrimPrefix(fmt.Sprintf("%T", m), "*session.")]++
+	if err := n.expectFormerNumbers(e.device); err != nil {
 		return err
 	}
-	replaced := w.detectReplacement(e.device, m)
-	replies, err := e.session.Step(w.ctx, m)
+	replaced := n.detectReplacement(e.device, m)
+	replies, err := e.session.Step(n.ctx, m)
 	if replaced() {
-		w.tally["replaced"]++
+		n.tally["replaced"]++
 	}
-	w.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
-	w.send(e, replies)
+	n.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
+	n.send(e, replies)
 	if err != nil {
-		w.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
-		if !w.isExpectedError(e, err) {
+		n.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
+		if !n.isExpectedError(e, err) {
 			return err
 		}
 	}
 	if e.session.IsOver() {
-		w.cut(e.link)
+		n.cut(e.link)
 	}
-	return errors.Join(w.followRecovery(e.device), w.settleAndCheck(e.device))
+	return errors.Join(n.followRecovery(e.device), n.settleAndCheck(e.device))
 }
 
 // isExpectedError reports whether an injected fault explains the error that ended a session.
-func (w network) isExpectedError(e *endpoint, err error) bool {
+func (n network) isExpectedError(e *endpoint, err error) bool {
 	switch {
 	case fault.Is(err, session.CodeViolation):
 		return e.link.tampered
 	case fault.Is(err, session.CodeGenerationBehind):
-		return w.recovery.hasHappened() // One of them has just learned of the recovery, or is about to.
+		return n.recovery.hasHappened() // One of them has just learned of the recovery, or is about to.
 	case fault.Is(err, session.CodeFailure):
 		return e.peer().device.disk.limitedSpace > 0 // The other side failed and does not say why.
 	}
-	return w.isExpectedDiskFull(e.device, err)
+	return n.isExpectedDiskFull(e.device, err)
 }
 
-func (w network) pollRandomDevice() error { return w.poll(pick(w.world, w.devices)) }
+func (n network) pollRandomDevice() error { return n.poll(pick(n.world, n.devices)) }
 
 // poll tells a device's sessions that its replica may have changed, sends what they return, and cuts the links whose session ended.
-func (w network) poll(d *device) error {
-	for _, l := range slices.Clone(w.links) {
+func (n network) poll(d *device) error {
+	for _, l := range slices.Clone(n.links) {
 		for _, e := range l.ends {
 			if e.device != d {
 				continue
 			}
-			messages, err := e.session.Poll(w.ctx)
-			w.send(e, messages)
-			if err != nil && !w.isExpectedError(e, err) {
+			messages, err := e.session.Poll(n.ctx)
+			n.send(e, messages)
+			if err != nil && !n.isExpectedError(e, err) {
 				return err
 			}
 			if e.session.IsOver() {
-				w.cut(l)
+				n.cut(l)
 			}
 		}
 	}

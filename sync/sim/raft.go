@@ -19,19 +19,19 @@ type plannedState struct {
 }
 
 // Committed returns a record's state after the proposed entries.
-func (a *plannedState) Committed(id record.ID) (*record.State, error) {
-	if s, touched := a.states[id]; touched {
+func (p *plannedState) Committed(id record.ID) (*record.State, error) {
+	if s, touched := p.states[id]; touched {
 		return s, nil
 	}
-	return a.store.Committed(id)
+	return p.store.Committed(id)
 }
 
 // sequence returns an incarnation's committed sequence after the proposed entries.
-func (a *plannedState) sequence(incarnation record.Incarnation) uint64 {
-	if last, known := a.sequences[incarnation]; known {
+func (p *plannedState) sequence(incarnation record.Incarnation) uint64 {
+	if last, known := p.sequences[incarnation]; known {
 		return last
 	}
-	return a.store.CommittedSequence(a.space, incarnation)
+	return p.store.CommittedSequence(p.space, incarnation)
 }
 
 // raft models Raft as one shared log. Any node may act as leader, even with stale state; every node then rejects its entries alike.
@@ -41,17 +41,17 @@ type raft struct{ *world }
 func (w *world) raft() raft { return raft{w} }
 
 // leadOnRandomNode lets a node decide its pending edits. Usually it first catches up with the log, as a real leader's barrier ensures.
-func (w raft) leadOnRandomNode() error {
-	n := pick(w.world, w.nodes())
-	if w.chance(80) {
-		if err := w.catchUp(n); err != nil {
+func (r raft) leadOnRandomNode() error {
+	n := pick(r.world, r.nodes())
+	if r.chance(80) {
+		if err := r.catchUp(n); err != nil {
 			return err
 		}
 	}
-	if _, err := w.proposeMoveFollowUps(n); err != nil {
+	if _, err := r.proposeMoveFollowUps(n); err != nil {
 		return err
 	}
-	return w.proposeEntries(n)
+	return r.proposeEntries(n)
 }
 
 // newPlannedState returns a node's committed state of a space, with no proposed entries yet.
@@ -72,22 +72,22 @@ const maxRivalEntries = 5
 
 // leadOnAllNodes lets every node believe that it leads, each with edits that the others have not seen, in entries of one edit. An entry
 // planned on top of one that is never applied may then have the commit number that another leader's entry leads to.
-func (w raft) leadOnAllNodes() error {
-	for _, n := range w.nodes() {
-		if err := w.catchUp(n); err != nil {
+func (r raft) leadOnAllNodes() error {
+	for _, n := range r.nodes() {
+		if err := r.catchUp(n); err != nil {
 			return err
 		}
 		for range 3 {
-			if err := w.users().editOn(n); err != nil {
+			if err := r.users().editOn(n); err != nil {
 				return err
 			}
 		}
 	}
-	for _, n := range w.nodes() {
+	for _, n := range r.nodes() {
 		for _, space := range n.spaces {
 			a := newPlannedState(n, space)
-			for range 1 + w.rand.IntN(maxRivalEntries) {
-				if more, err := w.proposeEntry(n, a, 1); err != nil || !more {
+			for range 1 + r.rand.IntN(maxRivalEntries) {
+				if more, err := r.proposeEntry(n, a, 1); err != nil || !more {
 					if err != nil {
 						return err
 					}
@@ -101,11 +101,11 @@ func (w raft) leadOnAllNodes() error {
 
 // proposeEntries lets a node propose a few entries for each of its spaces, each on top of the previous ones. All of them may be
 // rejected.
-func (w raft) proposeEntries(n *device) error {
+func (r raft) proposeEntries(n *device) error {
 	for _, space := range n.spaces {
 		a := newPlannedState(n, space)
-		for range 1 + w.rand.IntN(3) {
-			more, err := w.proposeEntry(n, a, 1+w.rand.IntN(20))
+		for range 1 + r.rand.IntN(3) {
+			more, err := r.proposeEntry(n, a, 1+r.rand.IntN(20))
 			if err != nil {
 				return err
 			}
@@ -118,11 +118,11 @@ func (w raft) proposeEntries(n *device) error {
 }
 
 // proposeEntry appends the leader's next entry, of at most maxEdits edits, to the log. It returns false if there is nothing to decide.
-func (w raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
-	evaluator := decider{n.kinds(), n.upgraded, w.mover, n.store}
+func (r raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
+	evaluator := decider{n.kinds(), n.upgraded, r.mover, n.store}
 	planner := node.Planner{Decider: evaluator}
-	plan, err := planner.Plan(w.ctx, node.PlanInput{
-		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(w.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
+	plan, err := planner.Plan(r.ctx, node.PlanInput{
+		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(r.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
 		Pending: func(after store.PendingCursor, maxEdits int) []*record.Edit {
 			return n.store.PendingAfter(a.space, after, maxEdits)
 		},
@@ -138,8 +138,8 @@ func (w raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, erro
 	if plan.Failed != nil {
 		return false, plan.Failed
 	}
-	w.tracef("%s proposes %s %d..%d", n.name, a.space, a.frontier.Commit+1, plan.Frontier.Commit)
-	w.recordPlannedAt(n, &plan.Entry)
+	r.tracef("%s proposes %s %d..%d", n.name, a.space, a.frontier.Commit+1, plan.Frontier.Commit)
+	r.recordPlannedAt(n, &plan.Entry)
 	n.activeIn.log = append(n.activeIn.log, plan.Entry)
 	a.frontier = plan.Frontier
 	maps.Copy(a.states, plan.States)
@@ -148,10 +148,10 @@ func (w raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, erro
 }
 
 // applySome applies up to four entries on a random node.
-func (w raft) applySome() error {
-	n := pick(w.world, w.nodes())
-	for range 1 + w.rand.IntN(4) {
-		if more, err := w.applyNext(n); !more || err != nil {
+func (r raft) applySome() error {
+	n := pick(r.world, r.nodes())
+	for range 1 + r.rand.IntN(4) {
+		if more, err := r.applyNext(n); !more || err != nil {
 			return err
 		}
 	}
@@ -159,37 +159,37 @@ func (w raft) applySome() error {
 }
 
 // catchUp applies all remaining entries of the log on a node.
-func (w raft) catchUp(n *device) error {
+func (r raft) catchUp(n *device) error {
 	for {
-		if more, err := w.applyNext(n); !more || err != nil {
+		if more, err := r.applyNext(n); !more || err != nil {
 			return err
 		}
 	}
 }
 
 // applyNext applies the log's next entry on a node. It returns false if there is none or the disk is full.
-func (w raft) applyNext(n *device) (bool, error) {
+func (r raft) applyNext(n *device) (bool, error) {
 	at := n.store.RaftPosition().Index
 	entry, found, err := n.activeIn.entryAfter(at)
 	if err != nil || !found {
 		return false, err
 	}
 	position := store.RaftPosition{Index: at + 1, Term: 1}
-	applied, err := n.store.Apply(w.ctx, entry, position)
-	if w.isExpectedDiskFull(n, err) {
+	applied, err := n.store.Apply(r.ctx, entry, position)
+	if r.isExpectedDiskFull(n, err) {
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	w.tracef("%s applies entry %d of %s at %d: %v", n.name, at+1, entry.Space, entry.EvaluatedAt, applied)
+	r.tracef("%s applies entry %d of %s at %d: %v", n.name, at+1, entry.Space, entry.EvaluatedAt, applied)
 	if !applied {
-		if err := n.store.NotePosition(w.ctx, position); err != nil {
-			if w.isExpectedDiskFull(n, err) {
+		if err := n.store.NotePosition(r.ctx, position); err != nil {
+			if r.isExpectedDiskFull(n, err) {
 				return false, nil
 			}
 			return false, err
 		}
 	}
-	return true, w.settleAndCheck(n)
+	return true, r.settleAndCheck(n)
 }

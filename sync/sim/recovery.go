@@ -24,14 +24,14 @@ type raftCluster struct {
 }
 
 // entryAfter returns the entry after a position, if there is one. It fails for a position before the log begins.
-func (g *raftCluster) entryAfter(after uint64) (entry record.Entry, found bool, err error) {
-	if after < g.first {
-		return entry, false, fmt.Errorf("a member stands at %d, before its group's log begins at %d", after, g.first)
+func (c *raftCluster) entryAfter(after uint64) (entry record.Entry, found bool, err error) {
+	if after < c.first {
+		return entry, false, fmt.Errorf("a member stands at %d, before its group's log begins at %d", after, c.first)
 	}
-	if after-g.first >= uint64(len(g.log)) {
+	if after-c.first >= uint64(len(c.log)) {
 		return entry, false, nil
 	}
-	return g.log[after-g.first], true, nil
+	return c.log[after-c.first], true, nil
 }
 
 // branch identifies a space's history in one generation.
@@ -411,14 +411,14 @@ func (w *world) saveAllFormerNumbers() (bool, error) {
 
 // checkFormerNumbers checks that each record of a space still has, as its number or a former one, every number that it had on an
 // abandoned branch. Numbers that may have been lost with a device's data are exempt.
-func (w checker) checkFormerNumbers(n *device, space record.Space) error {
-	for _, id := range w.ledger.records[space] {
+func (ch checker) checkFormerNumbers(n *device, space record.Space) error {
+	for _, id := range ch.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)
 		}
-		for number := range w.recovery.formerNumbers[id] {
-			if w.recovery.lostNumbers[id][number] {
+		for number := range ch.recovery.formerNumbers[id] {
+			if ch.recovery.lostNumbers[id][number] {
 				continue
 			}
 			isNumber := func(e record.Element) bool { return e.Value.AsText() == number }

@@ -172,36 +172,36 @@ func (w *world) recordPlannedAt(n *device, entry *record.Entry) {
 
 // markUnsyncedEdits runs before the other checks. It finds the edits that stay on the revoked device, and the records that therefore
 // never came to exist.
-func (w checker) markUnsyncedEdits(n *device, outcomes map[record.EditID]*record.Outcome) error {
-	d := w.revocation.device
+func (ch checker) markUnsyncedEdits(n *device, outcomes map[record.EditID]*record.Outcome) error {
+	d := ch.revocation.device
 	if d == nil {
 		return nil
 	}
 	excluded := false
 	if !d.gone {
 		var err error
-		if excluded, err = w.isExcluded(d, n); err != nil {
+		if excluded, err = ch.isExcluded(d, n); err != nil {
 			return err
 		}
 	}
-	for _, e := range w.ledger.edits {
-		o, err := w.finalOutcome(e, outcomes)
+	for _, e := range ch.ledger.edits {
+		o, err := ch.finalOutcome(e, outcomes)
 		if excluded && (err != nil || o == nil) {
-			held, err := w.holdsEdit(d, e)
+			held, err := ch.holdsEdit(d, e)
 			if err != nil {
 				return err
 			}
 			if held {
-				w.tally["kept by an outcast"]++
-				w.revocation.unsynced[e] = true
+				ch.tally["kept by an outcast"]++
+				ch.revocation.unsynced[e] = true
 			}
 		}
-		if e.creates && (w.revocation.unsynced[e] || o != nil && parkedForRevocation(o) != "") {
-			w.revocation.uncreated[e.record] = true
+		if e.creates && (ch.revocation.unsynced[e] || o != nil && parkedForRevocation(o) != "") {
+			ch.revocation.uncreated[e.record] = true
 		}
 	}
-	for space, ids := range w.ledger.records {
-		w.ledger.records[space] = slices.DeleteFunc(ids, func(id record.ID) bool { return w.revocation.uncreated[id] })
+	for space, ids := range ch.ledger.records {
+		ch.ledger.records[space] = slices.DeleteFunc(ids, func(id record.ID) bool { return ch.revocation.uncreated[id] })
 	}
 	return nil
 }
@@ -216,12 +216,12 @@ func parkedForRevocation(o *record.Outcome) string {
 
 // revocationsByCommit returns the revoked device's revocation reason after each commit of the organisation's space, indexed by commit
 // number. It is "" while the device belongs to the cluster, as at index 0.
-func (w checker) revocationsByCommit() ([]string, error) {
+func (ch checker) revocationsByCommit() ([]string, error) {
 	all := []string{""}
-	if w.revocation.device == nil {
+	if ch.revocation.device == nil {
 		return all, nil
 	}
-	history := w.finalHistory(record.Organisation)
+	history := ch.finalHistory(record.Organisation)
 	for i := range history {
 		c := &history[i]
 		e, err := record.Open(c.Sealed)
@@ -231,7 +231,7 @@ func (w checker) revocationsByCommit() ([]string, error) {
 		now := all[i]
 		for k := range e.Mutations {
 			m := &e.Mutations[k]
-			if m.Record == record.ID(w.revocation.device.ID()) && m.Op == record.OpSet {
+			if m.Record == record.ID(ch.revocation.device.ID()) && m.Op == record.OpSet {
 				now = m.Value.AsText()
 			}
 		}
@@ -241,9 +241,9 @@ func (w checker) revocationsByCommit() ([]string, error) {
 }
 
 // checkParkedIfRevoked checks that an edit is parked for revocation exactly if it was decided while its device was revoked.
-func (w checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocations []string) error {
+func (ch checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocations []string) error {
 	why := parkedForRevocation(o)
-	if o.Edit.Device != w.revocation.device.ID() {
+	if o.Edit.Device != ch.revocation.device.ID() {
 		if why != "" {
 			return fmt.Errorf("edit %s of %s is set aside as %s, which is not shut out", shortID(e.id), e.by.name, why)
 		}
@@ -253,8 +253,8 @@ func (w checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocatio
 	if e.space == record.Organisation {
 		known = []uint64{o.Commit - 1}
 		// Commit numbers from another branch would be meaningless.
-	} else if raw, err := record.Encode(o); err == nil && !w.recovery.hasHappened() {
-		known = w.revocation.plannedAt[record.ChainHash(record.Hash{}, raw)]
+	} else if raw, err := record.Encode(o); err == nil && !ch.recovery.hasHappened() {
+		known = ch.revocation.plannedAt[record.ChainHash(record.Hash{}, raw)]
 	}
 	if len(known) > 0 && !slices.ContainsFunc(known, func(at uint64) bool { return revocations[at] == why }) {
 		return fmt.Errorf(
@@ -268,29 +268,29 @@ func (w checker) checkParkedIfRevoked(e *savedEdit, o *record.Outcome, revocatio
 		)
 	}
 	if why != "" {
-		w.tally["set aside, "+why]++
+		ch.tally["set aside, "+why]++
 	}
 	return nil
 }
 
 // checkRevokedEdit checks that an edit is parked exactly as the revocation demands, and that such an edit is listed for review and left
 // no comment. An edit of a record that was never created must be parked too. done is true if no other check applies to it.
-func (w checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
-	if w.revocation.device == nil || o == nil {
+func (ch checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, revocations []string) (done bool, err error) {
+	if ch.revocation.device == nil || o == nil {
 		return false, nil
 	}
-	if err := w.checkParkedIfRevoked(e, o, revocations); err != nil {
+	if err := ch.checkParkedIfRevoked(e, o, revocations); err != nil {
 		return true, err
 	}
-	lost := w.revocation.uncreated[e.record]
+	lost := ch.revocation.uncreated[e.record]
 	if parkedForRevocation(o) == "" && !lost {
 		return false, nil
 	}
 	if o.Result != record.Parked {
 		return true, fmt.Errorf("edit %s is %s, and its record was never made", shortID(e.id), o.Result)
 	}
-	w.tally["parked with its record"] += btoi(lost && parkedForRevocation(o) == "")
-	if found, err := w.isListedForReview(n, o); err != nil || !found {
+	ch.tally["parked with its record"] += btoi(lost && parkedForRevocation(o) == "")
+	if found, err := ch.isListedForReview(n, o); err != nil || !found {
 		return true, fmt.Errorf("edit %s is set aside and not to be found: %w", shortID(e.id), err)
 	}
 	s, err := n.store.Committed(e.record)
@@ -302,9 +302,9 @@ func (w checker) checkRevokedEdit(n *device, e *savedEdit, o *record.Outcome, re
 }
 
 // isListedForReview reports whether a parked edit is listed for review with its mutations and reason.
-func (w checker) isListedForReview(n *device, o *record.Outcome) (bool, error) {
+func (ch checker) isListedForReview(n *device, o *record.Outcome) (bool, error) {
 	for cursor, first := "", true; first || cursor != ""; first = false {
-		edits, next, err := n.store.Parked(w.ctx, cursor)
+		edits, next, err := n.store.Parked(ch.ctx, cursor)
 		if err != nil {
 			return false, err
 		}

@@ -100,11 +100,11 @@ type stateWithIdentities struct {
 }
 
 // Committed implements record.Reader.
-func (o stateWithIdentities) Committed(id record.ID) (*record.State, error) {
-	if device := o.tickets.devices[id]; device != nil {
+func (i stateWithIdentities) Committed(id record.ID) (*record.State, error) {
+	if device := i.tickets.devices[id]; device != nil {
 		return device, nil
 	}
-	return o.Reader.Committed(id)
+	return i.Reader.Committed(id)
 }
 
 // registerDevices creates a record for each device, with an administrator as its only user.

@@ -53,44 +53,44 @@ type users struct{ *world }
 func (w *world) users() users { return users{w} }
 
 // editOnRandomDevice lets a user create or modify a record.
-func (w users) editOnRandomDevice() error { return w.editOn(pick(w.world, w.devices)) }
+func (u users) editOnRandomDevice() error { return u.editOn(pick(u.world, u.devices)) }
 
 // editOn saves a random edit on a device.
-func (w users) editOn(d *device) error {
-	space := pick(w.world, d.spaces)
-	if d.upgraded && w.chance(newerPercent) {
-		entry, draft, err := w.draftNewerEdit(d, space)
+func (u users) editOn(d *device) error {
+	space := pick(u.world, d.spaces)
+	if d.upgraded && u.chance(newerPercent) {
+		entry, draft, err := u.draftNewerEdit(d, space)
 		if err != nil || entry == nil {
 			return err
 		}
-		return w.save(d, entry, draft)
+		return u.save(d, entry, draft)
 	}
-	view, err := w.pickRecord(d, space)
+	view, err := u.pickRecord(d, space)
 	if err != nil {
 		return err
 	}
 	var entry *savedEdit
 	var draft record.Draft
-	if view == nil || w.chance(6) {
-		entry, draft = w.draftCreation(d, space)
+	if view == nil || u.chance(6) {
+		entry, draft = u.draftCreation(d, space)
 	} else {
-		entry, draft = w.draftUpdate(d, view)
+		entry, draft = u.draftUpdate(d, view)
 	}
 	draft.Space = space
-	return w.save(d, entry, draft)
+	return u.save(d, entry, draft)
 }
 
 // save saves a draft on a device and, if that is acknowledged, adds it to the ledger and checks the device. A refusal by a full disk is
 // ignored, and a save cut off by a power failure is remembered as unacknowledged.
-func (w users) save(d *device, entry *savedEdit, draft record.Draft) error {
+func (u users) save(d *device, entry *savedEdit, draft record.Draft) error {
 	entry.space, entry.by = draft.Space, d
-	ids, err := d.store.Append(w.ctx, draft)
+	ids, err := d.store.Append(u.ctx, draft)
 	switch {
-	case w.isExpectedDiskFull(d, err):
+	case u.isExpectedDiskFull(d, err):
 		return nil
 	case err != nil && d.disk.hasLostPower():
-		w.tracef("%s does not get an answer to %s of %s", d.name, entry.op, entry.record.String()[:8])
-		w.ledger.unacknowledged = append(w.ledger.unacknowledged, unacknowledgedSave{entry, draft})
+		u.tracef("%s does not get an answer to %s of %s", d.name, entry.op, entry.record.String()[:8])
+		u.ledger.unacknowledged = append(u.ledger.unacknowledged, unacknowledgedSave{entry, draft})
 		return nil
 	case err != nil:
 		return err
@@ -99,29 +99,29 @@ func (w users) save(d *device, entry *savedEdit, draft record.Draft) error {
 	if !held {
 		return fmt.Errorf("edit %s was saved and is not held", shortID(ids[0]))
 	}
-	w.addToLedger(entry, saved)
+	u.addToLedger(entry, saved)
 	if d.disk.hasLostPower() {
 		return nil
 	}
-	return w.settleAndCheck(d)
+	return u.settleAndCheck(d)
 }
 
 // addToLedger records an acknowledged edit, and the record if the edit creates one. It notifies the ticket mover of an edit of a
 // ticket.
-func (w users) addToLedger(entry *savedEdit, saved *record.Edit) {
+func (u users) addToLedger(entry *savedEdit, saved *record.Edit) {
 	entry.id, entry.hash = saved.ID, saved.Sealed.Hash()
-	w.ledger.edits = append(w.ledger.edits, entry)
-	if w.moving && w.mover.concerns(saved) {
+	u.ledger.edits = append(u.ledger.edits, entry)
+	if u.moving && u.mover.concerns(saved) {
 		entry.ticket = true
-		w.mover.onSaved(entry)
+		u.mover.onSaved(entry)
 	}
 	if entry.op == opGizmo {
-		w.gizmos[entry.space] = append(w.gizmos[entry.space], entry.record)
+		u.gizmos[entry.space] = append(u.gizmos[entry.space], entry.record)
 	}
 	if entry.op == record.OpCreate {
-		w.ledger.records[entry.space] = append(w.ledger.records[entry.space], entry.record)
+		u.ledger.records[entry.space] = append(u.ledger.records[entry.space], entry.record)
 	}
-	w.tracef("%s writes %s: %s of %s", entry.by.name, shortID(entry.id), entry.op, entry.record.String()[:8])
+	u.tracef("%s writes %s: %s of %s", entry.by.name, shortID(entry.id), entry.op, entry.record.String()[:8])
 }
 
 func (l *ledger) has(saved *record.Edit) bool {
@@ -130,21 +130,21 @@ func (l *ledger) has(saved *record.Edit) bool {
 
 // adoptUnacknowledged adds to the ledger the saves that survived a power cut without being acknowledged. From now on they must not be
 // lost.
-func (w users) adoptUnacknowledged(d *device) {
-	for _, attempt := range w.ledger.unacknowledged {
+func (u users) adoptUnacknowledged(d *device) {
+	for _, attempt := range u.ledger.unacknowledged {
 		for _, held := range d.store.Pending(attempt.draft.Space) {
-			if !w.ledger.has(held) && attempt.matches(held) {
-				w.tally["unanswered and there"]++
-				w.addToLedger(attempt.entry, held)
+			if !u.ledger.has(held) && attempt.matches(held) {
+				u.tally["unanswered and there"]++
+				u.addToLedger(attempt.entry, held)
 			}
 		}
 	}
-	w.ledger.unacknowledged = nil
+	u.ledger.unacknowledged = nil
 }
 
 // matches reports whether the edit is the one that this save wrote.
-func (a *unacknowledgedSave) matches(e *record.Edit) bool {
-	return a.draft.Action == e.Action && slices.EqualFunc(a.draft.Mutations, e.Mutations, func(x, y record.Mutation) bool {
+func (s *unacknowledgedSave) matches(e *record.Edit) bool {
+	return s.draft.Action == e.Action && slices.EqualFunc(s.draft.Mutations, e.Mutations, func(x, y record.Mutation) bool {
 		return x.Op == y.Op && x.Record == y.Record && x.Field == y.Field && x.Item == y.Item && x.Delta == y.Delta &&
 			x.Value.Equal(y.Value)
 	})
@@ -155,13 +155,13 @@ func shortID(id record.EditID) string {
 }
 
 // pickRecord returns the device's view of one of the space's newest records, or nil if it finds none.
-func (w users) pickRecord(d *device, space record.Space) (*record.State, error) {
-	all := w.ledger.records[space]
+func (u users) pickRecord(d *device, space record.Space) (*record.State, error) {
+	all := u.ledger.records[space]
 	for range 3 {
 		if len(all) == 0 {
 			break
 		}
-		id := all[len(all)-1-w.rand.IntN(min(len(all), 4))] // Most work is on a few records, so that edits conflict.
+		id := all[len(all)-1-u.rand.IntN(min(len(all), 4))] // Most work is on a few records, so that edits conflict.
 		view, err := d.store.View(id)
 		if view != nil || err != nil {
 			return view, err
@@ -171,28 +171,28 @@ func (w users) pickRecord(d *device, space record.Space) (*record.State, error) 
 }
 
 // newID returns a seeded random record ID in the form of a version 7 UUID.
-func (w users) newID() record.ID {
+func (u users) newID() record.ID {
 	var id record.ID
 	for i := range id {
-		id[i] = byte(w.rand.Uint32())
+		id[i] = byte(u.rand.Uint32())
 	}
 	id[6], id[8] = id[6]&0x0f|0x70, id[8]&0x3f|0x80
 	return id
 }
 
-func (w users) uniqueValue() record.Value {
-	w.ledger.valueCount++
-	return record.Text(fmt.Sprintf("value %d", w.ledger.valueCount))
+func (u users) uniqueValue() record.Value {
+	u.ledger.valueCount++
+	return record.Text(fmt.Sprintf("value %d", u.ledger.valueCount))
 }
 
 // draftCreation drafts a new record with a unique title, and returns its ledger entry too. The record is a part in the organisation's
 // space and a case elsewhere.
-func (w users) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
+func (u users) draftCreation(d *device, space record.Space) (*savedEdit, record.Draft) {
 	kind := "case"
 	if space == record.Organisation {
 		kind = "part"
 	}
-	e := &savedEdit{record: w.newID(), op: record.OpCreate, field: "title", value: w.uniqueValue(), creates: true}
+	e := &savedEdit{record: u.newID(), op: record.OpCreate, field: "title", value: u.uniqueValue(), creates: true}
 	return e, record.Draft{Space: space, Author: d.person, Action: "create", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: e.record, Kind: kind},
 		{Op: record.OpSet, Record: e.record, Field: "title", Value: e.value},
@@ -212,25 +212,25 @@ var initialText = func() string {
 
 // draftUpdate drafts a random mutation of a record as the device sees it, sometimes with a comment or as a forbidden action, and
 // returns its ledger entry too.
-func (w users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft) {
+func (u users) draftUpdate(d *device, v *record.State) (*savedEdit, record.Draft) {
 	e := &savedEdit{record: v.ID}
 	from := ordinaryMutations
-	if w.contended && w.chance(50) {
+	if u.contended && u.chance(50) {
 		from = contendedMutations
 	}
-	m := pick(w.world, from)(w.world, e, v)
+	m := pick(u.world, from)(u.world, e, v)
 	m.Record = v.ID
 	e.op, e.field = m.Op, m.Field
 	draft := record.Draft{Space: v.Space, Author: d.person, Action: string(m.Op), Mutations: []record.Mutation{m}}
 	if m.Op == record.OpAppend {
 		e.comment = m.Item
-	} else if w.chance(20) {
-		e.comment = w.newID()
+	} else if u.chance(20) {
+		e.comment = u.newID()
 		draft.Mutations = append(draft.Mutations, record.Mutation{
-			Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: w.uniqueValue(),
+			Op: record.OpAppend, Record: v.ID, Field: "notes", Item: e.comment, Value: u.uniqueValue(),
 		})
 	}
-	if w.chance(3) {
+	if u.chance(3) {
 		draft.Action, e.refused = "forbidden", true
 	}
 	return e, draft

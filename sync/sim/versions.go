@@ -130,31 +130,31 @@ func (w *world) finishUpgrades() error {
 }
 
 // draftNewerEdit drafts an edit that only the newer release can make. The ledger entry is nil if the device lacks the chosen record.
-func (w users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record.Draft, error) {
+func (u users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record.Draft, error) {
 	draft := record.Draft{Space: space, Author: d.person}
-	made := w.gizmos[space]
-	if w.chance(40) && len(made) > 0 {
-		return w.draftGizmoUpdate(d, made[len(made)-1-w.rand.IntN(min(len(made), 2))], draft)
+	made := u.gizmos[space]
+	if u.chance(40) && len(made) > 0 {
+		return u.draftGizmoUpdate(d, made[len(made)-1-u.rand.IntN(min(len(made), 2))], draft)
 	}
-	view, err := w.pickRecord(d, space)
+	view, err := u.pickRecord(d, space)
 	if err != nil {
 		return nil, draft, err
 	}
-	e := &savedEdit{value: w.uniqueValue()}
+	e := &savedEdit{value: u.uniqueValue()}
 	switch {
-	case view == nil || w.chance(30):
-		e.record, e.op, e.field, e.creates = w.newID(), opGizmo, "title", true
+	case view == nil || u.chance(30):
+		e.record, e.op, e.field, e.creates = u.newID(), opGizmo, "title", true
 		draft.Mutations = []record.Mutation{
 			{Op: record.OpCreate, Record: e.record, Kind: gizmo},
 			{Op: record.OpSet, Record: e.record, Field: "title", Value: e.value},
 		}
-	case w.chance(50):
+	case u.chance(50):
 		e.record, e.op, e.field = view.ID, record.OpSet, newerField
 		draft.Mutations = []record.Mutation{{
 			Op: record.OpSet, Record: view.ID, Field: newerField, Value: e.value, Seen: view.SeenIn(newerField),
 		}}
 	default:
-		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+w.rand.IntN(5))
+		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+u.rand.IntN(5))
 		draft.Mutations = []record.Mutation{{Op: opRaise, Record: view.ID, Field: "stock", Delta: e.delta}}
 	}
 	draft.Action = string(e.op)
@@ -162,12 +162,12 @@ func (w users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record
 }
 
 // draftGizmoUpdate drafts a new title for a gizmo, if the device has it.
-func (w users) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
+func (u users) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
 	view, err := d.store.View(id)
 	if err != nil || view == nil {
 		return nil, draft, err
 	}
-	e := &savedEdit{record: id, op: record.OpSet, field: "title", value: w.uniqueValue()}
+	e := &savedEdit{record: id, op: record.OpSet, field: "title", value: u.uniqueValue()}
 	draft.Action = "reshape"
 	draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: id, Field: "title", Value: e.value, Seen: view.SeenIn("title")}}
 	return e, draft, nil

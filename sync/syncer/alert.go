@@ -78,44 +78,44 @@ type alertTracker struct{ *Syncer }
 func (s *Syncer) alertTracker() alertTracker { return alertTracker{s} }
 
 // recordAlert remembers the alert that a node reported, with the time, and wakes the supervisor.
-func (s alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.alerts[node] = nodeAlert{alert, s.cfg.Wall()}
-	s.wakeSupervisor()
+func (a alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.alerts[node] = nodeAlert{alert, a.cfg.Wall()}
+	a.wakeSupervisor()
 }
 
 // updateAlerts chooses the alerts for nodes and desktops, makes the sessions send them if they changed, and returns the one that users
 // see. The caller holds mu.
-func (s alertTracker) updateAlerts() session.Alert {
-	v := s.alertView()
+func (a alertTracker) updateAlerts() session.Alert {
+	v := a.alertView()
 	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
-	nodesChanged, desktopsChanged := s.nodesAlert.Swap(toNodes) != toNodes, s.desktopsAlert.Swap(toDesktops) != toDesktops
+	nodesChanged, desktopsChanged := a.nodesAlert.Swap(toNodes) != toNodes, a.desktopsAlert.Swap(toDesktops) != toDesktops
 	if nodesChanged || desktopsChanged {
-		s.pollSessions()
+		a.pollSessions()
 	}
 	return v.displayed()
 }
 
 // alertFor returns the alert that updateAlerts last chose for peers of a role.
-func (s alertTracker) alertFor(role enrol.Role) session.Alert {
+func (a alertTracker) alertFor(role enrol.Role) session.Alert {
 	if role == enrol.Node {
-		return session.Alert(s.nodesAlert.Load())
+		return session.Alert(a.nodesAlert.Load())
 	}
-	return session.Alert(s.desktopsAlert.Load())
+	return session.Alert(a.desktopsAlert.Load())
 }
 
 // alertView collects the current alerts. The caller holds mu.
-func (s alertTracker) alertView() alertView {
-	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
-	if s.cfg.Raft != nil {
-		leader := s.cfg.Raft.Leader()
+func (a alertTracker) alertView() alertView {
+	v := alertView{own: a.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
+	if a.cfg.Raft != nil {
+		leader := a.cfg.Raft.Leader()
 		v.isMember, v.isLeader, v.leader = true, leader.Self, leader.Leader
 	}
-	for node, reported := range s.alerts {
-		if t := s.sessions[node]; t != nil && t.session.Status().Live {
+	for node, reported := range a.alerts {
+		if t := a.sessions[node]; t != nil && t.session.Status().Live {
 			v.live[node] = reported.alert
-		} else if s.cfg.Wall().Sub(reported.at).Abs() < alertMemory {
+		} else if a.cfg.Wall().Sub(reported.at).Abs() < alertMemory {
 			v.recent[node] = reported.alert
 		}
 	}

@@ -43,11 +43,11 @@ type prober struct{ *Syncer }
 func (s *Syncer) prober() prober { return prober{s} }
 
 // needsDiscoveryLocked reports whether this is a running, unpaused desktop without a live session to a node. The caller holds mu.
-func (s prober) needsDiscoveryLocked() bool {
-	if s.paused || s.cfg.Raft != nil || s.lifetime.Err() != nil {
+func (pr prober) needsDiscoveryLocked() bool {
+	if pr.paused || pr.cfg.Raft != nil || pr.lifetime.Err() != nil {
 		return false
 	}
-	for _, t := range s.sessions {
+	for _, t := range pr.sessions {
 		if t.peer.Role == enrol.Node && t.session.Status().Live {
 			return false
 		}
@@ -56,8 +56,8 @@ func (s prober) needsDiscoveryLocked() bool {
 }
 
 // resetProbeBackoff makes all candidates due at once.
-func (s prober) resetProbeBackoff() {
-	for _, c := range s.candidates {
+func (pr prober) resetProbeBackoff() {
+	for _, c := range pr.candidates {
 		c.next, c.failed = time.Time{}, 0
 	}
 }
@@ -79,27 +79,27 @@ func (s *Syncer) AddCandidate(address string) {
 }
 
 // evictCandidate drops the idle candidate that was probed longest ago, and reports whether there was one.
-func (s prober) evictCandidate() bool {
+func (pr prober) evictCandidate() bool {
 	oldest := ""
-	for address, c := range s.candidates {
-		if c.busy || s.hasSessionAt(address, c) || c.probedAt.IsZero() {
+	for address, c := range pr.candidates {
+		if c.busy || pr.hasSessionAt(address, c) || c.probedAt.IsZero() {
 			continue
 		}
-		if oldest == "" || c.probedAt.Before(s.candidates[oldest].probedAt) {
+		if oldest == "" || c.probedAt.Before(pr.candidates[oldest].probedAt) {
 			oldest = address
 		}
 	}
-	delete(s.candidates, oldest)
+	delete(pr.candidates, oldest)
 	return oldest != ""
 }
 
 // hasSessionAt reports whether there is a session with the device at a candidate's address.
-func (s prober) hasSessionAt(address string, c *candidate) bool {
+func (pr prober) hasSessionAt(address string, c *candidate) bool {
 	if !c.device.IsZero() {
-		return s.sessions[c.device] != nil
+		return pr.sessions[c.device] != nil
 	}
-	for device := range s.sessions {
-		if p := s.peers[device]; p != nil && slices.Contains(p.Addresses, address) {
+	for device := range pr.sessions {
+		if p := pr.peers[device]; p != nil && slices.Contains(p.Addresses, address) {
 			return true
 		}
 	}
@@ -108,50 +108,50 @@ func (s prober) hasSessionAt(address string, c *candidate) bool {
 
 // probeDueCandidates dials the candidates that are due and returns the time until the next one, or zero if there is none. The caller
 // holds mu.
-func (s prober) probeDueCandidates() time.Duration {
-	if len(s.candidates) == 0 || !s.needsDiscoveryLocked() {
+func (pr prober) probeDueCandidates() time.Duration {
+	if len(pr.candidates) == 0 || !pr.needsDiscoveryLocked() {
 		return 0
 	}
-	now, busy := s.cfg.Wall(), 0
+	now, busy := pr.cfg.Wall(), 0
 	var due []string
 	var soonest time.Duration
-	for address, c := range s.candidates {
+	for address, c := range pr.candidates {
 		switch wait := c.next.Sub(now); {
 		case c.busy:
 			busy++
-		case s.hasSessionAt(address, c):
+		case pr.hasSessionAt(address, c):
 		case wait <= 0:
 			due = append(due, address)
 		case soonest == 0 || wait < soonest:
 			soonest = wait
 		}
 	}
-	slices.SortFunc(due, func(a, b string) int { return s.candidates[a].probedAt.Compare(s.candidates[b].probedAt) })
+	slices.SortFunc(due, func(a, b string) int { return pr.candidates[a].probedAt.Compare(pr.candidates[b].probedAt) })
 	for _, address := range due[:min(len(due), max(0, probesMax-busy))] {
-		c := s.candidates[address]
+		c := pr.candidates[address]
 		c.busy, c.probedAt = true, now
-		s.running.Go(func() { s.probe(address, c) })
+		pr.running.Go(func() { pr.probe(address, c) })
 	}
 	return soonest
 }
 
 // probe dials a candidate and syncs with it if it proves to belong to the site.
-func (s prober) probe(address string, c *candidate) {
-	conn, err := s.cfg.Dialer.Dial(s.lifetime, address, transport.Session, record.DeviceID{})
-	if err == nil && !s.sharesSite(conn.Peer().Identity) {
+func (pr prober) probe(address string, c *candidate) {
+	conn, err := pr.cfg.Dialer.Dial(pr.lifetime, address, transport.Session, record.DeviceID{})
+	if err == nil && !pr.sharesSite(conn.Peer().Identity) {
 		err = fault.New(fault.Forbidden, "syncer.meetAt", "The device at "+address+" is of another site.")
 	}
-	if !s.recordProbe(address, c, conn, err) && conn != nil {
+	if !pr.recordProbe(address, c, conn, err) && conn != nil {
 		_ = conn.Close() // it was only needed to identify the device
 	}
 }
 
 // recordProbe records a probe's result: a failure backs the candidate off, and a success registers the device as a peer. If a session
 // is still needed, it starts a link on the connection and returns true; otherwise the caller closes the connection.
-func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	defer s.wakeSupervisor()
+func (pr prober) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
+	pr.mu.Lock()
+	defer pr.mu.Unlock()
+	defer pr.wakeSupervisor()
 	c.busy = false
 	if err != nil {
 		wait := min(probeBackoffMin<<min(c.failed, 10), probeBackoffMax)
@@ -159,30 +159,30 @@ func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, 
 			wait = probeBackoffMax
 		}
 		c.failed++
-		c.device, c.next = record.DeviceID{}, s.cfg.Wall().Add(wait)
-		s.cfg.Log.Debug("Nobody of the site answered at an address that was announced nearby.", "address", address, "error", err)
+		c.device, c.next = record.DeviceID{}, pr.cfg.Wall().Add(wait)
+		pr.cfg.Log.Debug("Nobody of the site answered at an address that was announced nearby.", "address", address, "error", err)
 		return false
 	}
 	remote := conn.Peer()
-	c.device, c.failed, c.next = remote.Device, 0, s.cfg.Wall().Add(probeBackoffMin)
-	s.addPeerAddresses(remote.Device, remote.Role)
-	p := s.peers[remote.Device]
-	if p == nil || s.sessions[remote.Device] != nil || !s.needsDiscoveryLocked() {
+	c.device, c.failed, c.next = remote.Device, 0, pr.cfg.Wall().Add(probeBackoffMin)
+	pr.addPeerAddresses(remote.Device, remote.Role)
+	p := pr.peers[remote.Device]
+	if p == nil || pr.sessions[remote.Device] != nil || !pr.needsDiscoveryLocked() {
 		return false
 	}
 	p.Addresses = append([]string{address}, slices.DeleteFunc(slices.Clone(p.Addresses), func(a string) bool { return a == address })...)
 	p.Addresses = p.Addresses[:min(len(p.Addresses), limit.AddressesMax)]
-	p.Role, p.Name, p.Site, p.failedTurns, p.Reached = remote.Role, remote.Name, remote.Site(), 0, s.cfg.Wall().UTC()
-	if l := s.links[remote.Device]; l != nil {
+	p.Role, p.Name, p.Site, p.failedTurns, p.Reached = remote.Role, remote.Name, remote.Site(), 0, pr.cfg.Wall().UTC()
+	if l := pr.links[remote.Device]; l != nil {
 		l.cancel()
 	}
-	s.startLink(remote.Device, conn)
+	pr.startLink(remote.Device, conn)
 	return true
 }
 
 // sharesSite reports whether a device is one to sync with: a node, or a device that reads one of this device's sites.
-func (s prober) sharesSite(remote enrol.Identity) bool {
-	return remote.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool {
+func (pr prober) sharesSite(remote enrol.Identity) bool {
+	return remote.Role == enrol.Node || slices.ContainsFunc(pr.cfg.Credentials.Identity().Sites, func(site string) bool {
 		return slices.Contains(remote.Sites, site)
 	})
 }

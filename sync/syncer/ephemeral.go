@@ -55,12 +55,12 @@ type messageID struct {
 }
 
 // addIfNew remembers an ID and reports whether it was new.
-func (w *seenMessages) addIfNew(id messageID) bool {
-	if slices.Contains(w.known, id) {
+func (m *seenMessages) addIfNew(id messageID) bool {
+	if slices.Contains(m.known, id) {
 		return false
 	}
-	if w.known = append(w.known, id); len(w.known) > seenMessagesMax {
-		w.known = slices.Delete(w.known, 0, seenMessagesMax/2)
+	if m.known = append(m.known, id); len(m.known) > seenMessagesMax {
+		m.known = slices.Delete(m.known, 0, seenMessagesMax/2)
 	}
 	return true
 }

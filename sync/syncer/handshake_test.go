@@ -68,21 +68,21 @@ func (m *meters) count() (conns, bytes int) {
 	return len(m.conns), m.conns[len(m.conns)-1].n
 }
 
-func (c *meter) add(n int) {
-	c.all.mu.Lock()
-	defer c.all.mu.Unlock()
-	c.n += n
+func (m *meter) add(n int) {
+	m.all.mu.Lock()
+	defer m.all.mu.Unlock()
+	m.n += n
 }
 
-func (c *meter) Read(p []byte) (int, error) {
-	n, err := c.Conn.Read(p)
-	c.add(n)
+func (m *meter) Read(p []byte) (int, error) {
+	n, err := m.Conn.Read(p)
+	m.add(n)
 	return n, err
 }
 
-func (c *meter) Write(p []byte) (int, error) {
-	n, err := c.Conn.Write(p)
-	c.add(n)
+func (m *meter) Write(p []byte) (int, error) {
+	n, err := m.Conn.Write(p)
+	m.add(n)
 	return n, err
 }
 

@@ -28,20 +28,20 @@ type importSample struct {
 }
 
 // update adds a sample: records out of total have arrived. The progress changes at most once per progressInterval.
-func (a *importMeter) update(at time.Time, records, total uint64) {
-	if n := len(a.samples); n > 0 && (total != a.current.Total || records < a.samples[n-1].records) {
-		a.samples = nil // another space, or the import restarted
-	} else if n > 0 && (records == a.current.Records || at.Sub(a.samples[n-1].at) < progressInterval && records < total) {
+func (m *importMeter) update(at time.Time, records, total uint64) {
+	if n := len(m.samples); n > 0 && (total != m.current.Total || records < m.samples[n-1].records) {
+		m.samples = nil // another space, or the import restarted
+	} else if n > 0 && (records == m.current.Records || at.Sub(m.samples[n-1].at) < progressInterval && records < total) {
 		return
 	}
-	a.samples = append(a.samples, importSample{at, records})
-	a.samples = a.samples[max(0, len(a.samples)-progressSamples):]
-	a.current = ImportProgress{Records: records, Total: total}
-	first := a.samples[0]
+	m.samples = append(m.samples, importSample{at, records})
+	m.samples = m.samples[max(0, len(m.samples)-progressSamples):]
+	m.current = ImportProgress{Records: records, Total: total}
+	first := m.samples[0]
 	took := at.Sub(first.at).Seconds()
 	if took <= 0 || records == first.records {
 		return
 	}
-	a.current.PerSecond = float64(records-first.records) / took
-	a.current.Left = time.Duration(float64(total-records) / a.current.PerSecond * float64(time.Second)).Round(time.Second)
+	m.current.PerSecond = float64(records-first.records) / took
+	m.current.Left = time.Duration(float64(total-records) / m.current.PerSecond * float64(time.Second)).Round(time.Second)
 }

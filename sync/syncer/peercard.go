@@ -65,16 +65,16 @@ func (s *Syncer) cardExchange() cardExchange { return cardExchange{s} }
 
 // buildCard builds the complete card for a peer, halving the list of other devices until it fits. Only between two nodes does it list
 // spaces.
-func (s cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
-	c := peerCard{Addresses: s.cfg.Addresses(), Complete: true, Version: s.cfg.Version}
+func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
+	c := peerCard{Addresses: e.cfg.Addresses(), Complete: true, Version: e.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
-	if to.Role == enrol.Node && s.cfg.Credentials.Identity().Role == enrol.Node {
-		c.Spaces = s.cfg.Store.Spaces()
+	if to.Role == enrol.Node && e.cfg.Credentials.Identity().Role == enrol.Node {
+		c.Spaces = e.cfg.Store.Spaces()
 		c.Spaces = c.Spaces[:min(len(c.Spaces), spacesMax)]
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c.Others = s.peersToAdvertise(to)
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	c.Others = e.peersToAdvertise(to)
 	for {
 		raw, err := record.Encode(c.Others)
 		if err != nil {
@@ -87,7 +87,7 @@ func (s cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 		}
 		c.Others = c.Others[:len(c.Others)/2]
 	}
-	if p := s.peers[to.Device]; p != nil {
+	if p := e.peers[to.Device]; p != nil {
 		c.KnownDigest = p.CardDigest
 	}
 	return c, nil
@@ -96,16 +96,16 @@ func (s cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 // peersToAdvertise returns the devices to list for a peer: nodes, and desktops of the sites that it reads. The selection is stable
 // while the devices stay the same. If not all fit, each peer gets a different subset, so that together they know all. The caller holds
 // mu.
-func (s cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
+func (e cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 	type ranked struct {
 		*peer
 		rank [sha256.Size]byte
 	}
 	var all []ranked
-	since := s.cfg.Wall().Add(-recentExchange)
-	for device, p := range s.peers {
+	since := e.cfg.Wall().Add(-recentExchange)
+	for device, p := range e.peers {
 		wanted := p.Role == enrol.Node || to.MayRead(record.SiteSpace(p.Site))
-		if device == to.Device || !wanted || len(p.Addresses) == 0 || s.cfg.Credentials.Revoked(device) {
+		if device == to.Device || !wanted || len(p.Addresses) == 0 || e.cfg.Credentials.Revoked(device) {
 			continue
 		}
 		candidate := ranked{peer: p, rank: sha256.Sum256(slices.Concat(to.Device[:], device[:]))}
@@ -129,10 +129,10 @@ func (s cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 }
 
 // abbreviateCard returns c without Others if the peer supports digests, and c unchanged otherwise.
-func (s cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if p := s.peers[to]; p != nil && p.SupportsDigests {
+func (e cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if p := e.peers[to]; p != nil && p.SupportsDigests {
 		c.Others, c.Complete = nil, false
 	}
 	return c
@@ -156,23 +156,23 @@ func decodeCard(raw []byte) (peerCard, error) {
 
 // applyCards records the addresses, devices and version in a peer's cards and returns the spaces that they list. others comes from the
 // second card if there was one.
-func (s cardExchange) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (e cardExchange) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
+	e.mu.Lock()
+	defer e.mu.Unlock()
 	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
-	s.addPeerAddresses(from.Device, from.Role, own...)
-	if p := s.peers[from.Device]; p != nil {
+	e.addPeerAddresses(from.Device, from.Role, own...)
+	if p := e.peers[from.Device]; p != nil {
 		p.ownAddresses, p.version = slices.Clone(own), versionPattern.FindString(c.Version)
 	}
 	for _, o := range others[:min(len(others), othersMax)] {
-		s.addPeerAddresses(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
+		e.addPeerAddresses(o.Device, o.Role, o.Addresses[:min(len(o.Addresses), limit.AddressesMax)]...)
 		// A device that was reached has shown its certificate, which is more reliable. An invite lists devices without their sites.
-		if p := s.peers[o.Device]; p != nil && p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax &&
+		if p := e.peers[o.Device]; p != nil && p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax &&
 			len(o.Site) <= limit.NameBytesMax {
 			p.Name, p.Site = cmp.Or(o.Name, p.Name), o.Site
 		}
 	}
-	if p := s.peers[from.Device]; p != nil {
+	if p := e.peers[from.Device]; p != nil {
 		p.SupportsDigests, p.CardDigest = len(c.Digest) == digestBytes, nil
 		if p.SupportsDigests {
 			p.CardDigest = c.Digest

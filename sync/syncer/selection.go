@@ -65,10 +65,10 @@ func choosePeers(v topology) []record.DeviceID {
 
 // sortedPeers returns the peers of a role in dialling order: desktops with the fewest failed turns, then peers of the same site, then
 // the most recently reached.
-func (v *topology) sortedPeers(role enrol.Role) []*peer {
+func (t *topology) sortedPeers(role enrol.Role) []*peer {
 	var found []*peer
-	for _, p := range v.peers {
-		if (p.Role == enrol.Node) == (role == enrol.Node) && p.Device != v.self.Device && len(p.Addresses) > 0 {
+	for _, p := range t.peers {
+		if (p.Role == enrol.Node) == (role == enrol.Node) && p.Device != t.self.Device && len(p.Addresses) > 0 {
 			found = append(found, p)
 		}
 	}
@@ -76,8 +76,8 @@ func (v *topology) sortedPeers(role enrol.Role) []*peer {
 		if c := cmp.Compare(a.failedTurns, b.failedTurns); c != 0 && role == enrol.Desktop {
 			return c
 		}
-		if v.isSameSite(a) != v.isSameSite(b) {
-			if v.isSameSite(a) {
+		if t.isSameSite(a) != t.isSameSite(b) {
+			if t.isSameSite(a) {
 				return -1
 			}
 			return 1
@@ -92,20 +92,20 @@ func (v *topology) sortedPeers(role enrol.Role) []*peer {
 
 // desktopsToNotifyOfMove returns the desktops that do not know this device's new address. One that is being dialled stays in the list
 // until its session ends.
-func (v *topology) desktopsToNotifyOfMove(desktops []*peer) []record.DeviceID {
-	uninformed := slices.DeleteFunc(slices.Clone(desktops), func(p *peer) bool { return !p.HasOldAddress && !v.dialled[p.Device] })
+func (t *topology) desktopsToNotifyOfMove(desktops []*peer) []record.DeviceID {
+	uninformed := slices.DeleteFunc(slices.Clone(desktops), func(p *peer) bool { return !p.HasOldAddress && !t.dialled[p.Device] })
 	slices.SortStableFunc(uninformed, func(a, b *peer) int { return b.Exchanged.Compare(a.Exchanged) })
 	return deviceIDs(uninformed, movedNoticesMax)
 }
 
 // abandonedNodes returns the nodes that have not learned of the cluster's recovery yet, or are handing over their edits. They dial
 // nobody while they lead their own Raft cluster.
-func (v *topology) abandonedNodes(nodes []*peer) []record.DeviceID {
-	return deviceIDs(slices.DeleteFunc(slices.Clone(nodes), func(p *peer) bool { return !v.abandoned[p.Device] }), nodesMax)
+func (t *topology) abandonedNodes(nodes []*peer) []record.DeviceID {
+	return deviceIDs(slices.DeleteFunc(slices.Clone(nodes), func(p *peer) bool { return !t.abandoned[p.Device] }), nodesMax)
 }
 
 // isSameSite reports whether a peer is at this device's site.
-func (v *topology) isSameSite(p *peer) bool { return p.Site != "" && p.Site == v.self.Site() }
+func (t *topology) isSameSite(p *peer) bool { return p.Site != "" && p.Site == t.self.Site() }
 
 // deviceIDs returns the IDs of the first peers, at most count of them.
 func deviceIDs(peers []*peer, count int) []record.DeviceID {

@@ -93,57 +93,57 @@ func newTestDevice(t testing.TB, credentials *enrol.Credentials) *testDevice {
 }
 
 // up opens the port and starts the node, if the device is one, and the syncer.
-func (p *testDevice) up() *testDevice {
-	p.t.Helper()
+func (d *testDevice) up() *testDevice {
+	d.t.Helper()
 	ctx := context.Background()
 	var err error
-	p.listener, err = transport.Listen(ctx, transport.Config{
-		Addresses: []string{p.port}, Protocols: []string{transport.Session, transport.Raft}, Credentials: p.credentials, Wall: time.Now,
+	d.listener, err = transport.Listen(ctx, transport.Config{
+		Addresses: []string{d.port}, Protocols: []string{transport.Session, transport.Raft}, Credentials: d.credentials, Wall: time.Now,
 		Log: slog.New(slog.DiscardHandler),
 	})
-	must(p.t, err)
-	p.port = p.listener.Addresses()[0]
-	dialer := &transport.Dialer{Credentials: p.credentials, Wall: time.Now}
-	if p.meters != nil {
-		dialer.Connect = p.meters.connect
+	must(d.t, err)
+	d.port = d.listener.Addresses()[0]
+	dialer := &transport.Dialer{Credentials: d.credentials, Wall: time.Now}
+	if d.meters != nil {
+		dialer.Connect = d.meters.connect
 	}
 	config := syncer.Config{
-		Store: p.store, Credentials: p.credentials, Dialer: dialer, Listener: p.listener.Protocol(transport.Session),
-		Addresses: p.listener.Addresses, Devices: p.roster, Random: func() float64 { return 0 }, Wall: p.wall,
-		OnEphemeral: p.whispered,
+		Store: d.store, Credentials: d.credentials, Dialer: dialer, Listener: d.listener.Protocol(transport.Session),
+		Addresses: d.listener.Addresses, Devices: d.roster, Random: func() float64 { return 0 }, Wall: d.wall,
+		OnEphemeral: d.whispered,
 	}
-	if p.credentials.Identity().Role == enrol.Node {
-		p.node, err = node.New(ctx, node.Config{
-			Store: p.store, Decider: nodetest.Decider{}, Device: p.credentials.Device().ID(), Dir: filepath.Join(p.dir, "raft"),
-			Bootstrap: !p.joining,
-			Stream:    transport.NewRaftLayer(p.listener.Protocol(transport.Raft), dialer, transport.Raft, p.port, nil),
+	if d.credentials.Identity().Role == enrol.Node {
+		d.node, err = node.New(ctx, node.Config{
+			Store: d.store, Decider: nodetest.Decider{}, Device: d.credentials.Device().ID(), Dir: filepath.Join(d.dir, "raft"),
+			Bootstrap: !d.joining,
+			Stream:    transport.NewRaftLayer(d.listener.Protocol(transport.Raft), dialer, transport.Raft, d.port, nil),
 			Timing:    node.Timing{Heartbeat: time.Second},
 		})
-		must(p.t, err)
-		config.Raft = p.node
+		must(d.t, err)
+		config.Raft = d.node
 	}
-	p.syncer, err = syncer.New(ctx, config)
-	must(p.t, err)
-	return p
+	d.syncer, err = syncer.New(ctx, config)
+	must(d.t, err)
+	return d
 }
 
 // down stops everything but the store.
-func (p *testDevice) down() {
-	if p.syncer == nil {
+func (d *testDevice) down() {
+	if d.syncer == nil {
 		return
 	}
-	if err := p.syncer.Close(); err != nil {
-		p.t.Error(err)
+	if err := d.syncer.Close(); err != nil {
+		d.t.Error(err)
 	}
-	if p.node != nil {
-		if err := p.node.Close(); err != nil {
-			p.t.Error(err)
+	if d.node != nil {
+		if err := d.node.Close(); err != nil {
+			d.t.Error(err)
 		}
 	}
-	if err := p.listener.Close(); err != nil {
-		p.t.Error(err)
+	if err := d.listener.Close(); err != nil {
+		d.t.Error(err)
 	}
-	p.syncer, p.node = nil, nil
+	d.syncer, d.node = nil, nil
 }
 
 // invited makes a desktop that knows the address of another device.
@@ -168,11 +168,11 @@ func newDeviceWithPeers(t testing.TB, credentials *enrol.Credentials, by ...*tes
 
 // until waits until a condition holds. It checks after each change of the status or the store, and also periodically, because a peer's
 // progress changes without either.
-func (p *testDevice) until(what string, holds func() bool) {
-	p.t.Helper()
-	changes := p.store.Subscribe(1)
+func (d *testDevice) until(what string, holds func() bool) {
+	d.t.Helper()
+	changes := d.store.Subscribe(1)
 	defer changes.Close()
-	moves, done := p.syncer.Changes()
+	moves, done := d.syncer.Changes()
 	defer done()
 	look := time.NewTicker(100 * time.Millisecond)
 	defer look.Stop()
@@ -183,33 +183,33 @@ func (p *testDevice) until(what string, holds func() bool) {
 		case <-moves:
 		case <-look.C:
 		case <-deadline:
-			p.t.Fatalf("%s waited in vain until %s: %+v", p.credentials.Identity().Name, what, p.syncer.Status())
+			d.t.Fatalf("%s waited in vain until %s: %+v", d.credentials.Identity().Name, what, d.syncer.Status())
 		}
 	}
 }
 
-func (p *testDevice) untilState(state syncer.State) {
-	p.t.Helper()
-	p.until("it is "+string(state), func() bool { return p.syncer.Status().State == state })
+func (d *testDevice) untilState(state syncer.State) {
+	d.t.Helper()
+	d.until("it is "+string(state), func() bool { return d.syncer.Status().State == state })
 }
 
-func (p *testDevice) untilSame(other *testDevice) {
-	p.t.Helper()
-	p.until("it stands where "+other.credentials.Identity().Name+" stands", func() bool {
-		return p.store.Frontier(nodetest.Lyon) == other.store.Frontier(nodetest.Lyon) && p.store.PendingCount() == 0
+func (d *testDevice) untilSame(other *testDevice) {
+	d.t.Helper()
+	d.until("it stands where "+other.credentials.Identity().Name+" stands", func() bool {
+		return d.store.Frontier(nodetest.Lyon) == other.store.Frontier(nodetest.Lyon) && d.store.PendingCount() == 0
 	})
 }
 
-func (p *testDevice) append(drafts ...record.Draft) {
-	p.t.Helper()
-	_, err := p.store.Append(context.Background(), drafts...)
-	must(p.t, err)
+func (d *testDevice) append(drafts ...record.Draft) {
+	d.t.Helper()
+	_, err := d.store.Append(context.Background(), drafts...)
+	must(d.t, err)
 }
 
-func (p *testDevice) title(id record.ID) string {
-	p.t.Helper()
-	state, err := p.store.View(id)
-	must(p.t, err)
+func (d *testDevice) title(id record.ID) string {
+	d.t.Helper()
+	state, err := d.store.View(id)
+	must(d.t, err)
 	if state == nil {
 		return ""
 	}

@@ -72,18 +72,18 @@ func hostOf(address net.Addr) string {
 
 // identify records the connection's device after the handshake. A zero device marks it as anonymous, which fails if there are too many
 // of those.
-func (g *trackedConn) identify(device record.DeviceID) error {
-	c := g.limiter
+func (t *trackedConn) identify(device record.DeviceID) error {
+	c := t.limiter
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if _, tracked := c.conns[g]; !tracked {
+	if _, tracked := c.conns[t]; !tracked {
 		return net.ErrClosed
 	}
 	if device.IsZero() && c.anonymous >= max(1, c.connectionsMax/2) {
 		return fault.New(fault.Unavailable, "transport.settle", "Too many browsers are connected at once.")
 	}
-	c.endHandshake(g)
-	if g.device, g.anonymous = device, device.IsZero(); g.anonymous {
+	c.endHandshake(t)
+	if t.device, t.anonymous = device, device.IsZero(); t.anonymous {
 		c.anonymous++
 	}
 	return nil
@@ -102,9 +102,9 @@ func (c *connLimiter) endHandshake(g *trackedConn) {
 }
 
 // Close closes the connection and releases its place in the limiter.
-func (g *trackedConn) Close() error {
-	g.limiter.release(g)
-	return g.Conn.Close()
+func (t *trackedConn) Close() error {
+	t.limiter.release(t)
+	return t.Conn.Close()
 }
 
 // release removes a connection from all counts. It may be called more than once.
@@ -174,20 +174,20 @@ func newProtocolListener(address net.Addr) *protocolListener {
 }
 
 // offer hands a connection to Accept, waiting until the listener closes or ctx ends.
-func (d *protocolListener) offer(ctx context.Context, conn net.Conn) error {
+func (l *protocolListener) offer(ctx context.Context, conn net.Conn) error {
 	select {
-	case d.conns <- conn:
+	case l.conns <- conn:
 		return nil
-	case <-d.closed:
+	case <-l.closed:
 		return net.ErrClosed
 	case <-ctx.Done():
 		return fault.Wrap(ctx.Err(), fault.Unavailable, "transport.offer", "Nobody served the connection in time.")
 	}
 }
 
-func (d *protocolListener) isOpen() bool {
+func (l *protocolListener) isOpen() bool {
 	select {
-	case <-d.closed:
+	case <-l.closed:
 		return false
 	default:
 		return true
@@ -195,18 +195,18 @@ func (d *protocolListener) isOpen() bool {
 }
 
 // Accept waits for the next connection of the protocol, or returns net.ErrClosed once the listener is closed.
-func (d *protocolListener) Accept() (net.Conn, error) {
+func (l *protocolListener) Accept() (net.Conn, error) {
 	select {
-	case conn := <-d.conns:
+	case conn := <-l.conns:
 		return conn, nil
-	case <-d.closed:
+	case <-l.closed:
 		return nil, net.ErrClosed
 	}
 }
 
-func (d *protocolListener) Close() error {
-	d.once.Do(func() { close(d.closed) })
+func (l *protocolListener) Close() error {
+	l.once.Do(func() { close(l.closed) })
 	return nil
 }
 
-func (d *protocolListener) Addr() net.Addr { return d.address }
+func (l *protocolListener) Addr() net.Addr { return l.address }

@@ -219,18 +219,18 @@ func BenchmarkFrames(b *testing.B) {
 // shortDeadlineConn is a connection whose deadlines expire almost at once.
 type shortDeadlineConn struct{ net.Conn }
 
-func (h shortDeadlineConn) SetReadDeadline(at time.Time) error {
+func (c shortDeadlineConn) SetReadDeadline(at time.Time) error {
 	if !at.IsZero() {
 		at = time.Now().Add(50 * time.Millisecond)
 	}
-	return h.Conn.SetReadDeadline(at)
+	return c.Conn.SetReadDeadline(at)
 }
 
-func (h shortDeadlineConn) SetWriteDeadline(at time.Time) error {
+func (c shortDeadlineConn) SetWriteDeadline(at time.Time) error {
 	if !at.IsZero() {
 		at = time.Now().Add(50 * time.Millisecond)
 	}
-	return h.Conn.SetWriteDeadline(at)
+	return c.Conn.SetWriteDeadline(at)
 }
 
 // A peer that stalls within a frame, or reads nothing, is disconnected. An idle one is not.

@@ -28,14 +28,14 @@ type recordingMachine struct {
 	applied []string
 }
 
-func (w *recordingMachine) Apply(l *raft.Log) any {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.applied = append(w.applied, string(l.Data))
-	return len(w.applied)
+func (m *recordingMachine) Apply(l *raft.Log) any {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.applied = append(m.applied, string(l.Data))
+	return len(m.applied)
 }
-func (w *recordingMachine) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
-func (w *recordingMachine) Restore(from io.ReadCloser) error    { return from.Close() }
+func (m *recordingMachine) Snapshot() (raft.FSMSnapshot, error) { return nil, io.ErrUnexpectedEOF }
+func (m *recordingMachine) Restore(from io.ReadCloser) error    { return from.Close() }
 
 type member struct {
 	credentials *enrol.Credentials

@@ -89,8 +89,8 @@ func StartIMAP(t testing.TB, settings ...string) *IMAP {
 }
 
 // Deliver puts a mail into the inbox.
-func (s *IMAP) Deliver(t testing.TB, raw string, flags ...imap.Flag) {
-	appending := s.client.Append("INBOX", int64(len(raw)), &imap.AppendOptions{Flags: flags})
+func (i *IMAP) Deliver(t testing.TB, raw string, flags ...imap.Flag) {
+	appending := i.client.Append("INBOX", int64(len(raw)), &imap.AppendOptions{Flags: flags})
 	_, err := io.WriteString(appending, raw)
 	must(t, errors.Join(err, appending.Close()))
 	_, err = appending.Wait()
@@ -98,8 +98,8 @@ func (s *IMAP) Deliver(t testing.TB, raw string, flags ...imap.Flag) {
 }
 
 // Unread counts the unread mails.
-func (s *IMAP) Unread(t testing.TB) int {
-	status, err := s.client.Status("INBOX", &imap.StatusOptions{NumUnseen: true}).Wait()
+func (i *IMAP) Unread(t testing.TB) int {
+	status, err := i.client.Status("INBOX", &imap.StatusOptions{NumUnseen: true}).Wait()
 	must(t, err)
 	return int(*status.NumUnseen)
 }

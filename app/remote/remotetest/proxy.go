@@ -14,7 +14,7 @@ const HangUp = "hang up"
 // Proxy returns the address of an unencrypted proxy for the server, which imitates a provider's quirks. It passes each command,
 // without its tag, to respond. If that returns a response, such as "NO Try later", the client gets it and the server never sees
 // the command.
-func (s *IMAP) Proxy(t testing.TB, respond func(command string) string) string {
+func (i *IMAP) Proxy(t testing.TB, respond func(command string) string) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	t.Cleanup(func() { listener.Close() })
@@ -24,16 +24,16 @@ func (s *IMAP) Proxy(t testing.TB, respond func(command string) string) string {
 			if err != nil {
 				return
 			}
-			go s.relay(client, respond)
+			go i.relay(client, respond)
 		}
 	}()
 	return listener.Addr().String()
 }
 
 // relay forwards one client's IMAP session to the server, except for the commands that respond answers itself.
-func (s *IMAP) relay(client net.Conn, respond func(command string) string) {
+func (i *IMAP) relay(client net.Conn, respond func(command string) string) {
 	defer client.Close()
-	server, err := net.Dial("tcp", s.Address)
+	server, err := net.Dial("tcp", i.Address)
 	if err != nil {
 		return
 	}

@@ -27,13 +27,13 @@ type desktop struct {
 const readyPoll = 2 * time.Millisecond
 
 // startDesktop starts "holdfast serve" on a data folder and waits until it has written its URL and token.
-func (r *benchmark) startDesktop(ctx context.Context, data string) (*desktop, error) {
+func (b *benchmark) startDesktop(ctx context.Context, data string) (*desktop, error) {
 	ready := data + ".ready"
 	if err := os.RemoveAll(ready); err != nil {
 		return nil, err
 	}
 	d := &desktop{
-		process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready),
+		process: exec.CommandContext(ctx, b.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready),
 		client:  &http.Client{},
 	}
 	d.process.Cancel = func() error { return d.process.Process.Signal(syscall.SIGTERM) }

@@ -18,16 +18,16 @@ const (
 )
 
 // ticket returns the benchmark's n-th ticket. The last one gets markedTitle.
-func (r *benchmark) ticket(n int) tickettest.Ticket {
+func (b *benchmark) ticket(n int) tickettest.Ticket {
 	t := tickettest.Make(n)
-	if n == r.tickets-1 {
+	if n == b.tickets-1 {
 		t.Title = markedTitle
 	}
 	return t
 }
 
 // writeExport writes the tickets in Holdfast's export format.
-func (r *benchmark) writeExport(name string) (err error) {
+func (b *benchmark) writeExport(name string) (err error) {
 	file, err := os.Create(name)
 	if err != nil {
 		return err
@@ -36,8 +36,8 @@ func (r *benchmark) writeExport(name string) (err error) {
 	out := bufio.NewWriterSize(file, 1<<20)
 	lines := json.NewEncoder(out)
 	lines.SetEscapeHTML(false)
-	for n := range r.tickets {
-		t := r.ticket(n)
+	for n := range b.tickets {
+		t := b.ticket(n)
 		if err := lines.Encode(exportLine(&t)); err != nil {
 			return err
 		}

@@ -53,8 +53,8 @@ func runHoldfast(ctx context.Context, r *benchmark) error {
 }
 
 // command runs one of the program's commands.
-func (r *benchmark) command(ctx context.Context, args ...string) error {
-	out, err := exec.CommandContext(ctx, r.program, args...).CombinedOutput()
+func (b *benchmark) command(ctx context.Context, args ...string) error {
+	out, err := exec.CommandContext(ctx, b.program, args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("holdfast %s: %w: %.400s", args[0], err, out)
 	}
@@ -63,14 +63,14 @@ func (r *benchmark) command(ctx context.Context, args ...string) error {
 
 // measureImportAndIdle imports the file with the command while a user keeps creating tickets. It records the time until the tickets are
 // listed and searchable, the slowest creation, the peak memory, and the idle processor use afterwards.
-func (r *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, file string) error {
+func (b *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, file string) error {
 	person, err := d.person(ctx)
 	if err != nil {
 		return err
 	}
 	started := time.Now()
 	imported := make(chan error, 1)
-	go func() { imported <- r.command(ctx, "import", "--data", data, file) }()
+	go func() { imported <- b.command(ctx, "import", "--data", data, file) }()
 	var took []time.Duration
 	anonymousMB := 0.0 // memory without mapped files, which the system can reclaim
 	for waiting := true; waiting; {
@@ -89,14 +89,14 @@ func (r *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, 
 	}
 	err = await(ctx, func() (bool, error) {
 		total, err := d.countTickets(ctx)
-		return total >= r.tickets+len(took), err
+		return total >= b.tickets+len(took), err
 	})
 	if err != nil {
 		return err
 	}
-	r.record(measurement{holdfast, importListed, time.Since(started).Seconds(), "s", "checked, stored, agreed, with counts"})
+	b.record(measurement{holdfast, importListed, time.Since(started).Seconds(), "s", "checked, stored, agreed, with counts"})
 	if slices.Sort(took); len(took) > 0 {
-		r.record(
+		b.record(
 			measurement{
 				holdfast,
 				createDuringImport,
@@ -109,8 +109,8 @@ func (r *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, 
 	if err := await(ctx, func() (bool, error) { return d.findsLastTicket(ctx, marker) }); err != nil {
 		return err
 	}
-	r.record(measurement{holdfast, importFound, time.Since(started).Seconds(), "s", "the last ticket is found"})
-	r.record(
+	b.record(measurement{holdfast, importFound, time.Since(started).Seconds(), "s", "the last ticket is found"})
+	b.record(
 		measurement{
 			holdfast,
 			memoryPeak,
@@ -119,17 +119,17 @@ func (r *benchmark) measureImportAndIdle(ctx context.Context, d *desktop, data, 
 			fmt.Sprintf("up to the end of the import; without mapped files at most %.0f", anonymousMB),
 		},
 	)
-	return r.measureIdle(ctx, d)
+	return b.measureIdle(ctx, d)
 }
 
 // measureIdle records the idle program's processor use over 10 seconds, after letting it settle for 20.
-func (r *benchmark) measureIdle(ctx context.Context, d *desktop) error {
+func (b *benchmark) measureIdle(ctx context.Context, d *desktop) error {
 	const settled, watched = 20 * time.Second, 10 * time.Second
 	time.Sleep(settled)
 	before := processorTime(d.process.Process.Pid)
 	time.Sleep(watched)
 	used := processorTime(d.process.Process.Pid) - before
-	r.record(measurement{holdfast, processorIdle, used.Seconds() / watched.Seconds(), "processors", "from 20 to 30 s after the import"})
+	b.record(measurement{holdfast, processorIdle, used.Seconds() / watched.Seconds(), "processors", "from 20 to 30 s after the import"})
 	return ctx.Err()
 }
 
@@ -148,7 +148,7 @@ func (d *desktop) create(ctx context.Context, requester, title string) error {
 }
 
 // measureDailyWork measures creating, listing and searching tickets.
-func (r *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
+func (b *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
 	person, err := d.person(ctx)
 	if err != nil {
 		return err
@@ -159,22 +159,22 @@ func (r *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
 	if err != nil {
 		return err
 	}
-	r.recordLatencies(holdfast, createTypical, createSlow, took, "over HTTP, durable, with the record as answer")
+	b.recordLatencies(holdfast, createTypical, createSlow, took, "over HTTP, durable, with the record as answer")
 	took, err = timeRepeatedly(ctx, repetitions, func(int) error {
 		return d.call(ctx, http.MethodGet, "/tickets?view=all&status=in_progress&sort=due&limit=50", nil, nil)
 	})
 	if err != nil {
 		return err
 	}
-	r.recordLatencies(holdfast, pageTypical, pageSlow, took, "over HTTP, with the counts of all filters")
-	queries := tickettest.Queries(r.tickets, searches)
+	b.recordLatencies(holdfast, pageTypical, pageSlow, took, "over HTTP, with the counts of all filters")
+	queries := tickettest.Queries(b.tickets, searches)
 	took, err = timeRepeatedly(ctx, searches, func(i int) error {
 		return d.call(ctx, http.MethodGet, "/search?limit=20&q="+url.QueryEscape(strings.Join(queries[i].Words, " ")), nil, nil)
 	})
 	if err != nil {
 		return err
 	}
-	r.recordLatencies(holdfast, searchTypical, searchSlow, took, "over HTTP")
+	b.recordLatencies(holdfast, searchTypical, searchSlow, took, "over HTTP")
 	return nil
 }
 
@@ -182,8 +182,8 @@ var invitePattern = regexp.MustCompile(`HF1-[A-Za-z0-9-]+`)
 
 // measureFirstSyncAndMerge joins a second desktop and records how long it takes to list and find everything. It then measures the
 // merging of offline edits between the two.
-func (r *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, first, second string) error {
-	output, err := exec.CommandContext(ctx, r.program, "invite", "--data", first, "--role", "desktop", "--json").Output()
+func (b *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, first, second string) error {
+	output, err := exec.CommandContext(ctx, b.program, "invite", "--data", first, "--role", "desktop", "--json").Output()
 	if err != nil {
 		return err
 	}
@@ -192,10 +192,10 @@ func (r *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, fi
 		return err
 	}
 	started := time.Now()
-	if err := r.command(ctx, "join", "--data", second, invitePattern.FindString(string(output)), "--person", "Ben"); err != nil {
+	if err := b.command(ctx, "join", "--data", second, invitePattern.FindString(string(output)), "--person", "Ben"); err != nil {
 		return err
 	}
-	other, err := r.startDesktop(ctx, second)
+	other, err := b.startDesktop(ctx, second)
 	if err != nil {
 		return err
 	}
@@ -204,14 +204,14 @@ func (r *benchmark) measureFirstSyncAndMerge(ctx context.Context, d *desktop, fi
 		return total >= all, err
 	})
 	if err == nil {
-		r.record(measurement{holdfast, syncListed, time.Since(started).Seconds(), "s", "from the join"})
+		b.record(measurement{holdfast, syncListed, time.Since(started).Seconds(), "s", "from the join"})
 		err = await(ctx, func() (bool, error) { return other.findsLastTicket(ctx, marker) })
 	}
 	if err == nil {
-		r.record(measurement{holdfast, syncFound, time.Since(started).Seconds(), "s", "from the join"})
+		b.record(measurement{holdfast, syncFound, time.Since(started).Seconds(), "s", "from the join"})
 	}
 	if err == nil {
-		err = r.measureMerge(ctx, d, other)
+		err = b.measureMerge(ctx, d, other)
 	}
 	return errors.Join(err, other.close())
 }

@@ -38,9 +38,9 @@ type measurement struct {
 }
 
 // record keeps a measurement for the final table and prints it as a JSON line.
-func (r *benchmark) record(m measurement) {
-	r.results = append(r.results, m)
-	if err := r.out.Encode(m); err != nil {
+func (b *benchmark) record(m measurement) {
+	b.results = append(b.results, m)
+	if err := b.out.Encode(m); err != nil {
 		fmt.Fprintln(os.Stderr, "peers:", err)
 	}
 }

@@ -13,16 +13,16 @@ import (
 
 // measureMerge disconnects two desktops, edits a different field of the same tickets on each, and records the time from reconnecting
 // until they converge. It then checks that the edits of both are there.
-func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) error {
+func (b *benchmark) measureMerge(ctx context.Context, first, second *desktop) error {
 	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
 	}
 	if err := second.call(ctx, http.MethodPost, "/sync/pause", nil, nil); err != nil {
 		return err
 	}
-	count := min(mergedTickets, r.tickets)
+	count := min(mergedTickets, b.tickets)
 	for n := range count {
-		id := r.ticket(n).ID.String()
+		id := b.ticket(n).ID.String()
 		if err := errors.Join(first.set(ctx, id, "location", "Cellar"), second.set(ctx, id, "caller_name", "Eva")); err != nil {
 			return err
 		}
@@ -34,12 +34,12 @@ func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) er
 	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
 	}
-	r.record(measurement{
+	b.record(measurement{
 		holdfast, mergeOffline, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, signed and agreed", count),
 	})
 	for n := range count {
 		var view api.RecordView
-		if err := second.call(ctx, http.MethodGet, "/records/"+r.ticket(n).ID.String(), nil, &view); err != nil {
+		if err := second.call(ctx, http.MethodGet, "/records/"+b.ticket(n).ID.String(), nil, &view); err != nil {
 			return err
 		}
 		for _, text := range []string{"Cellar", "Eva"} {

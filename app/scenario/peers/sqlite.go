@@ -108,10 +108,10 @@ func runSQLite(ctx context.Context, r *benchmark) error {
 
 // measureSQLiteImport creates the schema and imports the tickets, in one transaction each for the rows and the text index. It records
 // the time until they are listed and searchable.
-func (r *benchmark) measureSQLiteImport(s *sqliteShell) error {
+func (b *benchmark) measureSQLiteImport(s *sqliteShell) error {
 	var rows, texts strings.Builder
-	for n := range r.tickets {
-		t := r.ticket(n)
+	for n := range b.tickets {
+		t := b.ticket(n)
 		rows.WriteString(insertStatement(n, &t))
 		fmt.Fprintf(&texts, "INSERT INTO f(rowid,title,description) VALUES(%d,%s,%s);\n", n, quoteSQL(t.Title), quoteSQL(t.Description))
 	}
@@ -122,35 +122,35 @@ func (r *benchmark) measureSQLiteImport(s *sqliteShell) error {
 	if _, err := s.execute("BEGIN;\n" + rows.String() + "COMMIT;"); err != nil {
 		return err
 	}
-	r.record(measurement{sqlite, importListed, time.Since(begun).Seconds(), "s", "one transaction, one index"})
+	b.record(measurement{sqlite, importListed, time.Since(begun).Seconds(), "s", "one transaction, one index"})
 	if _, err := s.execute("BEGIN;\n" + texts.String() + "COMMIT;"); err != nil {
 		return err
 	}
-	r.record(measurement{sqlite, importFound, time.Since(begun).Seconds(), "s", "with FTS5"})
+	b.record(measurement{sqlite, importFound, time.Since(begun).Seconds(), "s", "with FTS5"})
 	return nil
 }
 
 const sqlitePage = "SELECT body FROM t WHERE status='in_progress' ORDER BY due LIMIT 50;"
 
 // measureSQLiteDailyWork records the latencies of inserting a ticket, listing a page and searching.
-func (r *benchmark) measureSQLiteDailyWork(ctx context.Context, s *sqliteShell) error {
+func (b *benchmark) measureSQLiteDailyWork(ctx context.Context, s *sqliteShell) error {
 	execute := func(statement string) error {
 		_, err := s.execute(statement)
 		return err
 	}
 	took, err := timeRepeatedly(ctx, repetitions, func(i int) error {
-		t := tickettest.Make(r.tickets + i)
-		return execute(insertStatement(r.tickets+i, &t))
+		t := tickettest.Make(b.tickets + i)
+		return execute(insertStatement(b.tickets+i, &t))
 	})
 	if err != nil {
 		return err
 	}
-	r.recordLatencies(sqlite, createTypical, createSlow, took, "durable, without the text index")
+	b.recordLatencies(sqlite, createTypical, createSlow, took, "durable, without the text index")
 	if took, err = timeRepeatedly(ctx, repetitions, func(int) error { return execute(sqlitePage) }); err != nil {
 		return err
 	}
-	r.recordLatencies(sqlite, pageTypical, pageSlow, took, "without counts")
-	queries := tickettest.Queries(r.tickets, searches)
+	b.recordLatencies(sqlite, pageTypical, pageSlow, took, "without counts")
+	queries := tickettest.Queries(b.tickets, searches)
 	took, err = timeRepeatedly(ctx, searches, func(i int) error {
 		words := `"` + strings.Join(queries[i].Words, `" AND "`) + `"`
 		return execute("SELECT rowid FROM f WHERE f MATCH " + quoteSQL(words) + " ORDER BY rank LIMIT 20;")
@@ -158,6 +158,6 @@ func (r *benchmark) measureSQLiteDailyWork(ctx context.Context, s *sqliteShell) 
 	if err != nil {
 		return err
 	}
-	r.recordLatencies(sqlite, searchTypical, searchSlow, took, "FTS5")
+	b.recordLatencies(sqlite, searchTypical, searchSlow, took, "FTS5")
 	return nil
 }

@@ -27,9 +27,9 @@ func timeRepeatedly(ctx context.Context, times int, do func(i int) error) ([]tim
 }
 
 // recordLatencies records the median and the 99th percentile of sorted durations, in milliseconds.
-func (r *benchmark) recordLatencies(who, typical, slow string, took []time.Duration, note string) {
-	r.record(measurement{who, typical, milliseconds(took[len(took)/2]), "ms", note})
-	r.record(measurement{who, slow, milliseconds(took[len(took)*99/100]), "ms", note})
+func (b *benchmark) recordLatencies(who, typical, slow string, took []time.Duration, note string) {
+	b.record(measurement{who, typical, milliseconds(took[len(took)/2]), "ms", note})
+	b.record(measurement{who, slow, milliseconds(took[len(took)*99/100]), "ms", note})
 }
 
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }

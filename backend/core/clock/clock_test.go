@@ -16,7 +16,7 @@ var noon = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 // fakeWall is a wall clock that a test sets.
 type fakeWall struct{ now time.Time }
 
-func (h *fakeWall) wall() time.Time { return h.now }
+func (w *fakeWall) wall() time.Time { return w.now }
 
 func TestStampKeepsItsInstant(t *testing.T) {
 	for name, c := range map[string]struct{ in, want time.Time }{

@@ -240,24 +240,24 @@ func (s *spaceState) editChainOf(i record.Incarnation) *editChain {
 }
 
 // extend adds the device's next edit and checks the signature that covers it. It returns what is wrong, or "".
-func (r *editChain) extend(edit *record.Edit, key ed25519.PublicKey) string {
+func (c *editChain) extend(edit *record.Edit, key ed25519.PublicKey) string {
 	switch {
 	case key == nil:
 		return "names a device that the history does not introduce"
-	case edit.ID.Sequence != r.sequence+1:
+	case edit.ID.Sequence != c.sequence+1:
 		return "is not its device's next edit: one is missing, doubled or in another order"
-	case edit.Previous != r.last:
+	case edit.Previous != c.last:
 		return "does not follow its device's edit before it"
 	}
-	r.sequence, r.last = edit.ID.Sequence, edit.Sealed.Hash()
-	r.unsigned = append(r.unsigned, record.Sealed{Header: edit.Sealed.Header, Signature: edit.Sealed.Signature})
+	c.sequence, c.last = edit.ID.Sequence, edit.Sealed.Hash()
+	c.unsigned = append(c.unsigned, record.Sealed{Header: edit.Sealed.Header, Signature: edit.Sealed.Signature})
 	if len(edit.Sealed.Signature) == 0 {
 		return ""
 	}
-	if err := record.VerifyBatch(key, r.unsigned); err != nil {
+	if err := record.VerifyBatch(key, c.unsigned); err != nil {
 		return "is not signed by the device that it names"
 	}
-	r.unsigned = nil
+	c.unsigned = nil
 	return ""
 }
 

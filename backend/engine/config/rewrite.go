@@ -87,26 +87,26 @@ func firstLine(item ast.Node) int {
 }
 
 // leadingCommentStart returns the first of the comment and blank lines directly above a line, but no line before from.
-func (w *rewriter) leadingCommentStart(line, from int) int {
-	for line > from && (strings.TrimSpace(w.lines[line-1]) == "" || strings.HasPrefix(strings.TrimSpace(w.lines[line-1]), "#")) {
+func (r *rewriter) leadingCommentStart(line, from int) int {
+	for line > from && (strings.TrimSpace(r.lines[line-1]) == "" || strings.HasPrefix(strings.TrimSpace(r.lines[line-1]), "#")) {
 		line--
 	}
 	return line
 }
 
 // rewriteMapping returns the lines between from and to, changed so that the mapping holds value.
-func (w *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[string]any, shape Shape, from, to int) []string {
+func (r *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[string]any, shape Shape, from, to int) []string {
 	var out []string
 	indent, known := "", map[string]bool{}
 	for i, entry := range entries {
 		name, line := entry.Key.String(), lineOf(entry)
 		end := to
 		if i+1 < len(entries) {
-			end = w.leadingCommentStart(lineOf(entries[i+1]), line+1)
+			end = r.leadingCommentStart(lineOf(entries[i+1]), line+1)
 		}
-		above := w.leadingCommentStart(line, from)
+		above := r.leadingCommentStart(line, from)
 		if i == 0 {
-			indent = w.lines[line][:len(w.lines[line])-len(strings.TrimLeft(w.lines[line], " -"))]
+			indent = r.lines[line][:len(r.lines[line])-len(strings.TrimLeft(r.lines[line], " -"))]
 			indent = strings.ReplaceAll(indent, "-", " ")
 			above = from
 		}
@@ -115,9 +115,9 @@ func (w *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[str
 		if !kept {
 			continue
 		}
-		out = append(out, w.lines[above:line]...)
+		out = append(out, r.lines[above:line]...)
 		field, _ := shape.field(name)
-		out = append(out, w.rewriteEntry(entry, wanted, field, indent, line, end)...)
+		out = append(out, r.rewriteEntry(entry, wanted, field, indent, line, end)...)
 	}
 	var fresh []string
 	for _, name := range namesInOrder(value, shape) {
@@ -130,33 +130,33 @@ func (w *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[str
 }
 
 // rewriteEntry returns the lines of one mapping entry, from line to end, changed so that it holds wanted.
-func (w *rewriter) rewriteEntry(entry *ast.MappingValueNode, wanted any, shape Shape, indent string, line, end int) []string {
+func (r *rewriter) rewriteEntry(entry *ast.MappingValueNode, wanted any, shape Shape, indent string, line, end int) []string {
 	var old any
 	if decode(entry.Value.String(), &old) == nil && reflect.DeepEqual(normalizeJSON(old), wanted) {
-		return w.lines[line:end]
+		return r.lines[line:end]
 	}
 	if entries, isBlock := blockEntries(entry.Value); isBlock {
 		if inner, isMap := wanted.(map[string]any); isMap && len(inner) > 0 {
-			return append([]string{w.lines[line]}, w.rewriteMapping(entries, inner, shape, line+1, end)...)
+			return append([]string{r.lines[line]}, r.rewriteMapping(entries, inner, shape, line+1, end)...)
 		}
 	}
 	if list, isList := entry.Value.(*ast.SequenceNode); isList && !list.IsFlowStyle {
 		if items, still := wanted.([]any); still && len(items) > 0 {
-			return append([]string{w.lines[line]}, w.rewriteSequence(list, items, shape, indent, line+1, end)...)
+			return append([]string{r.lines[line]}, r.rewriteSequence(list, items, shape, indent, line+1, end)...)
 		}
 	}
 	rendered := renderEntry(entry.Key.String(), wanted, shape, indent)
-	if lead := w.lines[line][:len(indent)]; strings.Contains(lead, "-") { // the first entry of a list's item
+	if lead := r.lines[line][:len(indent)]; strings.Contains(lead, "-") { // the first entry of a list's item
 		rendered[0] = lead + rendered[0][len(indent):]
 	}
-	if comment := trailingComment.FindString(w.lines[line]); comment != "" && len(rendered) == 1 {
+	if comment := trailingComment.FindString(r.lines[line]); comment != "" && len(rendered) == 1 {
 		rendered[0] += comment
 	}
 	tail := end
-	for tail > line+1 && strings.TrimSpace(w.lines[tail-1]) == "" {
+	for tail > line+1 && strings.TrimSpace(r.lines[tail-1]) == "" {
 		tail--
 	}
-	return append(rendered, w.lines[tail:end]...)
+	return append(rendered, r.lines[tail:end]...)
 }
 
 var trailingComment = regexp.MustCompile(` +#[^"']*$`)
@@ -180,7 +180,7 @@ func isSameItem(a, b any) bool {
 }
 
 // rewriteSequence returns the lines between from and to, changed so that the list holds items.
-func (w *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Shape, indent string, from, to int) []string {
+func (r *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Shape, indent string, from, to int) []string {
 	type item struct {
 		node             ast.Node
 		value            any
@@ -194,14 +194,14 @@ func (w *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Sh
 			value = nil
 		}
 		line := firstLine(node)
-		old[i] = item{node: node, value: normalizeJSON(value), above: w.leadingCommentStart(line, from), line: line, end: to}
+		old[i] = item{node: node, value: normalizeJSON(value), above: r.leadingCommentStart(line, from), line: line, end: to}
 		if i > 0 {
 			old[i-1].end = old[i].above
 		}
 	}
 	lead, flow := indent+"  ", false
 	if len(old) > 0 {
-		first := w.lines[old[0].line]
+		first := r.lines[old[0].line]
 		lead = first[:strings.Index(first, "-")]
 		flow = strings.HasPrefix(strings.TrimLeft(first, " -"), "{")
 	}
@@ -224,15 +224,15 @@ func (w *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Sh
 	var out []string
 	for i, wanted := range items {
 		if found[i] != nil {
-			out = append(out, w.lines[found[i].above:found[i].end]...)
+			out = append(out, r.lines[found[i].above:found[i].end]...)
 			continue
 		}
 		changed := find(func(value any) bool { return isSameItem(value, wanted) })
 		inner, isMap := wanted.(map[string]any)
 		if changed != nil {
-			out = append(out, w.lines[changed.above:changed.line]...)
+			out = append(out, r.lines[changed.above:changed.line]...)
 			if entries, isBlock := blockEntries(changed.node); isBlock && isMap {
-				out = append(out, w.rewriteMapping(entries, inner, element, changed.line, changed.end)...)
+				out = append(out, r.rewriteMapping(entries, inner, element, changed.line, changed.end)...)
 				continue
 			}
 		}

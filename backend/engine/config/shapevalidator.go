@@ -14,17 +14,17 @@ type shapeValidator struct {
 }
 
 // reject reports that the value at a path does not match its shape. It returns nil, which stands for the missing value.
-func (w *shapeValidator) reject(n ast.Node, path string, shape Shape, what string) any {
-	w.document.AddProblemAt(startOf(n), what, shape.Choices)
-	w.markInvalid(path, shape)
+func (s *shapeValidator) reject(n ast.Node, path string, shape Shape, what string) any {
+	s.document.AddProblemAt(startOf(n), what, shape.Choices)
+	s.markInvalid(path, shape)
 	return nil
 }
 
 // markInvalid records a path as invalid, together with any keys that it should have defined.
-func (w *shapeValidator) markInvalid(path string, shape Shape) {
-	w.document.invalidPaths = append(w.document.invalidPaths, path)
+func (s *shapeValidator) markInvalid(path string, shape Shape) {
+	s.document.invalidPaths = append(s.document.invalidPaths, path)
 	if shape.definesKeys() {
-		w.document.invalidPaths = append(w.document.invalidPaths, path+".key")
+		s.document.invalidPaths = append(s.document.invalidPaths, path+".key")
 	}
 }
 
@@ -42,24 +42,24 @@ func startOf(n ast.Node) Position {
 }
 
 // validate checks the node at a path against its shape and returns its valid parts, or nil if there are none.
-func (w *shapeValidator) validate(n ast.Node, path string, shape Shape, depth int) any {
-	w.document.positions[path] = startOf(n)
+func (s *shapeValidator) validate(n ast.Node, path string, shape Shape, depth int) any {
+	s.document.positions[path] = startOf(n)
 	if depth > maxDocumentDepth {
-		return w.reject(n, path, Shape{}, "The file nests too deeply.")
+		return s.reject(n, path, Shape{}, "The file nests too deeply.")
 	}
 	switch n.(type) {
 	case *ast.AnchorNode, *ast.AliasNode, *ast.TagNode, *ast.MergeKeyNode:
-		return w.reject(n, path, Shape{}, "Anchors, aliases and tags are not used here; write the value out.")
+		return s.reject(n, path, Shape{}, "Anchors, aliases and tags are not used here; write the value out.")
 	case *ast.NullNode:
-		return w.reject(n, path, shape, fmt.Sprintf("%s is empty; it needs %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, fmt.Sprintf("%s is empty; it needs %s.", displayName(path), describeExpected(shape)))
 	}
 	switch shape.Type {
 	case ShapeObject, ShapeMap:
-		return w.validateMapping(n, path, shape, depth)
+		return s.validateMapping(n, path, shape, depth)
 	case ShapeList:
-		return w.validateList(n, path, shape, depth)
+		return s.validateList(n, path, shape, depth)
 	default:
-		return w.validateScalar(n, path, shape)
+		return s.validateScalar(n, path, shape)
 	}
 }
 
@@ -94,10 +94,10 @@ func describeExpected(shape Shape) string {
 
 // validateMapping checks an object or a map and returns its valid entries. Repeated and missing required names are problems; an unknown
 // name is only a notice.
-func (w *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, depth int) any {
+func (s *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, depth int) any {
 	values, ok := mappingEntries(n)
 	if !ok {
-		return w.reject(n, path, shape, fmt.Sprintf("%s must have %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, fmt.Sprintf("%s must have %s.", displayName(path), describeExpected(shape)))
 	}
 	valid := map[string]any{}
 	var seen []string
@@ -108,7 +108,7 @@ func (w *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 			at = path + "." + name
 		}
 		if slices.Contains(seen, name) {
-			w.reject(pair, at, Shape{}, fmt.Sprintf("%q is given twice.", name))
+			s.reject(pair, at, Shape{}, fmt.Sprintf("%q is given twice.", name))
 			continue
 		}
 		seen = append(seen, name)
@@ -119,17 +119,17 @@ func (w *shapeValidator) validateMapping(n ast.Node, path string, shape Shape, d
 			inner, known = shape.field(name)
 		}
 		if !known {
-			w.document.AddNoticeAt(startOf(pair), fmt.Sprintf("%q is not known here and does nothing.", name), shape.names())
+			s.document.AddNoticeAt(startOf(pair), fmt.Sprintf("%q is not known here and does nothing.", name), shape.names())
 			continue
 		}
-		if value := w.validate(pair.Value, at, inner, depth+1); value != nil {
+		if value := s.validate(pair.Value, at, inner, depth+1); value != nil {
 			valid[name] = value
 		}
 	}
 	for _, f := range shape.Fields {
 		if f.Required && !slices.Contains(seen, f.Name) {
-			w.document.AddProblemAt(startOf(n), fmt.Sprintf("%q is missing here.", f.Name), nil)
-			w.markInvalid(strings.TrimPrefix(path+"."+f.Name, "."), f.Shape)
+			s.document.AddProblemAt(startOf(n), fmt.Sprintf("%q is missing here.", f.Name), nil)
+			s.markInvalid(strings.TrimPrefix(path+"."+f.Name, "."), f.Shape)
 		}
 	}
 	return valid
@@ -147,14 +147,14 @@ func mappingEntries(n ast.Node) ([]*ast.MappingValueNode, bool) {
 }
 
 // validateList checks a list and returns its items. An invalid item is replaced by a zero value, so that the others keep their indexes.
-func (w *shapeValidator) validateList(n ast.Node, path string, shape Shape, depth int) any {
+func (s *shapeValidator) validateList(n ast.Node, path string, shape Shape, depth int) any {
 	sequence, ok := n.(*ast.SequenceNode)
 	if !ok {
-		return w.reject(n, path, shape, displayName(path)+" must be a list.")
+		return s.reject(n, path, shape, displayName(path)+" must be a list.")
 	}
 	valid := make([]any, len(sequence.Values))
 	for i, item := range sequence.Values {
-		if valid[i] = w.validate(item, fmt.Sprintf("%s[%d]", path, i), *shape.Item, depth+1); valid[i] == nil {
+		if valid[i] = s.validate(item, fmt.Sprintf("%s[%d]", path, i), *shape.Item, depth+1); valid[i] == nil {
 			valid[i] = shape.Item.zeroValue()
 		}
 	}
@@ -163,7 +163,7 @@ func (w *shapeValidator) validateList(n ast.Node, path string, shape Shape, dept
 
 // validateScalar returns the value of a text, number, flag or choice. A number is also accepted as text. If the value does not fit the
 // shape, it reports a problem and returns nil.
-func (w *shapeValidator) validateScalar(n ast.Node, path string, shape Shape) any {
+func (s *shapeValidator) validateScalar(n ast.Node, path string, shape Shape) any {
 	var valid any
 	switch v := n.(type) {
 	case *ast.StringNode:
@@ -187,7 +187,7 @@ func (w *shapeValidator) validateScalar(n ast.Node, path string, shape Shape) an
 		}
 	}
 	if word, chosen := valid.(string); valid == nil || shape.Type == ShapeChoice && !(chosen && slices.Contains(shape.Choices, word)) {
-		return w.reject(n, path, shape, fmt.Sprintf("%s needs %s.", displayName(path), describeExpected(shape)))
+		return s.reject(n, path, shape, fmt.Sprintf("%s needs %s.", displayName(path), describeExpected(shape)))
 	}
 	return valid
 }

@@ -112,9 +112,9 @@ func (e *entry) arrivedWith(f *attachment.File, state *record.State) bool {
 }
 
 // namedIn returns, for each file name in a text, the newest such file that the text's author had attached by then.
-func (x *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
+func (i *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
 	found := map[string]bool{}
-	for _, f := range slices.Backward(x.files) {
+	for _, f := range slices.Backward(i.files) {
 		own := f.Origin.Author == origin.Author && f.Origin.When() <= origin.When()
 		if !own || found[f.Name] || !strings.Contains(f.Name, ".") || !strings.Contains(text, f.Name) {
 			continue
@@ -128,28 +128,28 @@ func (x *Index) namedIn(text string, origin record.Origin) (ids []record.ID) {
 
 // assign adds a file to an entry. The first assignment decides whether the file is public, and an internal file is never added to a
 // reply.
-func (x *Index) assign(entry record.ID, f attachment.File, note bool) {
-	if _, decided := x.public[f.ID]; !decided {
-		x.public[f.ID] = !note
+func (i *Index) assign(entry record.ID, f attachment.File, note bool) {
+	if _, decided := i.public[f.ID]; !decided {
+		i.public[f.ID] = !note
 	}
-	if note || x.public[f.ID] {
-		x.byEntry[entry] = append(x.byEntry[entry], f)
+	if note || i.public[f.ID] {
+		i.byEntry[entry] = append(i.byEntry[entry], f)
 	}
 }
 
 // Files returns the files of a reply or note, oldest first. For the record's own id it returns those that came with its description.
-func (x *Index) Files(entry record.ID) []attachment.File { return x.byEntry[entry] }
+func (i *Index) Files(entry record.ID) []attachment.File { return i.byEntry[entry] }
 
 // Internal reports whether a file was attached to an internal note. No reply can include it.
-func (x *Index) Internal(file record.ID) bool {
-	public, decided := x.public[file]
+func (i *Index) Internal(file record.ID) bool {
+	public, decided := i.public[file]
 	return decided && !public
 }
 
 // WithoutNotes returns the record's files except those that are attached to a note, or are named in notes only.
-func (x *Index) WithoutNotes() []attachment.File {
-	return slices.DeleteFunc(slices.Clone(x.files), func(f attachment.File) bool {
-		return x.Internal(f.ID) || x.namedInNote[f.ID] && !x.public[f.ID]
+func (i *Index) WithoutNotes() []attachment.File {
+	return slices.DeleteFunc(slices.Clone(i.files), func(f attachment.File) bool {
+		return i.Internal(f.ID) || i.namedInNote[f.ID] && !i.public[f.ID]
 	})
 }
 

@@ -116,10 +116,10 @@ func TestWalkRespectsItsLimits(t *testing.T) {
 // assetFleet is 10,000 assets for the query tables. Each depends on three earlier ones, and so all depend on the first.
 type assetFleet struct{ assets, relations int }
 
-func (p assetFleet) EachView(_ context.Context, yield func(*record.State) error) error {
-	for n := range p.assets {
+func (f assetFleet) EachView(_ context.Context, yield func(*record.State) error) error {
+	for n := range f.assets {
 		var links []record.Element
-		for along := range p.relations / p.assets {
+		for along := range f.relations / f.assets {
 			if on := (n - 1) / (along + 2); n > 0 {
 				links = append(links, record.Element{Value: record.Link{As: link.DependsOn, To: id(on)}.Value()})
 			}

@@ -57,38 +57,38 @@ func newBlockSealer(key, salt []byte) (*blockSealer, error) {
 }
 
 // advance moves on to the next block number.
-func (c *blockSealer) advance() {
-	number := c.associatedData[saltBytes:]
+func (s *blockSealer) advance() {
+	number := s.associatedData[saltBytes:]
 	binary.BigEndian.PutUint64(number, binary.BigEndian.Uint64(number)+1)
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func (c *blockSealer) checksum(content []byte) uint32 {
-	return crc32.Update(crc32.Checksum(c.associatedData, castagnoli), castagnoli, content)
+func (s *blockSealer) checksum(content []byte) uint32 {
+	return crc32.Update(crc32.Checksum(s.associatedData, castagnoli), castagnoli, content)
 }
 
 // seal returns the next block in its stored form: encrypted, or followed by its checksum.
-func (c *blockSealer) seal(content []byte) []byte {
-	defer c.advance()
-	if c.aead != nil {
-		return c.aead.Seal(nil, nil, content, c.associatedData)
+func (s *blockSealer) seal(content []byte) []byte {
+	defer s.advance()
+	if s.aead != nil {
+		return s.aead.Seal(nil, nil, content, s.associatedData)
 	}
-	return binary.BigEndian.AppendUint32(content, c.checksum(content))
+	return binary.BigEndian.AppendUint32(content, s.checksum(content))
 }
 
 // open verifies the next stored block and returns its content, reusing the memory of sealed.
-func (c *blockSealer) open(sealed []byte) ([]byte, error) {
-	defer c.advance()
-	if c.aead != nil {
-		content, err := c.aead.Open(sealed[:0], nil, sealed, c.associatedData)
+func (s *blockSealer) open(sealed []byte) ([]byte, error) {
+	defer s.advance()
+	if s.aead != nil {
+		content, err := s.aead.Open(sealed[:0], nil, sealed, s.associatedData)
 		if err != nil {
 			return nil, errDamaged
 		}
 		return content, nil
 	}
 	end := len(sealed) - 4
-	if end < 0 || binary.BigEndian.Uint32(sealed[end:]) != c.checksum(sealed[:end]) {
+	if end < 0 || binary.BigEndian.Uint32(sealed[end:]) != s.checksum(sealed[:end]) {
 		return nil, errDamaged
 	}
 	return sealed[:end], nil

@@ -11,13 +11,13 @@ type chunkedSlice[T any] struct {
 }
 
 // grow appends a zero element and returns its index.
-func (p *chunkedSlice[T]) grow() uint32 {
-	if p.length%chunkSize == 0 {
-		p.chunks = append(p.chunks, new([chunkSize]T))
+func (s *chunkedSlice[T]) grow() uint32 {
+	if s.length%chunkSize == 0 {
+		s.chunks = append(s.chunks, new([chunkSize]T))
 	}
-	p.length++
-	return p.length - 1
+	s.length++
+	return s.length - 1
 }
 
 // at returns the element at an index that grow returned.
-func (p *chunkedSlice[T]) at(index uint32) *T { return &p.chunks[index/chunkSize][index%chunkSize] }
+func (s *chunkedSlice[T]) at(index uint32) *T { return &s.chunks[index/chunkSize][index%chunkSize] }

@@ -208,9 +208,9 @@ func (t *Table) pageRows(o *sortIndex, matching *roaring.Bitmap, q Request) []Ro
 }
 
 // rank returns how many matching rows precede the given row.
-func (o *sortIndex) rank(at uint32, matching *roaring.Bitmap, descending bool) (before int) {
-	for i := range o.sorted {
-		other := o.nth(i, descending)
+func (s *sortIndex) rank(at uint32, matching *roaring.Bitmap, descending bool) (before int) {
+	for i := range s.sorted {
+		other := s.nth(i, descending)
 		if other == at {
 			break
 		}
@@ -222,11 +222,11 @@ func (o *sortIndex) rank(at uint32, matching *roaring.Bitmap, descending bool) (
 }
 
 // nth returns the row at position i of the order, counting from the end if descending is set.
-func (o *sortIndex) nth(i int, descending bool) uint32 {
+func (s *sortIndex) nth(i int, descending bool) uint32 {
 	if descending {
-		return o.sorted[len(o.sorted)-1-i]
+		return s.sorted[len(s.sorted)-1-i]
 	}
-	return o.sorted[i]
+	return s.sorted[i]
 }
 
 // maxSparseRows is the number of matching rows up to which sorting them is faster than scanning the whole order.

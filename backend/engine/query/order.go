@@ -77,26 +77,26 @@ type keyedRow struct {
 	at  uint32
 }
 
-func (p *keyedRow) compare(other *keyedRow) int {
-	if c := p.key.compare(&other.key); c != 0 {
+func (r *keyedRow) compare(other *keyedRow) int {
+	if c := r.key.compare(&other.key); c != 0 {
 		return c
 	}
-	return cmp.Compare(p.at, other.at)
+	return cmp.Compare(r.at, other.at)
 }
 
 // sortRows returns the given rows in sort order. They must be passed in ascending order of row number.
-func (o *sortIndex) sortRows(rows []uint32) []keyedRow {
+func (s *sortIndex) sortRows(rows []uint32) []keyedRow {
 	all := make([]keyedRow, len(rows))
 	for i, at := range rows {
-		all[i] = keyedRow{o.key(at), at}
+		all[i] = keyedRow{s.key(at), at}
 	}
 	return sortKeyedRows(all)
 }
 
 // countBefore returns how many of the sorted rows precede p. It uses a galloping search, since the answer is usually small.
-func (o *sortIndex) countBefore(sorted []uint32, p *keyedRow) int {
+func (s *sortIndex) countBefore(sorted []uint32, p *keyedRow) int {
 	precedes := func(i int) bool {
-		other := keyedRow{o.key(sorted[i]), sorted[i]}
+		other := keyedRow{s.key(sorted[i]), sorted[i]}
 		return other.compare(p) < 0
 	}
 	reach := 1
@@ -108,78 +108,78 @@ func (o *sortIndex) countBefore(sorted []uint32, p *keyedRow) int {
 }
 
 // invalidate discards the index, so that the next use rebuilds it.
-func (o *sortIndex) invalidate() { o.sorted, o.moved, o.invalid = nil, nil, true }
+func (s *sortIndex) invalidate() { s.sorted, s.moved, s.invalid = nil, nil, true }
 
 // deferMove notes a row that has to be placed at the next use.
-func (o *sortIndex) deferMove(at uint32) {
-	if o.moved = append(o.moved, at); len(o.moved) > bulkRows+len(o.sorted)/rebuildDivisor {
-		o.invalidate()
+func (s *sortIndex) deferMove(at uint32) {
+	if s.moved = append(s.moved, at); len(s.moved) > bulkRows+len(s.sorted)/rebuildDivisor {
+		s.invalidate()
 	}
 }
 
 // remove takes a row out of the index, or, during a bulk update, leaves that to the next use. The row must still have its old content.
-func (o *sortIndex) remove(at uint32, bulk bool) {
+func (s *sortIndex) remove(at uint32, bulk bool) {
 	switch {
-	case o.invalid:
-	case o.external:
-		o.invalidate()
-	case bulk || len(o.moved) > 0:
-		o.deferMove(at)
+	case s.invalid:
+	case s.external:
+		s.invalidate()
+	case bulk || len(s.moved) > 0:
+		s.deferMove(at)
 	default:
-		place := o.positionOf(at)
-		o.sorted = slices.Delete(o.sorted, place, place+1)
+		place := s.positionOf(at)
+		s.sorted = slices.Delete(s.sorted, place, place+1)
 	}
 }
 
 // insert adds a row to the index, or, during a bulk update, leaves that to the next use. The row must already have its new content.
-func (o *sortIndex) insert(at uint32, bulk bool) {
+func (s *sortIndex) insert(at uint32, bulk bool) {
 	switch {
-	case o.invalid:
-	case o.external:
-		o.invalidate()
-	case bulk || len(o.moved) > 0:
-		o.deferMove(at)
+	case s.invalid:
+	case s.external:
+		s.invalidate()
+	case bulk || len(s.moved) > 0:
+		s.deferMove(at)
 	default:
-		o.sorted = slices.Insert(o.sorted, o.positionOf(at), at)
+		s.sorted = slices.Insert(s.sorted, s.positionOf(at), at)
 	}
 }
 
 // positionOf returns the position that a row has, or should have, in sorted.
-func (o *sortIndex) positionOf(at uint32) int {
-	own := keyedRow{o.key(at), at}
-	return sort.Search(len(o.sorted), func(i int) bool {
-		other := keyedRow{o.key(o.sorted[i]), o.sorted[i]}
+func (s *sortIndex) positionOf(at uint32) int {
+	own := keyedRow{s.key(at), at}
+	return sort.Search(len(s.sorted), func(i int) bool {
+		other := keyedRow{s.key(s.sorted[i]), s.sorted[i]}
 		return other.compare(&own) >= 0
 	})
 }
 
-func (o *sortIndex) isStale() bool { return o.invalid || len(o.moved) > 0 }
+func (s *sortIndex) isStale() bool { return s.invalid || len(s.moved) > 0 }
 
 // refresh brings sorted up to date with the live rows. It places only the moved rows, unless the index was invalidated.
-func (o *sortIndex) refresh(live *roaring.Bitmap) {
-	moved := o.moved
-	if o.invalid {
+func (s *sortIndex) refresh(live *roaring.Bitmap) {
+	moved := s.moved
+	if s.invalid {
 		moved = live.ToArray()
 	}
 	gone := roaring.BitmapOf(moved...)
 	unmoved := make([]uint32, 0, int(live.GetCardinality()))
 	marks := newRowSet(gone)
-	for _, at := range o.sorted {
+	for _, at := range s.sorted {
 		if !marks.has(at) {
 			unmoved = append(unmoved, at)
 		}
 	}
 	gone.And(live)
-	o.sorted, o.moved, o.invalid = o.merge(unmoved, o.sortRows(gone.ToArray())), nil, false
+	s.sorted, s.moved, s.invalid = s.merge(unmoved, s.sortRows(gone.ToArray())), nil, false
 }
 
 // merge merges two sorted sequences of rows.
-func (o *sortIndex) merge(unmoved []uint32, inserted []keyedRow) []uint32 {
+func (s *sortIndex) merge(unmoved []uint32, inserted []keyedRow) []uint32 {
 	all := make([]uint32, 0, len(unmoved)+len(inserted)+spareRows)
 	for i := range inserted {
 		n := 0
 		if len(unmoved) > 0 {
-			n = o.countBefore(unmoved, &inserted[i])
+			n = s.countBefore(unmoved, &inserted[i])
 		}
 		all = append(append(all, unmoved[:n]...), inserted[i].at)
 		unmoved = unmoved[n:]

@@ -77,39 +77,39 @@ type decoder struct {
 }
 
 // readUint64 reads an unsigned varint.
-func (u *decoder) readUint64() uint64 {
+func (d *decoder) readUint64() uint64 {
 	var n uint64
-	for i := 0; i < len(u.rest) && i < binary.MaxVarintLen64; i++ {
-		b := u.rest[i]
+	for i := 0; i < len(d.rest) && i < binary.MaxVarintLen64; i++ {
+		b := d.rest[i]
 		n |= uint64(b&0x7f) << (7 * i)
 		if b < 0x80 {
-			u.rest = u.rest[i+1:]
+			d.rest = d.rest[i+1:]
 			return n
 		}
 	}
-	u.rest, u.malformed = "", true
+	d.rest, d.malformed = "", true
 	return 0
 }
 
 // readUint32 reads a count or a code.
-func (u *decoder) readUint32() uint32 {
-	n := u.readUint64()
+func (d *decoder) readUint32() uint32 {
+	n := d.readUint64()
 	if n > math.MaxInt32 {
-		u.rest, u.malformed = "", true
+		d.rest, d.malformed = "", true
 		return 0
 	}
 	return uint32(n)
 }
 
 // readString reads a length-prefixed string, which shares memory with the input.
-func (u *decoder) readString() string {
-	length := u.readUint64()
-	if length > uint64(len(u.rest)) {
-		u.rest, u.malformed = "", true
+func (d *decoder) readString() string {
+	length := d.readUint64()
+	if length > uint64(len(d.rest)) {
+		d.rest, d.malformed = "", true
 		return ""
 	}
-	text := u.rest[:length]
-	u.rest = u.rest[length:]
+	text := d.rest[:length]
+	d.rest = d.rest[length:]
 	return text
 }
 

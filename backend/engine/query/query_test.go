@@ -46,41 +46,41 @@ type toy struct {
 	archived     bool
 }
 
-func (x toy) source() query.Source {
+func (t toy) source() query.Source {
 	held := func(text string) record.Field {
 		return record.Field{Values: []record.Held{{Value: record.Text(text)}}}
 	}
 	var tags record.Field
-	for _, tag := range x.tags {
+	for _, tag := range t.tags {
 		tags.Elements = append(tags.Elements, record.Element{Value: record.Text(tag)})
 	}
 	return query.Source{State: &record.State{
-		ID: id(x.n), Kind: "toy", Space: record.SiteSpace("LYO"), Archived: x.archived,
-		Changed: record.Origin{At: clock.Stamp(x.n)}, Created: record.Origin{At: clock.Stamp(x.n)},
+		ID: id(t.n), Kind: "toy", Space: record.SiteSpace("LYO"), Archived: t.archived,
+		Changed: record.Origin{At: clock.Stamp(t.n)}, Created: record.Origin{At: clock.Stamp(t.n)},
 		Fields: map[string]record.Field{
-			"title": held(x.title), "status": held(x.status), "team": held(x.team), "tags": tags, "caller": held(x.caller),
+			"title": held(t.title), "status": held(t.status), "team": held(t.team), "tags": tags, "caller": held(t.caller),
 		},
 	}}
 }
 
 func id(n int) record.ID { return uuid.NewSHA1(uuid.NameSpaceOID, []byte(fmt.Sprint(n))) }
 
-func (x toy) keys(facet string) []string {
+func (t toy) keys(facet string) []string {
 	switch facet {
 	case "status":
-		return []string{x.status}
+		return []string{t.status}
 	case "team":
-		return []string{x.team}
+		return []string{t.team}
 	case "tags":
-		return x.tags
+		return t.tags
 	default:
-		return []string{phase(x.source().State)}
+		return []string{phase(t.source().State)}
 	}
 }
 
-func (x toy) passes(filters map[string][]string, without string) bool {
+func (t toy) passes(filters map[string][]string, without string) bool {
 	for facet, wanted := range filters {
-		keys := x.keys(facet)
+		keys := t.keys(facet)
 		if len(keys) == 0 {
 			keys = []string{query.None}
 		}

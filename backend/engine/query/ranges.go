@@ -15,13 +15,13 @@ type Range struct{ From, To clock.Stamp }
 var Undated = Range{From: never}
 
 // rangeBounds returns the positions at which a range starts and ends in a date order.
-func (o *sortIndex) rangeBounds(r Range) (first, end int) {
+func (s *sortIndex) rangeBounds(r Range) (first, end int) {
 	from := func(date clock.Stamp) int {
-		return sort.Search(len(o.sorted), func(i int) bool { return o.key(o.sorted[i]).Number >= int64(date) })
+		return sort.Search(len(s.sorted), func(i int) bool { return s.key(s.sorted[i]).Number >= int64(date) })
 	}
 	switch {
 	case r == Undated:
-		return from(never), len(o.sorted)
+		return from(never), len(s.sorted)
 	case r.To == 0:
 		r.To = never
 	}

@@ -103,8 +103,8 @@ func newTableSet(c TablesConfig, kinds record.Catalogue) *tableSet {
 }
 
 // tableOf returns the table that holds a kind, or nil.
-func (d *tableSet) tableOf(kind string) *Table {
-	for _, table := range d.tables {
+func (s *tableSet) tableOf(kind string) *Table {
+	for _, table := range s.tables {
 		if table.Holds(kind) {
 			return table
 		}

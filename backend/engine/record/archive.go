@@ -47,48 +47,48 @@ func (s *State) SeenIn(field string) []EditID {
 
 // applyArchive applies an OpArchive or OpRestore mutation to s. An archived record stays active, with a conflict, if it holds edits
 // that nobody who archived it had seen.
-func (a *editMerger) applyArchive(s *State, m *Mutation) {
+func (e *editMerger) applyArchive(s *State, m *Mutation) {
 	f := s.Fields[FieldArchived]
 	f.Rule = RuleRegister
 	before := f.Values
 	known := s.SeenAll()
-	f.dropValues(func(h *Held) bool { return h.Edit == a.edit.ID || anyCovers(m.Seen, h.Edit) })
+	f.dropValues(func(h *Held) bool { return h.Edit == e.edit.ID || anyCovers(m.Seen, h.Edit) })
 	f.Awaited = addAllNewest(f.Awaited, m.Seen)
 	archiving := m.Op == OpArchive
-	held := Held{Origin: a.origin(m), Value: Flag(archiving)}
+	held := Held{Origin: e.origin(m), Value: Flag(archiving)}
 	// An archive or restore that arrived earlier may already have seen, and so replaced, this one.
-	if !anyCovers(f.Awaited, a.edit.ID) {
+	if !anyCovers(f.Awaited, e.edit.ID) {
 		f.Values = insertHeld(f.Values, held)
 	}
 	s.Fields[FieldArchived] = f
 	if archiving {
 		for _, id := range known {
-			a.keepActive(s, id)
+			e.keepActive(s, id)
 		}
 	}
 	f = s.Fields[FieldArchived]
-	a.noteResolvedConflicts(before, f.Values)
+	e.noteResolvedConflicts(before, f.Values)
 	s.deriveArchived()
 }
 
 // reactivateIfUnaware makes an edit of other fields keep an archived record active, unless its author had seen the archiving.
-func (a *editMerger) reactivateIfUnaware(s *State, seen []EditID) {
+func (e *editMerger) reactivateIfUnaware(s *State, seen []EditID) {
 	f, ok := s.Fields[FieldArchived]
 	if !ok {
 		return
 	}
 	unaware := func(h Held) bool {
-		return h.Value.AsFlag() && !a.edit.ID.covers(h.Edit) && !slices.Contains(seen, h.Edit)
+		return h.Value.AsFlag() && !e.edit.ID.covers(h.Edit) && !slices.Contains(seen, h.Edit)
 	}
 	if slices.ContainsFunc(f.Values, unaware) {
-		a.keepActive(s, a.edit.ID)
+		e.keepActive(s, e.edit.ID)
 		s.deriveArchived()
 	}
 }
 
 // keepActive adds a "not archived" value for edit id, which was concurrent with an archiving. It does nothing if whoever archived the
 // record had seen that edit, or if a value already covers it.
-func (a *editMerger) keepActive(s *State, id EditID) {
+func (e *editMerger) keepActive(s *State, id EditID) {
 	f := s.Fields[FieldArchived]
 	if anyCovers(f.Awaited, id) {
 		return

@@ -80,74 +80,74 @@ type cborReader struct {
 }
 
 // head reads the header of the next item. Tags, indefinite lengths and reserved forms are errors.
-func (w *cborReader) head() (major byte, n uint64) {
-	if w.failed || len(w.rest) == 0 {
-		w.failed = true
+func (r *cborReader) head() (major byte, n uint64) {
+	if r.failed || len(r.rest) == 0 {
+		r.failed = true
 		return 0, 0
 	}
-	first := w.rest[0]
-	w.rest = w.rest[1:]
+	first := r.rest[0]
+	r.rest = r.rest[1:]
 	major, info := first>>5, first&31
 	if info < 24 {
 		return major, uint64(info)
 	}
 	size := 1 << (info - 24)
-	if info > 27 || len(w.rest) < size || major == majorTag {
-		w.failed = true
+	if info > 27 || len(r.rest) < size || major == majorTag {
+		r.failed = true
 		return 0, 0
 	}
-	for _, b := range w.rest[:size] {
+	for _, b := range r.rest[:size] {
 		n = n<<8 | uint64(b)
 	}
-	w.rest = w.rest[size:]
+	r.rest = r.rest[size:]
 	return major, n
 }
 
 // expect reads the header of an item of the major type and returns its argument. A null counts as 0.
-func (w *cborReader) expect(major byte) (n uint64) {
-	if len(w.rest) > 0 && w.rest[0] == simpleNull {
-		w.rest = w.rest[1:]
+func (r *cborReader) expect(major byte) (n uint64) {
+	if len(r.rest) > 0 && r.rest[0] == simpleNull {
+		r.rest = r.rest[1:]
 		return 0
 	}
-	got, n := w.head()
+	got, n := r.head()
 	if got != major {
-		w.failed = true
+		r.failed = true
 		return 0
 	}
 	return n
 }
 
 // span reads a byte or text string. The result aliases the input.
-func (w *cborReader) span(major byte) []byte {
-	n := w.expect(major)
-	if n > uint64(len(w.rest)) {
-		w.failed = true
+func (r *cborReader) span(major byte) []byte {
+	n := r.expect(major)
+	if n > uint64(len(r.rest)) {
+		r.failed = true
 	}
-	if w.failed {
+	if r.failed {
 		return nil
 	}
-	out := w.rest[:n:n]
-	w.rest = w.rest[n:]
+	out := r.rest[:n:n]
+	r.rest = r.rest[n:]
 	return out
 }
 
 // text reads a text string, which must be valid UTF-8.
-func (w *cborReader) text() string {
-	raw := w.span(majorText)
+func (r *cborReader) text() string {
+	raw := r.span(majorText)
 	if !utf8.Valid(raw) {
-		w.failed = true
+		r.failed = true
 		return ""
 	}
 	return string(raw)
 }
 
-func (w *cborReader) uint() uint64 { return w.expect(majorUint) }
+func (r *cborReader) uint() uint64 { return r.expect(majorUint) }
 
 // int reads a signed integer that fits into 64 bits.
-func (w *cborReader) int() int64 {
-	major, n := w.head()
+func (r *cborReader) int() int64 {
+	major, n := r.head()
 	if n > 1<<63-1 || major > majorNegative {
-		w.failed = true
+		r.failed = true
 		return 0
 	}
 	if major == majorNegative {
@@ -157,9 +157,9 @@ func (w *cborReader) int() int64 {
 }
 
 // flag reads a boolean.
-func (w *cborReader) flag() bool {
-	if major, n := w.head(); major != majorSimple || n != 20 && n != 21 {
-		w.failed = true
+func (r *cborReader) flag() bool {
+	if major, n := r.head(); major != majorSimple || n != 20 && n != 21 {
+		r.failed = true
 		return false
 	} else {
 		return n == 21
@@ -167,22 +167,22 @@ func (w *cborReader) flag() bool {
 }
 
 // readFixed reads a byte string of exactly len(into) bytes.
-func (w *cborReader) readFixed(into []byte) {
-	raw := w.span(majorBytes)
+func (r *cborReader) readFixed(into []byte) {
+	raw := r.span(majorBytes)
 	if len(raw) != len(into) {
-		w.failed = true
+		r.failed = true
 		return
 	}
 	copy(into, raw)
 }
 
 // count reads the header of an array or map and checks that the input can hold that many elements.
-func (w *cborReader) count(major byte) int {
-	n := w.expect(major)
-	if n > arrayMax || n > uint64(len(w.rest)) {
-		w.failed = true
+func (r *cborReader) count(major byte) int {
+	n := r.expect(major)
+	if n > arrayMax || n > uint64(len(r.rest)) {
+		r.failed = true
 	}
-	if w.failed {
+	if r.failed {
 		return 0
 	}
 	return int(n)
@@ -190,39 +190,39 @@ func (w *cborReader) count(major byte) int {
 
 // readIntKeyMap reads a map with distinct integer keys. read consumes the value of a known key and returns true; the values of other
 // keys are validated and skipped.
-func (w *cborReader) readIntKeyMap(depth int, read func(key uint64) bool) {
+func (r *cborReader) readIntKeyMap(depth int, read func(key uint64) bool) {
 	var known uint64
 	var beyond map[uint64]bool // keys of 64 and above, which only a newer release could write
-	for range w.count(majorMap) {
-		key := w.uint()
+	for range r.count(majorMap) {
+		key := r.uint()
 		switch {
 		case key < 64:
-			w.failed = w.failed || known&(1<<key) != 0
+			r.failed = r.failed || known&(1<<key) != 0
 			known |= 1 << key
 		case beyond[key]:
-			w.failed = true
+			r.failed = true
 		case beyond == nil:
 			beyond = map[uint64]bool{key: true}
 		default:
 			beyond[key] = true
 		}
-		if w.failed {
+		if r.failed {
 			return
 		}
 		if !read(key) {
-			w.skip(depth + 1)
+			r.skip(depth + 1)
 		}
 	}
 }
 
 // value returns the raw bytes of the next item, or nil for null.
-func (w *cborReader) value(depth int) Value {
-	before := w.rest
-	w.skip(depth)
-	if w.failed {
+func (r *cborReader) value(depth int) Value {
+	before := r.rest
+	r.skip(depth)
+	if r.failed {
 		return nil
 	}
-	n := len(before) - len(w.rest)
+	n := len(before) - len(r.rest)
 	if n == 1 && before[0] == simpleNull {
 		return nil
 	}
@@ -230,47 +230,47 @@ func (w *cborReader) value(depth int) Value {
 }
 
 // skip validates and skips one item.
-func (w *cborReader) skip(depth int) {
+func (r *cborReader) skip(depth int) {
 	if depth > limit.NestingMax {
-		w.failed = true
+		r.failed = true
 		return
 	}
-	simple := len(w.rest) > 0 && w.rest[0]>>5 == majorSimple
+	simple := len(r.rest) > 0 && r.rest[0]>>5 == majorSimple
 	if simple {
-		w.skipSimple()
+		r.skipSimple()
 		return
 	}
-	major, n := w.head()
+	major, n := r.head()
 	switch major {
 	case majorBytes, majorText:
-		if n > uint64(len(w.rest)) {
-			w.failed = true
+		if n > uint64(len(r.rest)) {
+			r.failed = true
 			return
 		}
-		if major == majorText && !utf8.Valid(w.rest[:n]) {
-			w.failed = true
+		if major == majorText && !utf8.Valid(r.rest[:n]) {
+			r.failed = true
 		}
-		w.rest = w.rest[n:]
+		r.rest = r.rest[n:]
 	case majorArray, majorMap:
-		if n > arrayMax || n > uint64(len(w.rest)) {
-			w.failed = true
+		if n > arrayMax || n > uint64(len(r.rest)) {
+			r.failed = true
 			return
 		}
 		if major == majorMap {
 			n *= 2
 		}
-		for ; n > 0 && !w.failed; n-- {
-			w.skip(depth + 1)
+		for ; n > 0 && !r.failed; n-- {
+			r.skip(depth + 1)
 		}
 	}
 }
 
 // skipSimple skips a boolean, null or floating-point number.
-func (w *cborReader) skipSimple() {
-	first := w.rest[0]
+func (r *cborReader) skipSimple() {
+	first := r.rest[0]
 	if info := first & 31; info == 24 || info > 27 {
-		w.failed = true
+		r.failed = true
 		return
 	}
-	w.head()
+	r.head()
 }

@@ -7,24 +7,24 @@ import (
 )
 
 // addElement adds a value to a set, unless its removal has already arrived.
-func (a *editMerger) addElement(f *Field, at fieldKey, value Value) {
-	id := a.edit.ID
+func (e *editMerger) addElement(f *Field, at fieldKey, value Value) {
+	id := e.edit.ID
 	at.element = string(value)
-	if slices.Contains(a.superseded, at) {
+	if slices.Contains(e.superseded, at) {
 		return
 	}
 	if i, found := findElement(f.Withdrawn, value); found && slices.Contains(f.Withdrawn[i].Adds, id) {
 		f.Withdrawn = withoutAdds(f.Withdrawn, i, func(other EditID) bool { return other == id })
 		f.markReplaced(id)
-		a.superseded = append(a.superseded, at)
+		e.superseded = append(e.superseded, at)
 		return
 	}
 	f.Elements = withAdd(f.Elements, value, id)
 }
 
 // removeElement undoes the adds of value that the author saw, and remembers those that have not arrived yet.
-func (a *editMerger) removeElement(f *Field, value Value, seen []EditID) {
-	self := a.edit.ID
+func (e *editMerger) removeElement(f *Field, value Value, seen []EditID) {
+	self := e.edit.ID
 	var missing []EditID
 	for _, id := range seen {
 		if !id.covers(self) && !f.hasArrived(id) {

@@ -9,22 +9,22 @@ import (
 )
 
 // buildOutcome converts the evaluation into the outcome that every replica applies. A Parked or Poison outcome gets no effects here.
-func (v *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
+func (e *evaluation) buildOutcome(result Result, reason *Reason) *Outcome {
 	o := &Outcome{
-		Edit: v.edit.ID, Hash: v.edit.Sealed.Hash(), Result: result, Reason: reason, Effective: v.at,
-		Skewed: v.at != v.edit.Time,
+		Edit: e.edit.ID, Hash: e.edit.Sealed.Hash(), Result: result, Reason: reason, Effective: e.at,
+		Skewed: e.at != e.edit.Time,
 	}
 	if result == Parked || result == Poison {
 		return o
 	}
-	v.addEffects(o)
+	e.addEffects(o)
 	return o
 }
 
 // addEffects adds the writes, the redaction and the resolved edits to o.
-func (v *evaluation) addEffects(o *Outcome) {
-	o.Writes, o.Redacts = v.buildWrites(), v.redaction
-	for _, id := range append(v.resolvedParked, v.resolvedConflicts...) {
+func (e *evaluation) addEffects(o *Outcome) {
+	o.Writes, o.Redacts = e.buildWrites(), e.redaction
+	for _, id := range append(e.resolvedParked, e.resolvedConflicts...) {
 		if !slices.Contains(o.Settles, id) {
 			o.Settles = append(o.Settles, id)
 		}
@@ -32,30 +32,30 @@ func (v *evaluation) addEffects(o *Outcome) {
 }
 
 // poisonOutcome returns the outcome for an edit that cannot be decoded or whose evaluation panicked. It writes nothing.
-func (v *evaluation) poisonOutcome() *Outcome {
-	return v.buildOutcome(Poison, &Reason{
+func (e *evaluation) poisonOutcome() *Outcome {
+	return e.buildOutcome(Poison, &Reason{
 		Code: ReasonPoison, Sentence: "This change cannot be read or applied. It is kept, and nothing else is held up by it.",
 	})
 }
 
 // buildWrites returns a write for every modified field and stamps the modified records.
-func (v *evaluation) buildWrites() []Write {
+func (e *evaluation) buildWrites() []Write {
 	count := 0
-	for _, fields := range v.modifiedFields {
+	for _, fields := range e.modifiedFields {
 		count += len(fields)
 	}
 	writes := make([]Write, 0, count+1)
 	states := make([]Field, count)
-	for _, id := range v.order {
-		s := v.states[id]
+	for _, id := range e.order {
+		s := e.states[id]
 		first := len(writes)
-		for _, name := range v.modifiedFields[id] {
+		for _, name := range e.modifiedFields[id] {
 			f := s.Fields[name]
 			w := Write{Record: id, Field: name, State: &states[0]}
 			states = states[1:]
 			*w.State = f
 			if f.Rule == RuleList {
-				w.State.Items = v.newItems(f.Items)
+				w.State.Items = e.newItems(f.Items)
 			}
 			if name == FieldArchived {
 				archived := s.Archived
@@ -63,31 +63,31 @@ func (v *evaluation) buildWrites() []Write {
 			}
 			writes = append(writes, w)
 		}
-		if v.before[id] == nil && len(writes) == first {
+		if e.before[id] == nil && len(writes) == first {
 			writes = append(writes, Write{Record: id})
 		}
 		if len(writes) > first {
-			v.stampFirstWrite(s, &writes[first])
+			e.stampFirstWrite(s, &writes[first])
 		}
 	}
 	return writes
 }
 
 // stampFirstWrite stamps the record with this edit and copies that origin, and the details of a new record, into its first write.
-func (v *evaluation) stampFirstWrite(s *State, w *Write) {
-	v.updateChanged(s)
-	w.Changed = &Origin{Edit: v.edit.ID, Author: v.edit.Author, At: v.at}
-	if v.before[s.ID] == nil {
+func (e *evaluation) stampFirstWrite(s *State, w *Write) {
+	e.updateChanged(s)
+	w.Changed = &Origin{Edit: e.edit.ID, Author: e.edit.Author, At: e.at}
+	if e.before[s.ID] == nil {
 		created := s.Created
 		w.Kind, w.Space, w.Created = s.Kind, s.Space, &created
 	}
 }
 
 // newItems returns the list items that this edit added.
-func (v *evaluation) newItems(items []Item) []Item {
+func (e *evaluation) newItems(items []Item) []Item {
 	var fresh []Item
 	for i := range items {
-		if items[i].Edit == v.edit.ID {
+		if items[i].Edit == e.edit.ID {
 			fresh = append(fresh, items[i])
 		}
 	}
@@ -95,15 +95,15 @@ func (v *evaluation) newItems(items []Item) []Item {
 }
 
 // appliedResult returns the result of an edit that was applied: Conflict, Merged or Applied.
-func (v *evaluation) appliedResult() Result {
-	for id, fields := range v.modifiedFields {
+func (e *evaluation) appliedResult() Result {
+	for id, fields := range e.modifiedFields {
 		for _, name := range fields {
-			if f := v.states[id].Fields[name]; f.hasConflict() {
+			if f := e.states[id].Fields[name]; f.hasConflict() {
 				return Conflict
 			}
 		}
 	}
-	if len(v.merged) > 0 {
+	if len(e.merged) > 0 {
 		return Merged
 	}
 	return Applied
@@ -121,10 +121,10 @@ func (f *Field) hasConflict() bool {
 
 // park returns the outcome for an edit that a guard rejected. Nothing is applied except comments, and text entered in a rejected
 // transition is kept as a note.
-func (v *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
-	p := newEvaluation(v.reader, v.rules, v.kinds, v.edit, v.received)
-	for i := range v.edit.Mutations {
-		m := &v.edit.Mutations[i]
+func (e *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
+	p := newEvaluation(e.reader, e.rules, e.kinds, e.edit, e.received)
+	for i := range e.edit.Mutations {
+		m := &e.edit.Mutations[i]
 		if m.Op != OpAppend && len(m.With) == 0 {
 			continue
 		}
@@ -148,8 +148,8 @@ func (v *evaluation) park(reason *Reason) (*Outcome, map[ID]*State, error) {
 }
 
 // saveTextAsNotes appends the text fields of a rejected transition to the record's notes.
-func (v *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
-	kind, ok := v.kinds.Kind(s.Kind)
+func (e *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
+	kind, ok := e.kinds.Kind(s.Kind)
 	if !ok {
 		return
 	}
@@ -163,8 +163,8 @@ func (v *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
 		if text == "" || !typed || !opSuitsRule(OpSet, definition.Rule) {
 			continue
 		}
-		name := v.edit.ID.String() + "/" + strconv.Itoa(index) + "/" + strconv.Itoa(i)
-		v.applyFieldMutation(s, &Mutation{
+		name := e.edit.ID.String() + "/" + strconv.Itoa(index) + "/" + strconv.Itoa(i)
+		e.applyFieldMutation(s, &Mutation{
 			Op: OpAppend, Record: s.ID, Field: FieldNotes, Item: uuid.NewSHA1(s.ID, []byte(name)), By: m.By, On: m.On,
 			Value: Named(map[string]Value{"text": Text(definition.Label + ": " + text)}),
 		})
@@ -175,7 +175,7 @@ func (v *evaluation) saveTextAsNotes(s *State, m *Mutation, index int) {
 const FieldNotes = "notes"
 
 // claimConflictReason returns the reason for rejecting a claim, naming whoever claimed the field first.
-func (v *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
+func (e *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
 	reason := &Reason{
 		Code:     ReasonClaimed,
@@ -195,14 +195,14 @@ func (v *evaluation) claimConflictReason(s *State, m *Mutation) *Reason {
 		holder = held.Author
 	}
 	reason.Args["holder"] = holder.String()
-	reason.Sentence = "Claimed by " + v.displayName(holder) + " on " + at.Format("2 January 2006 at 15:04") + " UTC."
+	reason.Sentence = "Claimed by " + e.displayName(holder) + " on " + at.Format("2 January 2006 at 15:04") + " UTC."
 	return reason
 }
 
 // displayName returns a record's title for use in a message, or "somebody else" if it is unknown or has none.
-func (v *evaluation) displayName(id ID) string {
-	if s, err := v.reader.Committed(id); err == nil && s != nil {
-		if kind, ok := v.kinds.Kind(s.Kind); ok && s.Shown(kind.Title).AsText() != "" {
+func (e *evaluation) displayName(id ID) string {
+	if s, err := e.reader.Committed(id); err == nil && s != nil {
+		if kind, ok := e.kinds.Kind(s.Kind); ok && s.Shown(kind.Title).AsText() != "" {
 			return s.Shown(kind.Title).AsText()
 		}
 	}

@@ -174,8 +174,8 @@ func decodeHeader(raw []byte, h *Header) error {
 }
 
 // finish returns an error if reading failed or bytes are left over.
-func (w *cborReader) finish() error {
-	if w.failed || len(w.rest) != 0 {
+func (r *cborReader) finish() error {
+	if r.failed || len(r.rest) != 0 {
 		return fault.New(
 			fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",
 		)
@@ -214,35 +214,35 @@ func decodePayload(raw []byte, p *Payload) error {
 }
 
 // mutation reads one mutation into m, skipping unknown keys. Its values alias the input.
-func (w *cborReader) mutation(m *Mutation) {
-	w.readIntKeyMap(3, func(key uint64) bool {
+func (r *cborReader) mutation(m *Mutation) {
+	r.readIntKeyMap(3, func(key uint64) bool {
 		switch key {
 		case 1:
-			m.Op = w.op()
+			m.Op = r.op()
 		case 2:
-			w.readFixed(m.Record[:])
+			r.readFixed(m.Record[:])
 		case 3:
-			m.Kind = w.text()
+			m.Kind = r.text()
 		case 4:
-			m.Field = w.text()
+			m.Field = r.text()
 		case 5:
-			m.Value = w.value(valueDepth)
+			m.Value = r.value(valueDepth)
 		case 6:
-			m.Base = w.value(valueDepth)
+			m.Base = r.value(valueDepth)
 		case 7:
-			m.Seen = w.editIDs()
+			m.Seen = r.editIDs()
 		case 8:
-			m.From = w.text()
+			m.From = r.text()
 		case 9:
-			m.With = w.pairs()
+			m.With = r.pairs()
 		case 10:
-			w.readFixed(m.Item[:])
+			r.readFixed(m.Item[:])
 		case 11:
-			m.Delta = w.int()
+			m.Delta = r.int()
 		case 12:
-			w.readFixed(m.By[:])
+			r.readFixed(m.By[:])
 		case 13:
-			m.On = clock.Stamp(w.uint())
+			m.On = clock.Stamp(r.uint())
 		default:
 			return false
 		}
@@ -251,8 +251,8 @@ func (w *cborReader) mutation(m *Mutation) {
 }
 
 // op reads an op, without allocating for the common ones.
-func (w *cborReader) op() Op {
-	raw := w.span(majorText)
+func (r *cborReader) op() Op {
+	raw := r.span(majorText)
 	for _, op := range [...]Op{OpSet, OpCreate, OpText, OpAdd, OpRemove, OpAppend, OpCount, OpTransition, OpClaim} {
 		if string(raw) == string(op) {
 			return op
@@ -262,16 +262,16 @@ func (w *cborReader) op() Op {
 }
 
 // editID reads an edit id. depth is its nesting level, which counts towards limit.NestingMax.
-func (w *cborReader) editID(depth int) EditID {
+func (r *cborReader) editID(depth int) EditID {
 	var id EditID
-	w.readIntKeyMap(depth, func(key uint64) bool {
+	r.readIntKeyMap(depth, func(key uint64) bool {
 		switch key {
 		case 1:
-			w.readFixed(id.Device[:])
+			r.readFixed(id.Device[:])
 		case 2:
-			id.Number = w.uint()
+			id.Number = r.uint()
 		case 3:
-			id.Sequence = w.uint()
+			id.Sequence = r.uint()
 		default:
 			return false
 		}
@@ -281,24 +281,24 @@ func (w *cborReader) editID(depth int) EditID {
 }
 
 // editIDs reads the array of edit ids in a mutation's Seen.
-func (w *cborReader) editIDs() []EditID {
-	ids := make([]EditID, w.count(majorArray))
+func (r *cborReader) editIDs() []EditID {
+	ids := make([]EditID, r.count(majorArray))
 	for i := range ids {
-		ids[i] = w.editID(4)
+		ids[i] = r.editID(4)
 	}
 	return ids
 }
 
 // pairs reads the array of field-value pairs in a mutation's With.
-func (w *cborReader) pairs() []Pair {
-	pairs := make([]Pair, w.count(majorArray))
+func (r *cborReader) pairs() []Pair {
+	pairs := make([]Pair, r.count(majorArray))
 	for i := range pairs {
-		w.readIntKeyMap(5, func(key uint64) bool {
+		r.readIntKeyMap(5, func(key uint64) bool {
 			switch key {
 			case 1:
-				pairs[i].Field = w.text()
+				pairs[i].Field = r.text()
 			case 2:
-				pairs[i].Value = w.value(valueDepth)
+				pairs[i].Value = r.value(valueDepth)
 			default:
 				return false
 			}

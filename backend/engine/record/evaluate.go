@@ -105,165 +105,165 @@ func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clo
 }
 
 // run applies the edit, its consequences, record numbers and uniqueness. It returns a Reason if a guard rejects the edit.
-func (v *evaluation) run() (*Reason, error) {
-	if v.edit.Action == ActionRedact && !slices.ContainsFunc(v.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
+func (e *evaluation) run() (*Reason, error) {
+	if e.edit.Action == ActionRedact && !slices.ContainsFunc(e.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change says that it removes something for good, and removes nothing."}, nil
 	}
-	for i := range v.edit.Mutations {
-		if reason, err := v.applyMutation(&v.edit.Mutations[i]); reason != nil || err != nil {
+	for i := range e.edit.Mutations {
+		if reason, err := e.applyMutation(&e.edit.Mutations[i]); reason != nil || err != nil {
 			return reason, err
 		}
 	}
-	v.reactivateArchived("")
-	derived := v.rules.Consequences(v.reader, v.edit, v.states)
+	e.reactivateArchived("")
+	derived := e.rules.Consequences(e.reader, e.edit, e.states)
 	if len(derived) > limit.MutationsMax {
 		panic("an edit has too many consequences")
 	}
 	for i := range derived {
-		if err := v.applyConsequence(&derived[i]); err != nil {
+		if err := e.applyConsequence(&derived[i]); err != nil {
 			return nil, err
 		}
 	}
-	if err := v.assignNumbers(); err != nil {
+	if err := e.assignNumbers(); err != nil {
 		return nil, err
 	}
-	return nil, v.enforceUniqueness()
+	return nil, e.enforceUniqueness()
 }
 
 // workingCopy returns the working copy of a record, or nil if it does not exist.
-func (v *evaluation) workingCopy(id ID) (*State, error) {
-	if s, ok := v.states[id]; ok {
+func (e *evaluation) workingCopy(id ID) (*State, error) {
+	if s, ok := e.states[id]; ok {
 		return s, nil
 	}
-	committed, err := v.reader.Committed(id)
+	committed, err := e.reader.Committed(id)
 	if err != nil || committed == nil {
 		return nil, err
 	}
-	return v.addWorkingCopy(committed, committed.copy(id)), nil
+	return e.addWorkingCopy(committed, committed.copy(id)), nil
 }
 
 // addWorkingCopy registers s as a record's working copy and returns it. before is the committed state, or nil for a new record.
-func (v *evaluation) addWorkingCopy(before, s *State) *State {
-	v.before[s.ID] = before
-	v.states[s.ID] = s
-	v.order = append(v.order, s.ID)
+func (e *evaluation) addWorkingCopy(before, s *State) *State {
+	e.before[s.ID] = before
+	e.states[s.ID] = s
+	e.order = append(e.order, s.ID)
 	return s
 }
 
 // applyMutation applies one mutation of the edit, or returns the reason for rejecting it.
-func (v *evaluation) applyMutation(m *Mutation) (*Reason, error) {
+func (e *evaluation) applyMutation(m *Mutation) (*Reason, error) {
 	switch {
 	case !isKnownOp(m.Op):
-		if v.edit.MaySkip {
+		if e.edit.MaySkip {
 			return nil, nil
 		}
 		return &Reason{
 			Code: ReasonNewer, Sentence: "The change was made by a newer Holdfast. Update the sync nodes, then send it again.",
 		}, nil
 	case resolvesParkedEdit(m):
-		v.resolvedParked = append(v.resolvedParked, m.Seen...)
+		e.resolvedParked = append(e.resolvedParked, m.Seen...)
 		return nil, nil
 	case m.Op == OpCreate:
-		return v.applyCreate(m)
+		return e.applyCreate(m)
 	}
-	s, err := v.workingCopy(m.Record)
+	s, err := e.workingCopy(m.Record)
 	if err != nil {
 		return nil, err
 	}
-	if reason := v.checkAccessible(s); reason != nil {
+	if reason := e.checkAccessible(s); reason != nil {
 		return reason, nil
 	}
 	if m.Op == OpArchive || m.Op == OpRestore {
-		v.applyArchive(s, m)
-		v.markModified(s.ID, FieldArchived)
+		e.applyArchive(s, m)
+		e.markModified(s.ID, FieldArchived)
 		return nil, nil
 	}
 	if m.Op.Redacts() {
-		return v.redact(s, m), nil
+		return e.redact(s, m), nil
 	}
-	if reason := v.checkGuard(s, m); reason != nil {
+	if reason := e.checkGuard(s, m); reason != nil {
 		return reason, nil
 	}
-	return v.applyFieldMutation(s, m), nil
+	return e.applyFieldMutation(s, m), nil
 }
 
 // checkAccessible rejects a record that does not exist, belongs to another space or is internal.
-func (v *evaluation) checkAccessible(s *State) *Reason {
+func (e *evaluation) checkAccessible(s *State) *Reason {
 	switch {
 	case s == nil:
 		return &Reason{Code: ReasonUnknown, Sentence: "The record that this changes does not exist."}
-	case s.Space != v.edit.Space, Internal(s.Kind):
+	case s.Space != e.edit.Space, Internal(s.Kind):
 		return &Reason{Code: ReasonWrongSpace, Sentence: "The record that this changes belongs to another part of the organisation."}
 	}
 	return nil
 }
 
 // checkGuard checks the operations that cannot be merged and need the leader's decision: transitions and claims.
-func (v *evaluation) checkGuard(s *State, m *Mutation) *Reason {
+func (e *evaluation) checkGuard(s *State, m *Mutation) *Reason {
 	switch m.Op {
 	case OpTransition:
-		return v.rules.Transition(v.reader, s, v.edit, m)
+		return e.rules.Transition(e.reader, s, e.edit, m)
 	case OpClaim:
 		if !s.Shown(m.Field).Equal(m.Base) {
-			return v.claimConflictReason(s, m)
+			return e.claimConflictReason(s, m)
 		}
 	}
 	return nil
 }
 
 // applyCreate applies an OpCreate mutation, unless the record exists or its kind is unknown.
-func (v *evaluation) applyCreate(m *Mutation) (*Reason, error) {
-	existing, err := v.workingCopy(m.Record)
+func (e *evaluation) applyCreate(m *Mutation) (*Reason, error) {
+	existing, err := e.workingCopy(m.Record)
 	if err != nil {
 		return nil, err
 	}
 	if existing != nil {
 		return &Reason{Code: ReasonExists, Sentence: "This record was created before."}, nil
 	}
-	if _, ok := v.kinds.Kind(m.Kind); !ok || Internal(m.Kind) {
+	if _, ok := e.kinds.Kind(m.Kind); !ok || Internal(m.Kind) {
 		return &Reason{
 			Code: ReasonUnknownKind, Sentence: "The sync nodes do not know this kind of record. Update them, then send the change again.",
 		}, nil
 	}
 	s := (*State)(nil).copy(m.Record)
-	s.Fields = make(map[string]Field, len(v.edit.Mutations))
-	v.create(s, m)
-	v.addWorkingCopy(nil, s)
+	s.Fields = make(map[string]Field, len(e.edit.Mutations))
+	e.create(s, m)
+	e.addWorkingCopy(nil, s)
 	return nil, nil
 }
 
 // applyFieldMutation applies a mutation that has passed its guard. It returns a Reason if the mutation does not suit the field's merge
 // rule.
-func (v *evaluation) applyFieldMutation(s *State, m *Mutation) *Reason {
+func (e *evaluation) applyFieldMutation(s *State, m *Mutation) *Reason {
 	misfit := func() *Reason {
 		return &Reason{
 			Code: ReasonMisfit, Sentence: "The change treats a field as something that it is not. Update the device that made it.",
 		}
 	}
 	for _, pair := range m.With {
-		if !opSuitsRule(OpSet, v.mergeRule(s, pair.Field, OpSet)) {
+		if !opSuitsRule(OpSet, e.mergeRule(s, pair.Field, OpSet)) {
 			return misfit()
 		}
 	}
-	if m.Field == "" || m.Field == FieldArchived || !v.mergeMutation(s, v.mergeRule(s, m.Field, m.Op), m) {
+	if m.Field == "" || m.Field == FieldArchived || !e.mergeMutation(s, e.mergeRule(s, m.Field, m.Op), m) {
 		return misfit()
 	}
-	v.markModified(s.ID, m.Field)
+	e.markModified(s.ID, m.Field)
 	if len(m.With) > 0 {
-		v.setTransitionFields(s, m, func(field string) Rule { return v.mergeRule(s, field, OpSet) })
+		e.setTransitionFields(s, m, func(field string) Rule { return e.mergeRule(s, field, OpSet) })
 		for _, pair := range m.With {
-			v.markModified(s.ID, pair.Field)
+			e.markModified(s.ID, pair.Field)
 		}
 	}
 	return nil
 }
 
 // mergeRule returns a field's merge rule: the stored one, else the definition's, else the default for the op.
-func (v *evaluation) mergeRule(s *State, field string, op Op) Rule {
+func (e *evaluation) mergeRule(s *State, field string, op Op) Rule {
 	if f, ok := s.Fields[field]; ok && f.Rule != "" {
 		return f.Rule
 	}
-	if kind, ok := v.kinds.Kind(s.Kind); ok {
+	if kind, ok := e.kinds.Kind(s.Kind); ok {
 		if definition, ok := kind.Field(field); ok {
 			return definition.Rule
 		}
@@ -272,54 +272,54 @@ func (v *evaluation) mergeRule(s *State, field string, op Op) Rule {
 }
 
 // applyConsequence applies a mutation derived by the rules, without guards. An invalid one is a bug in the rules and panics.
-func (v *evaluation) applyConsequence(m *Mutation) error {
-	s, err := v.workingCopy(m.Record)
+func (e *evaluation) applyConsequence(m *Mutation) error {
+	s, err := e.workingCopy(m.Record)
 	if err != nil {
 		return err
 	}
 	switch {
-	case s == nil || s.Space != v.edit.Space:
+	case s == nil || s.Space != e.edit.Space:
 		panic("a consequence names a record that is not there")
 	case m.Op == OpArchive || m.Op == OpRestore:
-		v.applyArchive(s, m)
-		v.markModified(s.ID, FieldArchived)
-	case v.applyFieldMutation(s, m) != nil:
+		e.applyArchive(s, m)
+		e.markModified(s.ID, FieldArchived)
+	case e.applyFieldMutation(s, m) != nil:
 		panic("a consequence does not fit its field")
 	}
 	return nil
 }
 
 // markModified records that a field needs a write in the outcome.
-func (v *evaluation) markModified(id ID, field string) {
-	fields, ok := v.modifiedFields[id]
+func (e *evaluation) markModified(id ID, field string) {
+	fields, ok := e.modifiedFields[id]
 	if !ok {
-		fields = make([]string, 0, min(len(v.edit.Mutations)+1, heldPoolMax))
+		fields = make([]string, 0, min(len(e.edit.Mutations)+1, heldPoolMax))
 	}
 	if !slices.Contains(fields, field) {
-		v.modifiedFields[id] = append(fields, field)
+		e.modifiedFields[id] = append(fields, field)
 	}
 }
 
 // reactivateArchived keeps active the archived records that the author edited without seeing the archiving. If only is not empty, just
 // mutations with that op count.
-func (v *evaluation) reactivateArchived(only Op) {
-	for _, id := range v.order {
-		s := v.states[id]
+func (e *evaluation) reactivateArchived(only Op) {
+	for _, id := range e.order {
+		s := e.states[id]
 		if _, ok := s.Fields[FieldArchived]; !ok {
 			continue
 		}
 		var seen []EditID
 		touched := false
-		for i := range v.edit.Mutations {
-			m := &v.edit.Mutations[i]
+		for i := range e.edit.Mutations {
+			m := &e.edit.Mutations[i]
 			if m.Record == id && modifiesContent(m) {
 				touched = touched || only == "" || m.Op == only
 				seen = append(seen, m.Seen...)
 			}
 		}
 		if touched {
-			v.reactivateIfUnaware(s, seen)
-			v.markModified(id, FieldArchived)
+			e.reactivateIfUnaware(s, seen)
+			e.markModified(id, FieldArchived)
 		}
 	}
 }

@@ -142,38 +142,38 @@ func newFakeLeader(t testing.TB) *fakeLeader {
 	return &fakeLeader{t: t, states: map[record.ID]*record.State{}, history: map[record.ID][]record.Change{}, now: at(10_000)}
 }
 
-func (g *fakeLeader) Committed(id record.ID) (*record.State, error) { return g.states[id], nil }
+func (l *fakeLeader) Committed(id record.ID) (*record.State, error) { return l.states[id], nil }
 
 // decide evaluates the edit, applies the decoded outcome and checks that the result equals the leader's own state.
-func (g *fakeLeader) decide(e *record.Edit) *record.Outcome {
-	g.t.Helper()
-	outcome, touched, err := record.Evaluate(g, g.rules, kinds(), e, g.now)
+func (l *fakeLeader) decide(e *record.Edit) *record.Outcome {
+	l.t.Helper()
+	outcome, touched, err := record.Evaluate(l, l.rules, kinds(), e, l.now)
 	if err != nil {
-		g.t.Fatal(err)
+		l.t.Fatal(err)
 	}
-	g.commit++
-	outcome.Commit = g.commit
+	l.commit++
+	outcome.Commit = l.commit
 	raw, err := record.Encode(outcome)
 	if err != nil {
-		g.t.Fatal(err)
+		l.t.Fatal(err)
 	}
 	var applied record.Outcome
 	if err := record.Decode(raw, &applied); err != nil {
-		g.t.Fatal(err)
+		l.t.Fatal(err)
 	}
-	before := func(id record.ID) *record.State { return g.states[id] }
+	before := func(id record.ID) *record.State { return l.states[id] }
 	for id, rows := range record.Changes(e, &applied, before) {
-		g.history[id] = append(g.history[id], rows...)
+		l.history[id] = append(l.history[id], rows...)
 	}
-	next, err := applied.Apply(g.Committed)
+	next, err := applied.Apply(l.Committed)
 	if err != nil {
-		g.t.Fatal(err)
+		l.t.Fatal(err)
 	}
 	for id, s := range next {
 		if want := string(record.EncodeState(touched[id])); string(record.EncodeState(s)) != want {
-			g.t.Fatalf("applying the outcome of %s gave\n%+v\nthe leader had\n%+v", e.ID, s, touched[id])
+			l.t.Fatalf("applying the outcome of %s gave\n%+v\nthe leader had\n%+v", e.ID, s, touched[id])
 		}
-		g.states[id] = s
+		l.states[id] = s
 	}
 	return outcome
 }

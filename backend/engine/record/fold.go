@@ -35,43 +35,43 @@ func (s *State) copy(id ID) *State {
 
 // fold applies the tentative edit to the record in place and reports whether the edit refers to it. If a transition or claim no longer
 // matches, only the edit's comments are applied.
-func (a *editMerger) fold(s *State) bool {
+func (e *editMerger) fold(s *State) bool {
 	mutationCount := 0
 	guarded := false
-	for i := range a.edit.Mutations {
-		m := &a.edit.Mutations[i]
+	for i := range e.edit.Mutations {
+		m := &e.edit.Mutations[i]
 		if m.Record == s.ID && !resolvesParkedEdit(m) {
 			mutationCount++
 			guarded = guarded || m.Op == OpTransition || m.Op == OpClaim
 		}
 	}
-	if mutationCount == 0 || (s.Kind != "" && s.Space != a.edit.Space) {
+	if mutationCount == 0 || (s.Kind != "" && s.Space != e.edit.Space) {
 		return false
 	}
 	before := *s
 	if guarded {
 		before.Fields = maps.Clone(s.Fields)
 	}
-	if !a.foldMutations(s, mutationCount) {
+	if !e.foldMutations(s, mutationCount) {
 		*s = before
-		a.foldComments(s)
+		e.foldComments(s)
 	}
 	return true
 }
 
 // foldMutations applies the edit's mutations of this record. It returns false at the first one whose precondition fails.
-func (a *editMerger) foldMutations(s *State, count int) bool {
+func (e *editMerger) foldMutations(s *State, count int) bool {
 	if len(s.Fields) == 0 {
 		s.Fields = make(map[string]Field, count)
 	}
 	var seen []EditID
 	touched := false
-	for i := range a.edit.Mutations {
-		m := &a.edit.Mutations[i]
+	for i := range e.edit.Mutations {
+		m := &e.edit.Mutations[i]
 		if m.Record != s.ID || resolvesParkedEdit(m) {
 			continue
 		}
-		if !a.foldMutation(s, m) {
+		if !e.foldMutation(s, m) {
 			return false
 		}
 		if modifiesContent(m) {
@@ -79,28 +79,28 @@ func (a *editMerger) foldMutations(s *State, count int) bool {
 		}
 	}
 	if touched {
-		a.reactivateIfUnaware(s, seen)
+		e.reactivateIfUnaware(s, seen)
 	}
-	a.updateChanged(s)
+	e.updateChanged(s)
 	return true
 }
 
 // foldMutation applies one tentative mutation to s. It returns false only for a transition or claim whose precondition fails. A
 // redaction merely marks its field as pending.
-func (a *editMerger) foldMutation(s *State, m *Mutation) bool {
+func (e *editMerger) foldMutation(s *State, m *Mutation) bool {
 	switch m.Op {
 	case OpCreate:
-		a.create(s, m)
+		e.create(s, m)
 		return true
 	case OpArchive, OpRestore:
-		a.applyArchive(s, m)
+		e.applyArchive(s, m)
 		s.markPending(FieldArchived)
 		return true
 	case OpRedact, OpRedactSparing: // nothing is erased until the edit is committed
 		s.markPending(m.Field)
 		return true
 	case OpTransition, OpClaim:
-		if !a.preconditionHolds(s, m) {
+		if !e.preconditionHolds(s, m) {
 			return false
 		}
 	}
@@ -108,15 +108,15 @@ func (a *editMerger) foldMutation(s *State, m *Mutation) bool {
 	if rule == "" {
 		rule = defaultRule(m.Op)
 	}
-	if a.mergeMutation(s, rule, m) && len(m.With) > 0 {
-		a.setTransitionFields(s, m, func(string) Rule { return RuleRegister })
+	if e.mergeMutation(s, rule, m) && len(m.With) > 0 {
+		e.setTransitionFields(s, m, func(string) Rule { return RuleRegister })
 	}
 	return true
 }
 
 // preconditionHolds reports whether a transition or claim starts from the record's current value. Imported transitions are historical
 // facts, so their starting state is not checked.
-func (a *editMerger) preconditionHolds(s *State, m *Mutation) bool {
+func (e *editMerger) preconditionHolds(s *State, m *Mutation) bool {
 	for _, pair := range m.With {
 		if rule := s.Fields[pair.Field].Rule; rule != "" && !opSuitsRule(OpSet, rule) {
 			return false
@@ -129,21 +129,21 @@ func (a *editMerger) preconditionHolds(s *State, m *Mutation) bool {
 }
 
 // foldComments applies only the comments of an edit that will probably be parked.
-func (a *editMerger) foldComments(s *State) {
-	for i := range a.edit.Mutations {
-		m := &a.edit.Mutations[i]
+func (e *editMerger) foldComments(s *State) {
+	for i := range e.edit.Mutations {
+		m := &e.edit.Mutations[i]
 		if m.Record != s.ID || resolvesParkedEdit(m) {
 			continue
 		}
 		if m.Op == OpAppend {
-			a.mergeMutation(s, RuleList, m)
+			e.mergeMutation(s, RuleList, m)
 		}
 		s.markPending(m.Field)
 	}
 }
 
 // setTransitionFields sets the fields in m.With. define supplies the merge rule of a field that does not exist yet.
-func (a *editMerger) setTransitionFields(s *State, m *Mutation, define func(field string) Rule) {
+func (e *editMerger) setTransitionFields(s *State, m *Mutation, define func(field string) Rule) {
 	for _, pair := range m.With {
 		f := s.Fields[pair.Field]
 		if f.Rule == "" {
@@ -152,22 +152,22 @@ func (a *editMerger) setTransitionFields(s *State, m *Mutation, define func(fiel
 		if !opSuitsRule(OpSet, f.Rule) {
 			continue
 		}
-		a.assign(&f, fieldKey{record: s.ID, field: pair.Field}, Held{Origin: a.origin(m), Value: pair.Value}, nil, m.Seen)
-		a.storeField(s, pair.Field, &f)
+		e.assign(&f, fieldKey{record: s.ID, field: pair.Field}, Held{Origin: e.origin(m), Value: pair.Value}, nil, m.Seen)
+		e.storeField(s, pair.Field, &f)
 	}
 }
 
 // create initializes a new record. It does nothing if the record already exists.
-func (a *editMerger) create(s *State, m *Mutation) {
+func (e *editMerger) create(s *State, m *Mutation) {
 	if s.Kind != "" {
 		return
 	}
-	s.Kind, s.Space, s.Created = m.Kind, a.edit.Space, a.origin(m)
+	s.Kind, s.Space, s.Created = m.Kind, e.edit.Space, e.origin(m)
 }
 
 // updateChanged sets s.Changed to this edit if it is the newest.
-func (a *editMerger) updateChanged(s *State) {
-	o := Origin{Edit: a.edit.ID, Author: a.edit.Author, At: a.at}
+func (e *editMerger) updateChanged(s *State) {
+	o := Origin{Edit: e.edit.ID, Author: e.edit.Author, At: e.at}
 	if s.Changed.Edit.IsZero() || compareOrigins(&o, &s.Changed) > 0 {
 		s.Changed = o
 	}

@@ -31,8 +31,8 @@ type fieldKey struct {
 }
 
 // origin returns the origin of the values that m writes: this edit, its author and its effective time.
-func (a *editMerger) origin(m *Mutation) Origin {
-	o := Origin{Edit: a.edit.ID, Author: a.edit.By(m), At: a.at, On: m.On}
+func (e *editMerger) origin(m *Mutation) Origin {
+	o := Origin{Edit: e.edit.ID, Author: e.edit.By(m), At: e.at, On: m.On}
 	return o
 }
 
@@ -46,7 +46,7 @@ func compareOrigins(a, b *Origin) int {
 
 // mergeMutation applies a mutation that has passed its guards to a field with the given merge rule. It returns false if the op does not
 // suit the rule.
-func (a *editMerger) mergeMutation(s *State, rule Rule, m *Mutation) bool {
+func (e *editMerger) mergeMutation(s *State, rule Rule, m *Mutation) bool {
 	if !opSuitsRule(m.Op, rule) {
 		return false
 	}
@@ -55,44 +55,44 @@ func (a *editMerger) mergeMutation(s *State, rule Rule, m *Mutation) bool {
 	at := fieldKey{record: s.ID, field: m.Field}
 	switch m.Op {
 	case OpSet, OpText:
-		a.assign(&f, at, Held{Origin: a.origin(m), Value: m.Value}, m.Base, m.Seen)
+		e.assign(&f, at, Held{Origin: e.origin(m), Value: m.Value}, m.Base, m.Seen)
 	case OpAdd:
-		a.addElement(&f, at, m.Value)
+		e.addElement(&f, at, m.Value)
 	case OpRemove:
-		a.removeElement(&f, m.Value, m.Seen)
+		e.removeElement(&f, m.Value, m.Seen)
 	case OpAppend:
-		f.Items = insertItem(f.Items, Item{Origin: a.origin(m), ID: m.Item, Value: m.Value})
+		f.Items = insertItem(f.Items, Item{Origin: e.origin(m), ID: m.Item, Value: m.Value})
 	case OpCount:
 		f.Sum += m.Delta
-		f.markReplaced(a.edit.ID)
+		f.markReplaced(e.edit.ID)
 	case OpTransition, OpClaim:
-		f.overwrite(Held{Origin: a.origin(m), Value: m.Value})
+		f.overwrite(Held{Origin: e.origin(m), Value: m.Value})
 	case OpSettle:
-		a.resolveConflict(&f, m.Seen)
+		e.resolveConflict(&f, m.Seen)
 	}
-	a.storeField(s, m.Field, &f)
+	e.storeField(s, m.Field, &f)
 	return true
 }
 
 // storeField writes a modified field back to the state, after pruning its obsolete causality data. A tentative edit marks it as
 // pending.
-func (a *editMerger) storeField(s *State, name string, f *Field) {
-	f.pruneCausality(a.edit.ID)
-	f.Pending = f.Pending || a.tentative
+func (e *editMerger) storeField(s *State, name string, f *Field) {
+	f.pruneCausality(e.edit.ID)
+	f.Pending = f.Pending || e.tentative
 	s.Fields[name] = *f
 }
 
 // insertValue adds a value to the field's surviving values.
-func (a *editMerger) insertValue(f *Field, held Held) {
+func (e *editMerger) insertValue(f *Field, held Held) {
 	if len(f.Values) > 0 {
 		f.Values = insertHeld(f.Values, held)
 		return
 	}
-	if len(a.heldPool) == 0 {
-		a.heldPool = make([]Held, min(len(a.edit.Mutations), heldPoolMax))
+	if len(e.heldPool) == 0 {
+		e.heldPool = make([]Held, min(len(e.edit.Mutations), heldPoolMax))
 	}
-	a.heldPool[0] = held
-	f.Values, a.heldPool = a.heldPool[:1:1], a.heldPool[1:]
+	e.heldPool[0] = held
+	f.Values, e.heldPool = e.heldPool[:1:1], e.heldPool[1:]
 }
 
 // heldPoolMax limits how many values share one allocation.
@@ -140,23 +140,23 @@ func defaultRule(op Op) Rule {
 
 // assign sets a register: held replaces the values that the author saw, and concurrent values remain beside it. A text is instead
 // merged with a concurrent one where possible, using base as their common ancestor.
-func (a *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
+func (e *editMerger) assign(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
 	if f.Rule == RuleText {
 		held.Value = normaliseText(held.Value)
-		a.assignText(f, at, held, base, seen)
+		e.assignText(f, at, held, base, seen)
 		return
 	}
 	before := f.Values
-	a.dropSeenValues(f, seen)
-	if !a.checkSuperseded(f, at) {
-		a.insertValue(f, held)
+	e.dropSeenValues(f, seen)
+	if !e.checkSuperseded(f, at) {
+		e.insertValue(f, held)
 	}
-	a.noteResolvedConflicts(before, f.Values)
+	e.noteResolvedConflicts(before, f.Values)
 }
 
 // dropSeenValues removes the values that the edit's author saw, and any that the edit itself set earlier.
-func (a *editMerger) dropSeenValues(f *Field, seen []EditID) {
-	self := a.edit.ID
+func (e *editMerger) dropSeenValues(f *Field, seen []EditID) {
+	self := e.edit.ID
 	f.awaitMissing(seen, self)
 	if len(f.Values) > 0 {
 		saw := newSeenSet(seen)
@@ -188,9 +188,9 @@ func (f *Field) dropValues(gone func(*Held) bool) {
 
 // checkSuperseded reports whether another edit saw and replaced this one's value before it arrived. If so, it also records the arrival
 // in f.
-func (a *editMerger) checkSuperseded(f *Field, at fieldKey) bool {
-	id := a.edit.ID
-	if slices.Contains(a.superseded, at) {
+func (e *editMerger) checkSuperseded(f *Field, at fieldKey) bool {
+	id := e.edit.ID
+	if slices.Contains(e.superseded, at) {
 		return true
 	}
 	if _, awaited := slices.BinarySearchFunc(f.Awaited, id, EditID.Compare); !awaited {
@@ -198,7 +198,7 @@ func (a *editMerger) checkSuperseded(f *Field, at fieldKey) bool {
 	}
 	f.Awaited = filterOut(f.Awaited, func(other EditID) bool { return other == id })
 	f.markReplaced(id)
-	a.superseded = append(a.superseded, at)
+	e.superseded = append(e.superseded, at)
 	return true
 }
 
@@ -212,25 +212,25 @@ func (f *Field) overwrite(held Held) {
 }
 
 // resolveConflict drops the values that the author saw, except the shown one.
-func (a *editMerger) resolveConflict(f *Field, seen []EditID) {
+func (e *editMerger) resolveConflict(f *Field, seen []EditID) {
 	if len(f.Values) == 0 {
 		return
 	}
 	before, shown := f.Values, f.Values[0].Edit
 	saw := newSeenSet(seen)
 	f.dropValues(func(h *Held) bool { return h.Edit != shown && saw.has(h.Edit) })
-	a.noteResolvedConflicts(before, f.Values)
+	e.noteResolvedConflicts(before, f.Values)
 }
 
 // noteResolvedConflicts records the conflicting values that are in before but no longer in after.
-func (a *editMerger) noteResolvedConflicts(before, after []Held) {
+func (e *editMerger) noteResolvedConflicts(before, after []Held) {
 	for i := 1; i < len(before); i++ {
 		held := &before[i]
 		if held.Value.Equal(before[0].Value) ||
 			slices.ContainsFunc(after, func(h Held) bool { return h.Edit == held.Edit || slices.Contains(h.Merged, held.Edit) }) {
 			continue
 		}
-		a.resolvedConflicts = append(a.resolvedConflicts, held.Edit)
+		e.resolvedConflicts = append(e.resolvedConflicts, held.Edit)
 	}
 }
 

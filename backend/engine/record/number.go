@@ -61,42 +61,42 @@ func numberPrefix(kind *Kind, space Space) string {
 
 // assignNumbers assigns the next number to each record that the edit created, if its kind has numbers, and advances the counter of that
 // kind and space.
-func (v *evaluation) assignNumbers() error {
-	for _, id := range v.order {
-		s := v.states[id]
-		if v.before[id] != nil {
+func (e *evaluation) assignNumbers() error {
+	for _, id := range e.order {
+		s := e.states[id]
+		if e.before[id] != nil {
 			continue
 		}
-		kind, ok := v.kinds.Kind(s.Kind)
+		kind, ok := e.kinds.Kind(s.Kind)
 		if !ok || kind.Prefix == "" {
 			continue
 		}
-		sequence, err := v.internalRecord(kindSequence, internalID(kindSequence, string(s.Space), kind.Name))
+		sequence, err := e.internalRecord(kindSequence, internalID(kindSequence, string(s.Space), kind.Name))
 		if err != nil {
 			return err
 		}
 		next := sequence.Fields[fieldNext].Sum + 1
 		sequence.Fields[fieldNext] = Field{Rule: RuleCounter, Sum: next}
-		v.markModified(sequence.ID, fieldNext)
-		o := Origin{Edit: v.edit.ID, At: v.at}
+		e.markModified(sequence.ID, fieldNext)
+		o := Origin{Edit: e.edit.ID, At: e.at}
 		s.Fields[FieldNumber] = Field{Rule: RuleNumber, Values: []Held{{Origin: o, Value: Text(formatNumber(kind, s.Space, next))}}}
-		v.markModified(id, FieldNumber)
+		e.markModified(id, FieldNumber)
 	}
 	return nil
 }
 
 // internalRecord returns the working copy of an internal record, creating it if necessary.
-func (v *evaluation) internalRecord(kind string, id ID) (*State, error) {
-	s, err := v.workingCopy(id)
+func (e *evaluation) internalRecord(kind string, id ID) (*State, error) {
+	s, err := e.workingCopy(id)
 	if err != nil {
 		return nil, err
 	}
 	if s == nil {
 		s = (*State)(nil).copy(id)
-		s.Kind, s.Space, s.Created = kind, v.edit.Space, Origin{Edit: v.edit.ID, At: v.at}
-		v.addWorkingCopy(nil, s)
+		s.Kind, s.Space, s.Created = kind, e.edit.Space, Origin{Edit: e.edit.ID, At: e.at}
+		e.addWorkingCopy(nil, s)
 	}
-	if s.Kind != kind || s.Space != v.edit.Space {
+	if s.Kind != kind || s.Space != e.edit.Space {
 		return nil, fault.New(
 			fault.Corrupt,
 			"record.Evaluate",

@@ -64,10 +64,10 @@ func editIDs(laptops []*laptop, writers []int) []record.EditID {
 }
 
 // shuffled returns the edits in a random order that preserves each laptop's own order.
-func (s *editHistory) shuffled(t *rapid.T) []*record.Edit {
+func (h *editHistory) shuffled(t *rapid.T) []*record.Edit {
 	queues := map[record.Incarnation][]*record.Edit{}
 	var order []record.Incarnation
-	for _, e := range s.edits {
+	for _, e := range h.edits {
 		if len(queues[e.ID.Incarnation]) == 0 {
 			order = append(order, e.ID.Incarnation)
 		}
@@ -85,8 +85,8 @@ func (s *editHistory) shuffled(t *rapid.T) []*record.Edit {
 	return out
 }
 
-func (s *editHistory) fold(edits []*record.Edit) *record.State {
-	return record.Fold(s.boat, nil, append([]*record.Edit{s.first}, edits...))
+func (h *editHistory) fold(edits []*record.Edit) *record.State {
+	return record.Fold(h.boat, nil, append([]*record.Edit{h.first}, edits...))
 }
 
 // comparableState formats the state without its withdrawn adds, which linger if someone removes an element that was never added.

@@ -37,28 +37,28 @@ type RedactedCommit struct {
 // redact erases a field's values or one list entry, and notes the redaction for the outcome. OpRedactSparing keeps a field's current
 // value and an entry's file. It returns a Reason if there is nothing to erase, or if m is not the edit's only mutation, because
 // replicas look for a redaction in one place.
-func (v *evaluation) redact(s *State, m *Mutation) *Reason {
+func (e *evaluation) redact(s *State, m *Mutation) *Reason {
 	f := s.Fields[m.Field]
-	if len(v.edit.Mutations) != 1 || v.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
+	if len(e.edit.Mutations) != 1 || e.edit.Action != ActionRedact || m.Field == FieldArchived || !f.Redactable(m) {
 		return &Reason{
 			Code:     ReasonNothing,
 			Sentence: "There is nothing there that can be removed for good. Texts, values and entries of lists can; states, numbers and sums cannot.",
 		}
 	}
-	v.redaction = &Redaction{Record: s.ID, Field: m.Field, Item: m.Item}
+	e.redaction = &Redaction{Record: s.ID, Field: m.Field, Item: m.Item}
 	switch {
 	case f.Rule == RuleList:
 		entry := f.Items[slices.IndexFunc(f.Items, func(i Item) bool { return i.ID == m.Item })]
-		v.redaction.Edit = entry.Edit
+		e.redaction.Edit = entry.Edit
 		if m.Op == OpRedact {
-			v.redaction.Blobs = blobsOf(entry.Value)
+			e.redaction.Blobs = blobsOf(entry.Value)
 		}
 		f.Items = withItemErased(f.Items, m.Item)
-		v.storeField(s, m.Field, &f)
+		e.storeField(s, m.Field, &f)
 	case m.Op == OpRedact:
-		f.eraseValues(v.origin(m))
-		v.storeField(s, m.Field, &f)
-		v.markModified(s.ID, m.Field)
+		f.eraseValues(e.origin(m))
+		e.storeField(s, m.Field, &f)
+		e.markModified(s.ID, m.Field)
 	default: // do not rewrite a spared value, because a later redaction would not look for it in this outcome
 	}
 	return nil

@@ -30,25 +30,25 @@ func (v Value) isText() bool { return len(v) > 0 && v[0]>>5 == 3 }
 
 // assignText sets a text field. If the author saw all its values, the new text replaces them. If base is an ancestor of a text that the
 // author did not see, the two are merged. If they overlap or have no known common ancestor, both are kept as a conflict.
-func (a *editMerger) assignText(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
-	before, self := f.Values, a.edit.ID
+func (e *editMerger) assignText(f *Field, at fieldKey, held Held, base Value, seen []EditID) {
+	before, self := f.Values, e.edit.ID
 	complete := !f.awaitMissing(seen, self) // everything that the author saw has arrived
 	known := newSeenSet(seen)
 	saw := func(id EditID) bool { return id == self || known.has(id) }
 	f.dropValues(func(h *Held) bool {
 		return saw(h.Edit) && !slices.ContainsFunc(h.Merged, func(id EditID) bool { return !saw(id) })
 	})
-	if a.checkSuperseded(f, at) {
+	if e.checkSuperseded(f, at) {
 		return
 	}
 	target := -1
 	if complete && len(f.Values) == len(before) {
 		target = findMergeTarget(f.Values, saw)
 	}
-	if target < 0 || !a.mergeInto(f, at, target, held, base) {
-		a.insertValue(f, held)
+	if target < 0 || !e.mergeInto(f, at, target, held, base) {
+		e.insertValue(f, held)
 	}
-	a.noteResolvedConflicts(before, f.Values)
+	e.noteResolvedConflicts(before, f.Values)
 }
 
 // findMergeTarget returns the index of the value that descends from what the author saw: the only one that contains a seen edit, or the
@@ -72,7 +72,7 @@ func findMergeTarget(values []Held, saw func(EditID) bool) int {
 }
 
 // mergeInto merges held with the value at index target. It returns false and changes nothing if they overlap.
-func (a *editMerger) mergeInto(f *Field, at fieldKey, target int, held Held, base Value) bool {
+func (e *editMerger) mergeInto(f *Field, at fieldKey, target int, held Held, base Value) bool {
 	other := f.Values[target]
 	for _, v := range []Value{base, other.Value, held.Value} {
 		if len(v) > 0 && !v.isText() {
@@ -91,6 +91,6 @@ func (a *editMerger) mergeInto(f *Field, at fieldKey, target int, held Held, bas
 	slices.SortFunc(ids, EditID.Compare)
 	joined.Merged = filterOut(slices.Compact(ids), func(id EditID) bool { return id == joined.Edit })
 	f.Values = insertHeld(slices.Delete(slices.Clone(f.Values), target, target+1), joined)
-	a.merged = append(a.merged, at)
+	e.merged = append(e.merged, at)
 	return true
 }

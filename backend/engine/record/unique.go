@@ -6,14 +6,14 @@ import (
 
 // enforceUniqueness updates the holders of the modified unique fields. The first record to have a value keeps it; later ones are marked
 // as duplicates.
-func (v *evaluation) enforceUniqueness() error {
-	for _, id := range slices.Clone(v.order) {
-		s := v.states[id]
-		for _, name := range slices.Clone(v.modifiedFields[id]) {
+func (e *evaluation) enforceUniqueness() error {
+	for _, id := range slices.Clone(e.order) {
+		s := e.states[id]
+		for _, name := range slices.Clone(e.modifiedFields[id]) {
 			if s.Fields[name].Rule != RuleUnique {
 				continue
 			}
-			if err := v.updateUniqueField(s, name); err != nil {
+			if err := e.updateUniqueField(s, name); err != nil {
 				return err
 			}
 		}
@@ -22,9 +22,9 @@ func (v *evaluation) enforceUniqueness() error {
 }
 
 // updateUniqueField releases the values that a unique field no longer has and acquires its current ones.
-func (v *evaluation) updateUniqueField(s *State, name string) error {
+func (e *evaluation) updateUniqueField(s *State, name string) error {
 	var before []Held
-	if old := v.before[s.ID]; old != nil {
+	if old := e.before[s.ID]; old != nil {
 		before = old.Fields[name].Values
 	}
 	for i := range before {
@@ -32,7 +32,7 @@ func (v *evaluation) updateUniqueField(s *State, name string) error {
 		if len(value) == 0 || containsValue(s.Fields[name].Values, value) || containsValue(before[:i], value) {
 			continue
 		}
-		if err := v.releaseUniqueValue(s, name, value); err != nil {
+		if err := e.releaseUniqueValue(s, name, value); err != nil {
 			return err
 		}
 	}
@@ -42,7 +42,7 @@ func (v *evaluation) updateUniqueField(s *State, name string) error {
 		if len(f.Values[i].Value) == 0 {
 			continue
 		}
-		holder, err := v.acquireUniqueValue(s, name, f.Values[i].Value)
+		holder, err := e.acquireUniqueValue(s, name, f.Values[i].Value)
 		if err != nil {
 			return err
 		}
@@ -57,14 +57,14 @@ func containsValue(values []Held, value Value) bool {
 }
 
 // holderRecord returns the internal record that tracks who holds a unique value.
-func (v *evaluation) holderRecord(s *State, field string, value Value) (*State, error) {
-	return v.internalRecord(kindHolder, internalID(kindHolder, string(s.Space), s.Kind, field, string(value)))
+func (e *evaluation) holderRecord(s *State, field string, value Value) (*State, error) {
+	return e.internalRecord(kindHolder, internalID(kindHolder, string(s.Space), s.Kind, field, string(value)))
 }
 
 // acquireUniqueValue makes the record the holder of a free value and returns zero. If another record holds it, the record is queued and
 // that holder is returned.
-func (v *evaluation) acquireUniqueValue(s *State, field string, value Value) (ID, error) {
-	holder, err := v.holderRecord(s, field, value)
+func (e *evaluation) acquireUniqueValue(s *State, field string, value Value) (ID, error) {
+	holder, err := e.holderRecord(s, field, value)
 	if err != nil {
 		return ID{}, err
 	}
@@ -72,56 +72,56 @@ func (v *evaluation) acquireUniqueValue(s *State, field string, value Value) (ID
 	case s.ID:
 		return ID{}, nil
 	case ID{}:
-		v.setHolder(holder, s.ID)
+		e.setHolder(holder, s.ID)
 		return ID{}, nil
 	default:
 		f := holder.Fields[fieldWaiting]
 		f.Rule = RuleSet
-		f.Elements = withAdd(f.Elements, Ref(s.ID), v.edit.ID)
+		f.Elements = withAdd(f.Elements, Ref(s.ID), e.edit.ID)
 		holder.Fields[fieldWaiting] = f
-		v.markModified(holder.ID, fieldWaiting)
+		e.markModified(holder.ID, fieldWaiting)
 		return current, nil
 	}
 }
 
 // setHolder makes record id the holder of a unique value. The zero id frees the value.
-func (v *evaluation) setHolder(holder *State, id ID) {
-	held := Held{Origin: Origin{Edit: v.edit.ID, At: v.at}, Value: Ref(id)}
+func (e *evaluation) setHolder(holder *State, id ID) {
+	held := Held{Origin: Origin{Edit: e.edit.ID, At: e.at}, Value: Ref(id)}
 	holder.Fields[fieldRecord] = Field{Rule: RuleRegister, Values: []Held{held}}
-	v.markModified(holder.ID, fieldRecord)
+	e.markModified(holder.ID, fieldRecord)
 }
 
 // releaseUniqueValue releases a value. If other records are queued for it, one becomes the holder and stops being a duplicate.
-func (v *evaluation) releaseUniqueValue(s *State, field string, value Value) error {
-	holder, err := v.holderRecord(s, field, value)
+func (e *evaluation) releaseUniqueValue(s *State, field string, value Value) error {
+	holder, err := e.holderRecord(s, field, value)
 	if err != nil {
 		return err
 	}
 	waiting := holder.Fields[fieldWaiting]
 	if i, found := findElement(waiting.Elements, Ref(s.ID)); found {
-		v.leaveQueue(holder, i)
+		e.leaveQueue(holder, i)
 		return nil
 	}
 	if holder.Shown(fieldRecord).AsRef() != s.ID {
 		return nil
 	}
 	if len(waiting.Elements) == 0 {
-		v.setHolder(holder, ID{})
+		e.setHolder(holder, ID{})
 		return nil
 	}
 	next := firstInQueue(waiting.Elements)
 	newHolder := waiting.Elements[next].Value.AsRef()
-	v.leaveQueue(holder, next)
-	v.setHolder(holder, newHolder)
-	return v.repointDuplicates(holder, field, value, newHolder)
+	e.leaveQueue(holder, next)
+	e.setHolder(holder, newHolder)
+	return e.repointDuplicates(holder, field, value, newHolder)
 }
 
 // leaveQueue removes the i-th record from those that wait for a unique value.
-func (v *evaluation) leaveQueue(holder *State, i int) {
+func (e *evaluation) leaveQueue(holder *State, i int) {
 	f := holder.Fields[fieldWaiting]
 	f.Elements = slices.Delete(slices.Clone(f.Elements), i, i+1)
 	holder.Fields[fieldWaiting] = f
-	v.markModified(holder.ID, fieldWaiting)
+	e.markModified(holder.ID, fieldWaiting)
 }
 
 // firstInQueue returns the index of the element with the smallest add, so that the choice is deterministic.
@@ -136,13 +136,13 @@ func firstInQueue(elements []Element) int {
 }
 
 // repointDuplicates makes the duplicates of a value refer to its new holder, and clears the holder's own mark.
-func (v *evaluation) repointDuplicates(holder *State, field string, value Value, newHolder ID) error {
+func (e *evaluation) repointDuplicates(holder *State, field string, value Value, newHolder ID) error {
 	ids := []ID{newHolder}
 	for _, element := range holder.Fields[fieldWaiting].Elements {
 		ids = append(ids, element.Value.AsRef())
 	}
 	for _, id := range ids {
-		s, err := v.workingCopy(id)
+		s, err := e.workingCopy(id)
 		if err != nil {
 			return err
 		}
@@ -160,7 +160,7 @@ func (v *evaluation) repointDuplicates(holder *State, field string, value Value,
 			}
 		}
 		s.Fields[field] = f
-		v.markModified(id, field)
+		e.markModified(id, field)
 	}
 	return nil
 }

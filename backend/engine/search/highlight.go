@@ -44,14 +44,14 @@ type queryWord struct {
 }
 
 // mayMatch is a cheap test on the first byte that rules out most words.
-func (a queryWord) mayMatch(text string) bool {
-	return text[0] >= utf8.RuneSelf || text[0] == '0' || asciiLetters[text[0]] == a.word[0][0]
+func (w queryWord) mayMatch(text string) bool {
+	return text[0] >= utf8.RuneSelf || text[0] == '0' || asciiLetters[text[0]] == w.word[0][0]
 }
 
 // matches reports whether a token equals one of the query word's spellings or, with allowPrefix, starts with one.
-func (a queryWord) matches(word []byte) bool {
-	for _, spelling := range a.word {
-		if string(word) == spelling || a.allowPrefix && strings.HasPrefix(string(word), spelling) {
+func (w queryWord) matches(word []byte) bool {
+	for _, spelling := range w.word {
+		if string(word) == spelling || w.allowPrefix && strings.HasPrefix(string(word), spelling) {
 			return true
 		}
 	}

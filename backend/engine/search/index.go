@@ -95,23 +95,23 @@ func Open(c Config) (*Index, error) {
 }
 
 // WasReset reports whether the index was empty at Open or has been emptied since.
-func (x *Index) WasReset() bool { return x.wasReset.Load() }
+func (in *Index) WasReset() bool { return in.wasReset.Load() }
 
 // Resets receives a value whenever the index was found damaged after Open and was emptied. The caller must then index every record
 // again.
-func (x *Index) Resets() <-chan struct{} { return x.resets }
+func (in *Index) Resets() <-chan struct{} { return in.resets }
 
 // Checkpoint returns the last checkpoint that reached the disk. Everything added before it was set is stored and survives a crash.
-func (x *Index) Checkpoint() string { return string(x.stored.Load().Checkpoint) }
+func (in *Index) Checkpoint() string { return string(in.stored.Load().Checkpoint) }
 
 // SetCheckpoint records how far the caller has got with the documents added so far. It does not wait: Checkpoint returns the new value
 // once those documents are on disk.
-func (x *Index) SetCheckpoint(checkpoint string) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if len(x.resets) == 0 { // otherwise the caller has not yet learned that the index was reset
-		x.checkpoint = checkpoint
-		signal(x.flushWanted)
+func (in *Index) SetCheckpoint(checkpoint string) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if len(in.resets) == 0 { // otherwise the caller has not yet learned that the index was reset
+		in.checkpoint = checkpoint
+		signal(in.flushWanted)
 	}
 }
 
@@ -119,86 +119,86 @@ func (x *Index) SetCheckpoint(checkpoint string) {
 const putBatch = 32
 
 // Put makes documents searchable. It blocks only while documents arrive faster than they can be flushed.
-func (x *Index) Put(documents ...Document) {
+func (in *Index) Put(documents ...Document) {
 	for len(documents) > 0 {
 		n := min(len(documents), putBatch)
-		x.put(documents[:n])
+		in.put(documents[:n])
 		documents = documents[n:]
 	}
-	signal(x.flushWanted)
+	signal(in.flushWanted)
 }
 
 // put adds documents to the active memtable and marks their earlier versions in other parts as deleted. It waits if flushing is far
 // behind.
-func (x *Index) put(documents []Document) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.applyBackpressure()
-	older := x.parts()[1:]
+func (in *Index) put(documents []Document) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.applyBackpressure()
+	older := in.parts()[1:]
 	for i := range documents {
 		for _, p := range older {
 			p.documents().deleteRecord(documents[i].ID)
 		}
-		x.active.put(&documents[i])
+		in.active.put(&documents[i])
 	}
 }
 
 // applyBackpressure requests a flush of a full memtable, and waits while flushing is far behind. The caller holds mu.
-func (x *Index) applyBackpressure() {
-	for x.active.size >= flushWords && !x.closed {
-		signal(x.flushWanted)
-		signal(x.flushNow)
-		if x.flushing == nil {
-			x.rotateMemtable()
+func (in *Index) applyBackpressure() {
+	for in.active.size >= flushWords && !in.closed {
+		signal(in.flushWanted)
+		signal(in.flushNow)
+		if in.flushing == nil {
+			in.rotateMemtable()
 		}
-		if x.active.size < maxBacklogFactor*flushWords || x.flushFailed {
+		if in.active.size < maxBacklogFactor*flushWords || in.flushFailed {
 			return
 		}
-		x.flushed.Wait()
+		in.flushed.Wait()
 	}
 }
 
 // Rebuild empties the index and refills it. source must pass every record to put, as of one instant after the call. Put may be called
 // meanwhile, and its documents take precedence. The checkpoint, or one that is set meanwhile, becomes valid once source has returned
 // without an error.
-func (x *Index) Rebuild(checkpoint string, source func(put func(documents ...Document)) error) error {
-	x.rebuildMu.Lock()
-	defer x.rebuildMu.Unlock()
-	if err := x.startRebuild(checkpoint); err != nil {
+func (in *Index) Rebuild(checkpoint string, source func(put func(documents ...Document)) error) error {
+	in.rebuildMu.Lock()
+	defer in.rebuildMu.Unlock()
+	if err := in.startRebuild(checkpoint); err != nil {
 		return err
 	}
 	err := source(func(documents ...Document) {
 		for batch := range slices.Chunk(documents, putBatch) {
-			x.putIfAbsent(batch)
+			in.putIfAbsent(batch)
 		}
 	})
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.rebuilding = err != nil
-	signal(x.flushWanted)
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.rebuilding = err != nil
+	signal(in.flushWanted)
 	return err
 }
 
 // putIfAbsent adds the documents of those records that have not been indexed since the rebuild began.
-func (x *Index) putIfAbsent(documents []Document) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.applyBackpressure()
-	parts := x.parts()
+func (in *Index) putIfAbsent(documents []Document) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.applyBackpressure()
+	parts := in.parts()
 	for i := range documents {
 		if !slices.ContainsFunc(parts, func(p part) bool { return p.documents().has(documents[i].ID) }) {
-			x.active.put(&documents[i])
+			in.active.put(&documents[i])
 		}
 	}
 }
 
 // Unflushed returns the number of documents that are not on disk yet.
-func (x *Index) Unflushed() int {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	count := len(x.active.ids)
-	if x.flushing != nil {
-		count += len(x.flushing.ids)
+func (in *Index) Unflushed() int {
+	in.mu.RLock()
+	defer in.mu.RUnlock()
+	count := len(in.active.ids)
+	if in.flushing != nil {
+		count += len(in.flushing.ids)
 	}
 	return count
 }
@@ -208,11 +208,11 @@ const fewHits = 5
 
 // Search returns the best records that contain every word of the text, as a whole word or as a prefix. If that finds few, it adds
 // records that match with one typo.
-func (x *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
+func (in *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
 	if q.Limit < 1 {
 		return nil, nil
 	}
-	all, err := x.search(ctx, q, (*topHits).sort)
+	all, err := in.search(ctx, q, (*topHits).sort)
 	hits := make([]Hit, len(all))
 	for i, f := range all {
 		hits[i] = Hit{f.id, float64(f.score)}
@@ -221,9 +221,9 @@ func (x *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
 }
 
 // All returns every record that Search would find, in no particular order. It ignores the request's limit.
-func (x *Index) All(ctx context.Context, q Request) ([]record.ID, error) {
+func (in *Index) All(ctx context.Context, q Request) ([]record.ID, error) {
 	q.Limit = math.MaxInt32
-	all, err := x.search(ctx, q, func(b *topHits) []scoredHit { return b.hits })
+	all, err := in.search(ctx, q, func(b *topHits) []scoredHit { return b.hits })
 	ids := make([]record.ID, len(all))
 	for i := range all {
 		ids[i] = all[i].id
@@ -233,19 +233,19 @@ func (x *Index) All(ctx context.Context, q Request) ([]record.ID, error) {
 
 // search runs the exact query, and appends the hits of the typo-tolerant one if the first finds few. collect extracts the hits in the
 // order that the caller needs.
-func (x *Index) search(ctx context.Context, q Request, collect func(*topHits) []scoredHit) ([]scoredHit, error) {
+func (in *Index) search(ctx context.Context, q Request, collect func(*topHits) []scoredHit) ([]scoredHit, error) {
 	clauses := parseQuery(q.Text)
 	if len(clauses) == 0 {
 		return nil, nil
 	}
-	hits, err := x.runQuery(ctx, clauses, q, false, collect)
+	hits, err := in.runQuery(ctx, clauses, q, false, collect)
 	if errors.Is(err, errDamaged) { // the index has been reset and holds only the newest documents
-		hits, err = x.runQuery(ctx, clauses, q, false, collect)
+		hits, err = in.runQuery(ctx, clauses, q, false, collect)
 	}
 	if err != nil || q.Exact || len(hits) >= min(q.Limit, fewHits) {
 		return hits, wrapSearchError(err)
 	}
-	fuzzy, err := x.runQuery(ctx, clauses, q, true, collect)
+	fuzzy, err := in.runQuery(ctx, clauses, q, true, collect)
 	if err != nil {
 		return nil, wrapSearchError(err)
 	}
@@ -273,13 +273,13 @@ func wrapSearchError(err error) error {
 }
 
 // runQuery returns the best hits of all parts. If a part is damaged, it resets the index and returns the error.
-func (x *Index) runQuery(
+func (in *Index) runQuery(
 	ctx context.Context, clauses []clause, q Request, typos bool, collect func(*topHits) []scoredHit,
 ) ([]scoredHit, error) {
 	top := topHits{limit: q.Limit}
-	if bad, err := x.matchAll(ctx, clauses, q.Kinds, typos, &top); err != nil {
+	if bad, err := in.matchAll(ctx, clauses, q.Kinds, typos, &top); err != nil {
 		if errors.Is(err, errDamaged) {
-			x.resetIfCurrent(bad, err)
+			in.resetIfCurrent(bad, err)
 		}
 		return nil, err
 	}
@@ -287,12 +287,12 @@ func (x *Index) runQuery(
 }
 
 // matchAll searches each part in turn. On an error it also returns the part that was being searched.
-func (x *Index) matchAll(ctx context.Context, clauses []clause, kinds []string, typos bool, to *topHits) (part, error) {
+func (in *Index) matchAll(ctx context.Context, clauses []clause, kinds []string, typos bool, to *topHits) (part, error) {
 	m := matchers.Get().(*matcher)
 	defer matchers.Put(m)
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	parts := x.parts()
+	in.mu.RLock()
+	defer in.mu.RUnlock()
+	parts := in.parts()
 	clauses = resolveCompounds(parts, clauses)
 	for _, p := range parts {
 		if err := errors.Join(ctx.Err(), m.match(p, clauses, kinds, typos, to)); err != nil {
@@ -303,13 +303,13 @@ func (x *Index) matchAll(ctx context.Context, clauses []clause, kinds []string, 
 }
 
 // parts returns all parts, newest first.
-func (x *Index) parts() []part {
-	parts := []part{x.active}
-	if x.flushing != nil {
-		parts = append(parts, x.flushing)
+func (in *Index) parts() []part {
+	parts := []part{in.active}
+	if in.flushing != nil {
+		parts = append(parts, in.flushing)
 	}
-	for i := len(x.segments) - 1; i >= 0; i-- {
-		parts = append(parts, x.segments[i])
+	for i := len(in.segments) - 1; i >= 0; i-- {
+		parts = append(parts, in.segments[i])
 	}
 	return parts
 }

@@ -61,23 +61,23 @@ func (l *lexicon) cursorAt(b int) lexiconCursor {
 }
 
 // next advances to the next term and returns where its postings are. It returns false at the end, or if the data is malformed.
-func (r *lexiconCursor) next() (e postingsRef, ok bool) {
-	if len(r.rest) < 2 {
+func (c *lexiconCursor) next() (e postingsRef, ok bool) {
+	if len(c.rest) < 2 {
 		return postingsRef{}, false
 	}
-	shared, suffix := int(r.rest[0]), int(r.rest[1])
-	if shared > len(r.term) || shared+suffix > maxWordBytes || 2+suffix > len(r.rest) {
+	shared, suffix := int(c.rest[0]), int(c.rest[1])
+	if shared > len(c.term) || shared+suffix > maxWordBytes || 2+suffix > len(c.rest) {
 		return postingsRef{}, false
 	}
-	r.term = append(r.term[:shared], r.rest[2:2+suffix]...)
-	r.rest = r.rest[2+suffix:]
-	docs, n := readVarint(r.rest)
-	positions, m := readVarint(r.rest[n:])
+	c.term = append(c.term[:shared], c.rest[2:2+suffix]...)
+	c.rest = c.rest[2+suffix:]
+	docs, n := readVarint(c.rest)
+	positions, m := readVarint(c.rest[n:])
 	if n == 0 || m == 0 {
 		return postingsRef{}, false
 	}
-	e = postingsRef{r.postingsOffset, int(docs), int(positions)}
-	r.rest, r.postingsOffset = r.rest[n+m:], r.postingsOffset+int64(docs)+int64(positions)
+	e = postingsRef{c.postingsOffset, int(docs), int(positions)}
+	c.rest, c.postingsOffset = c.rest[n+m:], c.postingsOffset+int64(docs)+int64(positions)
 	return e, true
 }
 

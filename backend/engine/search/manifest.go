@@ -28,9 +28,9 @@ const manifestFile = "contents"
 const formatVersion = 6
 
 // write stamps the manifest with the current format, seals it and atomically replaces the one in dir.
-func (c *manifest) write(dir string, key []byte) error {
-	c.Format = formatVersion
-	plain, err := record.Encode(c)
+func (m *manifest) write(dir string, key []byte) error {
+	m.Format = formatVersion
+	plain, err := record.Encode(m)
 	if err != nil {
 		return err
 	}

@@ -39,21 +39,21 @@ func newMemtable() *memtable {
 
 // put indexes a document, or adds a tombstone if it is Gone. Names are indexed first, then the title, because a term keeps the class of
 // its first occurrence.
-func (t *memtable) put(d *Document) {
+func (m *memtable) put(d *Document) {
 	if d.Gone {
-		t.add(d.ID, docInfo{kind: tombstoneKind})
+		m.add(d.ID, docInfo{kind: tombstoneKind})
 		return
 	}
-	doc := t.add(d.ID, docInfo{changed: unixSeconds(d.Changed), kind: t.kindNumber(d.Kind), done: d.Done})
-	t.position = 0
+	doc := m.add(d.ID, docInfo{changed: unixSeconds(d.Changed), kind: m.kindNumber(d.Kind), done: d.Done})
+	m.position = 0
 	for _, name := range d.Names {
-		t.indexText(doc, name, inNames)
+		m.indexText(doc, name, inNames)
 		for _, short := range shortForms(name) {
-			t.indexText(doc, short, inNames)
+			m.indexText(doc, short, inNames)
 		}
 	}
-	t.infos[doc].titleWords = uint8(min(t.indexText(doc, d.Title, inTitle), 255))
-	t.indexText(doc, d.Text, inText)
+	m.infos[doc].titleWords = uint8(min(m.indexText(doc, d.Title, inTitle), 255))
+	m.indexText(doc, d.Text, inText)
 }
 
 // unixSeconds returns a time as seconds since 1970, clamped to the range of uint32.
@@ -62,57 +62,57 @@ func unixSeconds(at time.Time) uint32 {
 }
 
 // indexText adds the words of a text and returns their number. It leaves a gap after the text, so that no phrase spans two texts.
-func (t *memtable) indexText(doc uint32, text string, class uint8) int {
-	begin := t.position
-	t.tokenizer.tokenize(text, func(word []byte, kind tokenKind) {
+func (m *memtable) indexText(doc uint32, text string, class uint8) int {
+	begin := m.position
+	m.tokenizer.tokenize(text, func(word []byte, kind tokenKind) {
 		if kind != tokenWord {
-			t.position--
+			m.position--
 		}
-		t.builderFor(word).add(doc, t.position, class)
-		t.position++
+		m.builderFor(word).add(doc, m.position, class)
+		m.position++
 	})
-	words := int(t.position - begin)
-	t.size += words
-	t.position++
+	words := int(m.position - begin)
+	m.size += words
+	m.position++
 	return words
 }
 
 // builderFor returns the postings of a term, creating them if the term is new.
-func (t *memtable) builderFor(word []byte) *postingsBuilder {
-	n, known := t.termNumbers[string(word)]
+func (m *memtable) builderFor(word []byte) *postingsBuilder {
+	n, known := m.termNumbers[string(word)]
 	if !known {
-		n = uint32(len(t.terms))
+		n = uint32(len(m.terms))
 		term := string(word)
-		t.termNumbers[term] = n
-		t.terms, t.lists = append(t.terms, term), append(t.lists, postingsBuilder{})
+		m.termNumbers[term] = n
+		m.terms, m.lists = append(m.terms, term), append(m.lists, postingsBuilder{})
 	}
-	return &t.lists[n]
+	return &m.lists[n]
 }
 
 // add records one occurrence of the term. Occurrences must be added in order of document and position.
-func (g *postingsBuilder) add(doc, position uint32, class uint8) {
-	if len(g.docs) > 0 && doc == g.doc {
-		if g.class == inText {
-			g.class = inTextRepeatedly
-			g.docs[g.lastDocOffset] |= inTextRepeatedly // the class is in the lowest bits, which a varint stores first
+func (b *postingsBuilder) add(doc, position uint32, class uint8) {
+	if len(b.docs) > 0 && doc == b.doc {
+		if b.class == inText {
+			b.class = inTextRepeatedly
+			b.docs[b.lastDocOffset] |= inTextRepeatedly // the class is in the lowest bits, which a varint stores first
 		}
-		g.positions = appendVarint(g.positions, (position-g.position)<<1)
-		g.position = position
+		b.positions = appendVarint(b.positions, (position-b.position)<<1)
+		b.position = position
 		return
 	}
-	g.lastDocOffset = len(g.docs)
-	g.docs = appendVarint(g.docs, (doc-g.doc)<<classBits|uint32(class))
-	g.positions = appendVarint(g.positions, position<<1|1)
-	g.doc, g.position, g.class = doc, position, class
+	b.lastDocOffset = len(b.docs)
+	b.docs = appendVarint(b.docs, (doc-b.doc)<<classBits|uint32(class))
+	b.positions = appendVarint(b.positions, position<<1|1)
+	b.doc, b.position, b.class = doc, position, class
 }
 
 // termsWithPrefix scans all terms and yields those that start with prefix, unsorted. Each term is valid only until the next one.
-func (t *memtable) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] {
+func (m *memtable) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] {
 	return func(yield func([]byte, postingsRef) bool) {
 		var term []byte
-		for n, word := range t.terms {
+		for n, word := range m.terms {
 			if strings.HasPrefix(word, prefix) {
-				if term = append(term[:0], word...); !yield(term, t.postingsRef(uint32(n))) {
+				if term = append(term[:0], word...); !yield(term, m.postingsRef(uint32(n))) {
 					return
 				}
 			}
@@ -121,28 +121,28 @@ func (t *memtable) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef]
 }
 
 // lookup returns a reference to the postings of an exact term, or false if the memtable lacks it.
-func (t *memtable) lookup(word string) (postingsRef, bool) {
-	n, known := t.termNumbers[word]
+func (m *memtable) lookup(word string) (postingsRef, bool) {
+	n, known := m.termNumbers[word]
 	if !known {
 		return postingsRef{}, false
 	}
-	return t.postingsRef(n), true
+	return m.postingsRef(n), true
 }
 
 // postingsRef returns a reference to the postings of term number n. In a memtable, the offset is the term number.
-func (t *memtable) postingsRef(n uint32) postingsRef {
-	return postingsRef{offset: int64(n), docs: len(t.lists[n].docs), positions: len(t.lists[n].positions)}
+func (m *memtable) postingsRef(n uint32) postingsRef {
+	return postingsRef{offset: int64(n), docs: len(m.lists[n].docs), positions: len(m.lists[n].positions)}
 }
 
 // readDocs copies a term's encoded document list, reusing into.
-func (t *memtable) readDocs(e postingsRef, into []byte) ([]byte, error) {
-	return append(into[:0], t.lists[e.offset].docs...), nil
+func (m *memtable) readDocs(e postingsRef, into []byte) ([]byte, error) {
+	return append(into[:0], m.lists[e.offset].docs...), nil
 }
 
 // readPositions copies a term's encoded position list, reusing into.
-func (t *memtable) readPositions(e postingsRef, into []byte) ([]byte, error) {
-	return append(into[:0], t.lists[e.offset].positions...), nil
+func (m *memtable) readPositions(e postingsRef, into []byte) ([]byte, error) {
+	return append(into[:0], m.lists[e.offset].positions...), nil
 }
 
 // documents implements part.
-func (t *memtable) documents() *docTable { return &t.docTable }
+func (m *memtable) documents() *docTable { return &m.docTable }

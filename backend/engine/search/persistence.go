@@ -13,150 +13,150 @@ import (
 
 // loadSegments opens the segments and marks documents that newer segments supersede as deleted. If one cannot be opened, it resets the
 // index. It is called with mu held, so that all other calls wait, and releases it.
-func (x *Index) loadSegments(stored *manifest) {
-	defer x.mu.Unlock()
+func (in *Index) loadSegments(stored *manifest) {
+	defer in.mu.Unlock()
 	for _, number := range stored.Segments {
-		s, err := openSegment(x.config.Dir, number, x.config.Key)
+		s, err := openSegment(in.config.Dir, number, in.config.Key)
 		if err != nil {
-			x.reset(err)
+			in.reset(err)
 			return
 		}
-		for _, older := range x.segments {
+		for _, older := range in.segments {
 			for _, id := range s.ids {
 				older.deleteRecord(id)
 			}
 		}
-		x.segments = append(x.segments, s)
-		x.lastSegmentNumber = max(x.lastSegmentNumber, number)
+		in.segments = append(in.segments, s)
+		in.lastSegmentNumber = max(in.lastSegmentNumber, number)
 	}
 }
 
 // rotateMemtable hands the active memtable over for flushing and starts a new one. The caller holds mu.
-func (x *Index) rotateMemtable() {
-	x.flushing, x.active = x.active, newMemtable()
-	x.flushing.checkpoint = x.validCheckpoint()
+func (in *Index) rotateMemtable() {
+	in.flushing, in.active = in.active, newMemtable()
+	in.flushing.checkpoint = in.validCheckpoint()
 }
 
 // validCheckpoint returns the checkpoint for the documents added so far, or "" during a rebuild. The caller holds mu.
-func (x *Index) validCheckpoint() string {
-	if x.rebuilding {
+func (in *Index) validCheckpoint() string {
+	if in.rebuilding {
 		return ""
 	}
-	return x.checkpoint
+	return in.checkpoint
 }
 
 // nextSegmentNumber allocates the number of a new segment. The caller holds mu.
-func (x *Index) nextSegmentNumber() uint64 {
-	x.lastSegmentNumber++
-	return x.lastSegmentNumber
+func (in *Index) nextSegmentNumber() uint64 {
+	in.lastSegmentNumber++
+	return in.lastSegmentNumber
 }
 
 // runFlusher flushes new documents to disk until the context ends.
-func (x *Index) runFlusher(ctx context.Context) {
+func (in *Index) runFlusher(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-x.flushWanted:
+		case <-in.flushWanted:
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-x.flushNow:
-		case <-time.After(x.config.SaveDelay):
+		case <-in.flushNow:
+		case <-time.After(in.config.SaveDelay):
 		}
-		if err := x.flush(); err != nil {
-			x.config.Log.Error("search index could not be written; it is tried again with the next change", "error", err)
+		if err := in.flush(); err != nil {
+			in.config.Log.Error("search index could not be written; it is tried again with the next change", "error", err)
 		}
 	}
 }
 
 // flush writes one memtable to disk: the one that is already waiting, or else the active one.
-func (x *Index) flush() error {
-	x.manifestMu.Lock()
-	defer x.manifestMu.Unlock()
-	x.mu.Lock()
-	if x.flushing == nil {
-		if x.isFlushed() {
-			x.mu.Unlock()
+func (in *Index) flush() error {
+	in.manifestMu.Lock()
+	defer in.manifestMu.Unlock()
+	in.mu.Lock()
+	if in.flushing == nil {
+		if in.isFlushed() {
+			in.mu.Unlock()
 			return nil
 		}
-		x.rotateMemtable()
+		in.rotateMemtable()
 	}
-	table, number := x.flushing, x.nextSegmentNumber()
-	x.mu.Unlock()
-	written, err := x.persistMemtable(table, number)
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	defer x.flushed.Broadcast()
-	if x.flushFailed = err != nil; x.flushFailed {
+	table, number := in.flushing, in.nextSegmentNumber()
+	in.mu.Unlock()
+	written, err := in.persistMemtable(table, number)
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	defer in.flushed.Broadcast()
+	if in.flushFailed = err != nil; in.flushFailed {
 		return err
 	}
 	if written != nil {
 		written.docTable = table.docTable // some may have been deleted meanwhile
-		x.segments = append(x.segments, written)
-		signal(x.mergeWanted)
+		in.segments = append(in.segments, written)
+		signal(in.mergeWanted)
 	}
-	x.flushing = nil
-	if !x.isFlushed() {
-		signal(x.flushWanted)
+	in.flushing = nil
+	if !in.isFlushed() {
+		signal(in.flushWanted)
 	}
 	return nil
 }
 
 // isFlushed reports whether all documents and the checkpoint are on disk. The caller holds mu.
-func (x *Index) isFlushed() bool {
-	return x.flushing == nil && len(x.active.ids) == 0 && x.validCheckpoint() == x.Checkpoint()
+func (in *Index) isFlushed() bool {
+	return in.flushing == nil && len(in.active.ids) == 0 && in.validCheckpoint() == in.Checkpoint()
 }
 
 // persistMemtable writes a memtable as a segment and adds it to the manifest. For an empty memtable it stores only the checkpoint and
 // returns nil.
-func (x *Index) persistMemtable(table *memtable, number uint64) (written *segment, err error) {
-	stored := manifest{Segments: slices.Clone(x.stored.Load().Segments), Checkpoint: []byte(table.checkpoint)}
+func (in *Index) persistMemtable(table *memtable, number uint64) (written *segment, err error) {
+	stored := manifest{Segments: slices.Clone(in.stored.Load().Segments), Checkpoint: []byte(table.checkpoint)}
 	if len(table.ids) > 0 {
-		if written, err = table.writeSegment(x.config.Dir, number, x.config.Key); err != nil {
+		if written, err = table.writeSegment(in.config.Dir, number, in.config.Key); err != nil {
 			return nil, err
 		}
 		stored.Segments = append(stored.Segments, number)
 	}
-	if err = stored.write(x.config.Dir, x.config.Key); err != nil {
+	if err = stored.write(in.config.Dir, in.config.Key); err != nil {
 		if written != nil {
-			err = errors.Join(err, x.removeSegments(written))
+			err = errors.Join(err, in.removeSegments(written))
 		}
 		return nil, err
 	}
-	x.stored.Store(&stored)
+	in.stored.Store(&stored)
 	return written, nil
 }
 
 // runMerger merges segments in the background, to keep their number small, until the context ends.
-func (x *Index) runMerger(ctx context.Context) {
+func (in *Index) runMerger(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-x.mergeWanted:
+		case <-in.mergeWanted:
 		}
-		from, to := x.segmentsToMerge()
-		err := x.merge(ctx, from, to)
+		from, to := in.segmentsToMerge()
+		err := in.merge(ctx, from, to)
 		if errors.Is(err, fs.ErrClosed) {
 			continue // the index was reset meanwhile
 		}
 		if err != nil && ctx.Err() == nil {
-			x.config.Log.Warn("parts of the search index could not be joined", "error", err)
-			x.Check(ctx)
+			in.config.Log.Warn("parts of the search index could not be joined", "error", err)
+			in.Check(ctx)
 		} else if to-from > 1 {
-			signal(x.mergeWanted) // the merged segment may now be of similar size to others
+			signal(in.mergeWanted) // the merged segment may now be of similar size to others
 		}
 	}
 }
 
 // segmentsToMerge returns the range of segments to merge next. It is all of them if most documents are deleted.
-func (x *Index) segmentsToMerge() (from, to int) {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	sizes, all, alive := make([]int, len(x.segments)), 0, 0
-	for i, s := range x.segments {
+func (in *Index) segmentsToMerge() (from, to int) {
+	in.mu.RLock()
+	defer in.mu.RUnlock()
+	sizes, all, alive := make([]int, len(in.segments)), 0, 0
+	for i, s := range in.segments {
 		sizes[i] = len(s.ids)
 		all, alive = all+len(s.ids), alive+s.liveCount
 	}
@@ -167,38 +167,38 @@ func (x *Index) segmentsToMerge() (from, to int) {
 }
 
 // merge replaces the segments from begin up to end with a single one.
-func (x *Index) merge(ctx context.Context, begin, end int) error {
-	x.mergeMu.Lock()
-	defer x.mergeMu.Unlock()
-	x.mu.Lock()
-	if end = min(end, len(x.segments)); begin >= end {
-		x.mu.Unlock()
+func (in *Index) merge(ctx context.Context, begin, end int) error {
+	in.mergeMu.Lock()
+	defer in.mergeMu.Unlock()
+	in.mu.Lock()
+	if end = min(end, len(in.segments)); begin >= end {
+		in.mu.Unlock()
 		return nil
 	}
-	from, number := slices.Clone(x.segments[begin:end]), x.nextSegmentNumber()
-	deleted, all := copyDeletedFlags(from), begin == 0 && !x.rebuilding
-	x.mu.Unlock()
-	merged, err := mergeSegments(ctx, x.config.Dir, number, x.config.Key, from, deleted, all)
+	from, number := slices.Clone(in.segments[begin:end]), in.nextSegmentNumber()
+	deleted, all := copyDeletedFlags(from), begin == 0 && !in.rebuilding
+	in.mu.Unlock()
+	merged, err := mergeSegments(ctx, in.config.Dir, number, in.config.Key, from, deleted, all)
 	if err != nil {
 		return err
 	}
-	return x.replaceSegments(from, deleted, merged)
+	return in.replaceSegments(from, deleted, merged)
 }
 
 // replaceSegments swaps a merged segment in for its sources and deletes their files. It carries over deletions made during the merge.
-func (x *Index) replaceSegments(from []*segment, deleted [][]bool, merged *segment) error {
-	x.manifestMu.Lock()
-	defer x.manifestMu.Unlock()
-	stored := *x.stored.Load()
+func (in *Index) replaceSegments(from []*segment, deleted [][]bool, merged *segment) error {
+	in.manifestMu.Lock()
+	defer in.manifestMu.Unlock()
+	stored := *in.stored.Load()
 	at := slices.Index(stored.Segments, from[0].number)
 	if at < 0 { // the index was reset meanwhile
-		return x.removeSegments(merged)
+		return in.removeSegments(merged)
 	}
 	stored.Segments = slices.Replace(slices.Clone(stored.Segments), at, at+len(from), merged.number)
-	if err := stored.write(x.config.Dir, x.config.Key); err != nil {
-		return errors.Join(err, x.removeSegments(merged))
+	if err := stored.write(in.config.Dir, in.config.Key); err != nil {
+		return errors.Join(err, in.removeSegments(merged))
 	}
-	x.mu.Lock()
+	in.mu.Lock()
 	for i, s := range from {
 		for n, id := range s.ids {
 			if s.deleted[n] && !deleted[i][n] {
@@ -206,16 +206,16 @@ func (x *Index) replaceSegments(from []*segment, deleted [][]bool, merged *segme
 			}
 		}
 	}
-	x.segments = slices.Replace(x.segments, at, at+len(from), merged)
-	x.stored.Store(&stored)
-	x.mu.Unlock()
-	return x.removeSegments(from...)
+	in.segments = slices.Replace(in.segments, at, at+len(from), merged)
+	in.stored.Store(&stored)
+	in.mu.Unlock()
+	return in.removeSegments(from...)
 }
 
 // removeSegments closes segments and deletes their files.
-func (x *Index) removeSegments(segments ...*segment) (err error) {
+func (in *Index) removeSegments(segments ...*segment) (err error) {
 	for _, s := range segments {
-		err = errors.Join(err, s.file.close(), os.Remove(segmentPath(x.config.Dir, s.number)))
+		err = errors.Join(err, s.file.close(), os.Remove(segmentPath(in.config.Dir, s.number)))
 	}
 	return err
 }
@@ -224,19 +224,19 @@ func (x *Index) removeSegments(segments ...*segment) (err error) {
 const checkDelay = 10 * time.Second
 
 // checkAfterDelay runs Check once, after checkDelay.
-func (x *Index) checkAfterDelay(ctx context.Context) {
+func (in *Index) checkAfterDelay(ctx context.Context) {
 	select {
 	case <-ctx.Done():
 	case <-time.After(checkDelay):
-		x.Check(ctx)
+		in.Check(ctx)
 	}
 }
 
 // Check verifies the checksums of the whole index. A damaged index is emptied, which Resets reports.
-func (x *Index) Check(ctx context.Context) error {
-	x.mu.RLock()
-	segments := slices.Clone(x.segments)
-	x.mu.RUnlock()
+func (in *Index) Check(ctx context.Context) error {
+	in.mu.RLock()
+	segments := slices.Clone(in.segments)
+	in.mu.RUnlock()
 	for _, s := range segments {
 		for n := int64(0); n < s.file.chunkCount && ctx.Err() == nil; n++ {
 			err := s.file.verifyChunk(n)
@@ -244,7 +244,7 @@ func (x *Index) Check(ctx context.Context) error {
 				break // a merged segment has replaced it
 			}
 			if err != nil {
-				x.resetIfCurrent(s, err)
+				in.resetIfCurrent(s, err)
 				return err
 			}
 		}
@@ -253,102 +253,102 @@ func (x *Index) Check(ctx context.Context) error {
 }
 
 // resetIfCurrent resets the index because of a damaged part, unless that part has already been replaced.
-func (x *Index) resetIfCurrent(damaged part, reason error) {
-	x.manifestMu.Lock()
-	defer x.manifestMu.Unlock()
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if s, ok := damaged.(*segment); ok && slices.Contains(x.segments, s) {
-		x.reset(reason)
+func (in *Index) resetIfCurrent(damaged part, reason error) {
+	in.manifestMu.Lock()
+	defer in.manifestMu.Unlock()
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if s, ok := damaged.(*segment); ok && slices.Contains(in.segments, s) {
+		in.reset(reason)
 	}
 }
 
 // reset discards everything on disk and notifies the caller through Resets. The memtables are kept. The caller holds mu.
-func (x *Index) reset(reason error) {
-	x.config.Log.Info("search index is made anew", "reason", reason)
-	if err := x.deleteFiles(); err != nil {
-		x.config.Log.Warn("a damaged search index could not be removed", "error", err)
+func (in *Index) reset(reason error) {
+	in.config.Log.Info("search index is made anew", "reason", reason)
+	if err := in.deleteFiles(); err != nil {
+		in.config.Log.Warn("a damaged search index could not be removed", "error", err)
 	}
-	if x.checkpoint = ""; x.flushing != nil {
-		x.flushing.checkpoint = ""
+	if in.checkpoint = ""; in.flushing != nil {
+		in.flushing.checkpoint = ""
 	}
-	signal(x.resets)
+	signal(in.resets)
 }
 
 // deleteFiles removes the manifest and all segments. The caller holds mu.
-func (x *Index) deleteFiles() error {
-	err := os.Remove(filepath.Join(x.config.Dir, manifestFile))
+func (in *Index) deleteFiles() error {
+	err := os.Remove(filepath.Join(in.config.Dir, manifestFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		err = nil
 	}
-	err = errors.Join(err, x.removeSegments(x.segments...))
-	x.segments = nil
-	x.stored.Store(&manifest{})
-	x.wasReset.Store(true)
+	err = errors.Join(err, in.removeSegments(in.segments...))
+	in.segments = nil
+	in.stored.Store(&manifest{})
+	in.wasReset.Store(true)
 	return err
 }
 
 // startRebuild empties the index, including its memtables, so that all records can be added again.
-func (x *Index) startRebuild(checkpoint string) error {
-	x.manifestMu.Lock()
-	defer x.manifestMu.Unlock()
-	x.mu.Lock()
-	defer x.mu.Unlock()
+func (in *Index) startRebuild(checkpoint string) error {
+	in.manifestMu.Lock()
+	defer in.manifestMu.Unlock()
+	in.mu.Lock()
+	defer in.mu.Unlock()
 	select {
-	case <-x.resets: // this rebuild answers a pending reset
+	case <-in.resets: // this rebuild answers a pending reset
 	default:
 	}
-	x.rebuilding, x.checkpoint, x.active, x.flushing = true, checkpoint, newMemtable(), nil
-	x.flushed.Broadcast()
-	return x.deleteFiles()
+	in.rebuilding, in.checkpoint, in.active, in.flushing = true, checkpoint, newMemtable(), nil
+	in.flushed.Broadcast()
+	return in.deleteFiles()
 }
 
 // Flush writes everything added so far to disk without delay, and waits until it is there or the context ends.
-func (x *Index) Flush(ctx context.Context) error {
-	release := context.AfterFunc(ctx, x.flushed.Broadcast)
+func (in *Index) Flush(ctx context.Context) error {
+	release := context.AfterFunc(ctx, in.flushed.Broadcast)
 	defer release()
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for !x.isFlushed() && ctx.Err() == nil {
-		signal(x.flushWanted)
-		signal(x.flushNow)
-		x.flushed.Wait()
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	for !in.isFlushed() && ctx.Err() == nil {
+		signal(in.flushWanted)
+		signal(in.flushNow)
+		in.flushed.Wait()
 	}
 	return ctx.Err()
 }
 
 // Purge rewrites the files on disk without the terms that only deleted documents had.
-func (x *Index) Purge(ctx context.Context) error {
-	if err := x.Flush(ctx); err != nil {
+func (in *Index) Purge(ctx context.Context) error {
+	if err := in.Flush(ctx); err != nil {
 		return err
 	}
-	return x.merge(ctx, 0, math.MaxInt)
+	return in.merge(ctx, 0, math.MaxInt)
 }
 
 // Close flushes what is not on disk yet and closes the files.
-func (x *Index) Close() error {
-	x.stop()
-	x.mu.Lock()
-	x.closed = true
-	x.flushed.Broadcast()
-	x.mu.Unlock()
-	x.workers.Wait()
+func (in *Index) Close() error {
+	in.stop()
+	in.mu.Lock()
+	in.closed = true
+	in.flushed.Broadcast()
+	in.mu.Unlock()
+	in.workers.Wait()
 	var err error
-	for err == nil && !x.isFlushedWithLock() {
-		err = x.flush()
+	for err == nil && !in.isFlushedWithLock() {
+		err = in.flush()
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for _, s := range x.segments {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	for _, s := range in.segments {
 		err = errors.Join(err, s.file.close())
 	}
-	x.segments = nil
+	in.segments = nil
 	return err
 }
 
 // isFlushedWithLock is isFlushed for a caller that does not hold mu.
-func (x *Index) isFlushedWithLock() bool {
-	x.mu.RLock()
-	defer x.mu.RUnlock()
-	return x.isFlushed()
+func (in *Index) isFlushedWithLock() bool {
+	in.mu.RLock()
+	defer in.mu.RUnlock()
+	return in.isFlushed()
 }

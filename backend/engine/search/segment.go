@@ -145,28 +145,28 @@ func (w *segmentWriter) finish(d *docTable) (*segment, error) {
 }
 
 // writeSegment writes a memtable that no longer receives documents as a segment. The caller sets the segment's document table.
-func (t *memtable) writeSegment(dir string, number uint64, key []byte) (*segment, error) {
+func (m *memtable) writeSegment(dir string, number uint64, key []byte) (*segment, error) {
 	w, err := createSegment(dir, number, key)
 	if err != nil {
 		return nil, err
 	}
-	order := make([]uint32, len(t.terms))
+	order := make([]uint32, len(m.terms))
 	for n := range order {
 		order[n] = uint32(n)
 	}
 	slices.SortFunc(order, func(a, b uint32) int {
-		if t.terms[a] < t.terms[b] {
+		if m.terms[a] < m.terms[b] {
 			return -1
 		}
 		return 1
 	})
 	for _, n := range order {
-		if err := w.add(t.terms[n], t.lists[n].postings); err != nil {
+		if err := w.add(m.terms[n], m.lists[n].postings); err != nil {
 			w.out.discard()
 			return nil, err
 		}
 	}
-	s, err := w.finish(&t.docTable)
+	s, err := w.finish(&m.docTable)
 	if err != nil {
 		w.out.discard()
 	}

@@ -33,8 +33,8 @@ const (
 )
 
 // tokenize calls emit for each token of a text, in order.
-func (s *tokenizer) tokenize(text string, emit func(word []byte, kind tokenKind)) {
-	s.emit = emit
+func (t *tokenizer) tokenize(text string, emit func(word []byte, kind tokenKind)) {
+	t.emit = emit
 	if !norm.NFC.IsNormalString(text) {
 		text = norm.NFC.String(text)
 	}
@@ -43,34 +43,34 @@ func (s *tokenizer) tokenize(text string, emit func(word []byte, kind tokenKind)
 		if c >= utf8.RuneSelf {
 			r, size := utf8.DecodeRuneInString(text[at:])
 			at += size
-			if isHyphen(r) && len(s.plain) > 0 {
-				s.endWord(at < len(text) && !endsCompound(text[at]))
-				s.separator = '-'
+			if isHyphen(r) && len(t.plain) > 0 {
+				t.endWord(at < len(text) && !endsCompound(text[at]))
+				t.separator = '-'
 			} else {
-				s.addRune(r)
+				t.addRune(r)
 			}
 			continue
 		}
 		if l := asciiLetters[c]; l != 0 {
-			s.plain = append(s.plain, l)
-			if s.spellingsDiffer {
-				s.expanded = append(s.expanded, l)
+			t.plain = append(t.plain, l)
+			if t.spellingsDiffer {
+				t.expanded = append(t.expanded, l)
 			}
 			at++
 			continue
 		}
-		if len(s.plain) > 0 {
-			at += s.appendSuffixSigns(text[at:])
+		if len(t.plain) > 0 {
+			at += t.appendSuffixSigns(text[at:])
 			continues := at < len(text) && !endsCompound(text[at])
-			if s.endWord(continues); continues {
-				s.separator = text[at]
+			if t.endWord(continues); continues {
+				t.separator = text[at]
 			}
 		} else if endsCompound(c) {
-			s.endCompound()
+			t.endCompound()
 		}
 		at++
 	}
-	s.endWord(false)
+	t.endWord(false)
 }
 
 // endsCompound reports whether a character ends a compound. A new word starts after an apostrophe, as in l'imprimante.
@@ -80,7 +80,7 @@ func endsCompound(c byte) bool { return c <= ' ' || c == '\'' }
 func isHyphen(r rune) bool { return r >= '\u2010' && r <= '\u2013' }
 
 // appendSuffixSigns appends the trailing signs of names such as C++ and C# to the current word, and returns their number.
-func (s *tokenizer) appendSuffixSigns(rest string) int {
+func (t *tokenizer) appendSuffixSigns(rest string) int {
 	n := 0
 	for n < len(rest) && (rest[n] == '+' || rest[n] == '#') {
 		n++
@@ -88,56 +88,56 @@ func (s *tokenizer) appendSuffixSigns(rest string) int {
 	if n == 0 || n < len(rest) && (rest[n] >= utf8.RuneSelf || asciiLetters[rest[n]] != 0) {
 		return 0
 	}
-	s.plain = append(s.plain, rest[:n]...)
-	if s.spellingsDiffer {
-		s.expanded = append(s.expanded, rest[:n]...)
+	t.plain = append(t.plain, rest[:n]...)
+	if t.spellingsDiffer {
+		t.expanded = append(t.expanded, rest[:n]...)
 	}
 	return n
 }
 
 // addRune adds a non-ASCII character's folded spellings to the current word. An accent is dropped, any other non-letter ends the word,
 // and a character of a script without spaces is emitted as a word of its own.
-func (s *tokenizer) addRune(r rune) {
+func (t *tokenizer) addRune(r rune) {
 	if isUnspacedScript(r) {
-		s.endWord(false)
-		s.plain = utf8.AppendRune(s.plain, r)
-		s.endWord(false)
+		t.endWord(false)
+		t.plain = utf8.AppendRune(t.plain, r)
+		t.endWord(false)
 		return
 	}
 	l := fold(r)
 	if l.plain == "" {
 		if !isAccent(r) {
-			s.endWord(false)
+			t.endWord(false)
 		}
 		return
 	}
-	if l.plain != l.expanded && !s.spellingsDiffer {
-		s.spellingsDiffer, s.expanded = true, append(s.expanded[:0], s.plain...)
+	if l.plain != l.expanded && !t.spellingsDiffer {
+		t.spellingsDiffer, t.expanded = true, append(t.expanded[:0], t.plain...)
 	}
-	s.plain = append(s.plain, l.plain...)
-	if s.spellingsDiffer {
-		s.expanded = append(s.expanded, l.expanded...)
+	t.plain = append(t.plain, l.plain...)
+	if t.spellingsDiffer {
+		t.expanded = append(t.expanded, l.expanded...)
 	}
 }
 
 // endWord emits the current word and its alternative spelling. Unless continues is set, it also ends the compound.
-func (s *tokenizer) endWord(continues bool) {
-	if len(s.plain) > 0 {
-		s.emit(truncateWord(s.plain), tokenWord)
-		if s.spellingsDiffer {
-			s.emit(truncateWord(s.expanded), tokenSpelling)
-		} else if short := trimLeadingZeros(s.plain); len(short) < len(s.plain) {
-			s.emit(truncateWord(short), tokenSpelling)
+func (t *tokenizer) endWord(continues bool) {
+	if len(t.plain) > 0 {
+		t.emit(truncateWord(t.plain), tokenWord)
+		if t.spellingsDiffer {
+			t.emit(truncateWord(t.expanded), tokenSpelling)
+		} else if short := trimLeadingZeros(t.plain); len(short) < len(t.plain) {
+			t.emit(truncateWord(short), tokenSpelling)
 		}
-		if continues || s.compoundWords > 0 {
-			s.onlyHyphens = s.compoundWords == 0 || s.onlyHyphens && s.separator == '-'
-			s.compound = append(append(s.compound, '-'), s.plain...)
-			s.compoundWords++
+		if continues || t.compoundWords > 0 {
+			t.onlyHyphens = t.compoundWords == 0 || t.onlyHyphens && t.separator == '-'
+			t.compound = append(append(t.compound, '-'), t.plain...)
+			t.compoundWords++
 		}
-		s.plain, s.spellingsDiffer = s.plain[:0], false
+		t.plain, t.spellingsDiffer = t.plain[:0], false
 	}
 	if !continues {
-		s.endCompound()
+		t.endCompound()
 	}
 }
 
@@ -156,14 +156,14 @@ func trimLeadingZeros(word []byte) []byte {
 }
 
 // endCompound emits the current compound if it has more than one word.
-func (s *tokenizer) endCompound() {
-	if s.compoundWords > 1 {
-		s.emit(truncateWord(s.compound), tokenCompound)
-		if s.onlyHyphens && !bytes.ContainsAny(s.compound, "0123456789") {
-			s.emit(truncateWord(bytes.ReplaceAll(s.compound, []byte("-"), nil)), tokenUnhyphenated)
+func (t *tokenizer) endCompound() {
+	if t.compoundWords > 1 {
+		t.emit(truncateWord(t.compound), tokenCompound)
+		if t.onlyHyphens && !bytes.ContainsAny(t.compound, "0123456789") {
+			t.emit(truncateWord(bytes.ReplaceAll(t.compound, []byte("-"), nil)), tokenUnhyphenated)
 		}
 	}
-	s.compound, s.compoundWords = s.compound[:0], 0
+	t.compound, t.compoundWords = t.compound[:0], 0
 }
 
 // truncateWord cuts a word to at most maxWordBytes, at a character boundary.

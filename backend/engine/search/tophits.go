@@ -31,26 +31,26 @@ type topHits struct {
 const sortSlack = 256
 
 // add collects a hit unless it ranks below those already kept, and sorts and trims the hits once enough have gathered.
-func (b *topHits) add(f scoredHit) {
-	if b.full && compareHits(f, b.worst) >= 0 {
+func (h *topHits) add(f scoredHit) {
+	if h.full && compareHits(f, h.worst) >= 0 {
 		return
 	}
-	if b.hits = append(b.hits, f); len(b.hits) >= b.limit+sortSlack {
-		b.sort()
+	if h.hits = append(h.hits, f); len(h.hits) >= h.limit+sortSlack {
+		h.sort()
 	}
 }
 
 // excludes reports whether a document with this score and change time cannot be a top hit. It saves looking up the id.
-func (b *topHits) excludes(score, changed uint32) bool {
-	return b.full && (score < b.worst.score || score == b.worst.score && changed < b.worst.changed)
+func (h *topHits) excludes(score, changed uint32) bool {
+	return h.full && (score < h.worst.score || score == h.worst.score && changed < h.worst.changed)
 }
 
 // sort sorts the hits, trims them to the limit and returns them.
-func (b *topHits) sort() []scoredHit {
-	slices.SortFunc(b.hits, compareHits)
-	if len(b.hits) >= b.limit {
-		b.hits = b.hits[:b.limit]
-		b.worst, b.full = b.hits[b.limit-1], true
+func (h *topHits) sort() []scoredHit {
+	slices.SortFunc(h.hits, compareHits)
+	if len(h.hits) >= h.limit {
+		h.hits = h.hits[:h.limit]
+		h.worst, h.full = h.hits[h.limit-1], true
 	}
-	return b.hits
+	return h.hits
 }

@@ -115,7 +115,7 @@ func (a *applier) writeBlobs(e *record.Edit) error {
 			a.update.set.put(key, firstRecord[:])
 			a.newBlobs[h] = true
 		}
-		a.update.blobs = append(a.update.blobs, Missing{h, firstRecord})
+		a.update.blobs = append(a.update.blobs, BlobRef{h, firstRecord})
 	}
 	return nil
 }

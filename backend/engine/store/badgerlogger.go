@@ -15,32 +15,32 @@ type badgerLogger struct{ log *slog.Logger }
 const badgerMessageBytesMax = 400
 
 // logTruncated logs a formatted message, cut to badgerMessageBytesMax.
-func (q badgerLogger) logTruncated(level slog.Level, format string, args ...any) {
+func (l badgerLogger) logTruncated(level slog.Level, format string, args ...any) {
 	text := strings.TrimSpace(fmt.Sprintf(format, args...))
 	if len(text) > badgerMessageBytesMax {
 		text = text[:badgerMessageBytesMax] + "…"
 	}
-	q.log.Log(context.Background(), level, "database: "+text)
+	l.log.Log(context.Background(), level, "database: "+text)
 }
 
 // Errorf logs as a warning: the store decides what is an error.
-func (q badgerLogger) Errorf(format string, args ...any) {
-	q.logTruncated(slog.LevelWarn, format, args...)
+func (l badgerLogger) Errorf(format string, args ...any) {
+	l.logTruncated(slog.LevelWarn, format, args...)
 }
 
 // cacheWarningPrefixes match the warnings that Badger logs every minute about caches that are deliberately small.
 var cacheWarningPrefixes = []string{"%s might be too small", "Cache life expectancy"}
 
 // Warningf logs a warning, unless it is one of the recurring ones about small caches.
-func (q badgerLogger) Warningf(format string, args ...any) {
+func (l badgerLogger) Warningf(format string, args ...any) {
 	hasPrefix := func(prefix string) bool { return strings.HasPrefix(format, prefix) }
 	if !slices.ContainsFunc(cacheWarningPrefixes, hasPrefix) {
-		q.logTruncated(slog.LevelWarn, format, args...)
+		l.logTruncated(slog.LevelWarn, format, args...)
 	}
 }
 
 // Infof drops the message.
-func (q badgerLogger) Infof(string, ...any) {}
+func (l badgerLogger) Infof(string, ...any) {}
 
 // Debugf drops the message.
-func (q badgerLogger) Debugf(string, ...any) {}
+func (l badgerLogger) Debugf(string, ...any) {}

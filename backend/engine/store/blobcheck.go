@@ -119,7 +119,7 @@ func (b *Blobs) OnDamage(notify func()) {
 
 // DamagedBlob is a blob that failed its check and has not been replaced yet.
 type DamagedBlob struct {
-	Missing        // zero if no stored edit references the blob
+	BlobRef        // zero if no stored edit references the blob
 	Path    string // where the damaged copy is kept
 }
 
@@ -136,7 +136,7 @@ func (b *Blobs) ListDamaged() ([]DamagedBlob, error) {
 		return nil, err
 	}
 	missing, _ := b.Missing()
-	byPath := make(map[string]Missing, len(missing)) // the name of an encrypted file does not reveal its hash
+	byPath := make(map[string]BlobRef, len(missing)) // the name of an encrypted file does not reveal its hash
 	for _, blob := range missing {
 		byPath[b.damagedPath(blob.Hash)] = blob
 	}

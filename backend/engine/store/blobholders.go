@@ -77,7 +77,7 @@ func (b *Blobs) Holder(h record.Hash) (record.DeviceID, bool) {
 
 // Drop evicts a blob from this device; it can be downloaded again when needed. It fails with a conflict unless another device is known
 // to hold it.
-func (b *Blobs) Drop(blob Missing) error {
+func (b *Blobs) Drop(blob BlobRef) error {
 	const op = "store.Blobs.Drop"
 	if _, known := b.Holder(blob.Hash); !known {
 		return fault.New(fault.Conflict, op, "Nobody else is known to keep this attached file, so it stays here.")

@@ -22,7 +22,7 @@ func TestABlobWithoutAnotherHolderIsNotDropped(t *testing.T) {
 	_, err = s.Append(ctx, d)
 	must(t, err)
 	commitAll(t, s)
-	if err := b.Drop(Missing{hash, about}); !fault.Is(err, fault.Conflict) || !b.Has(hash) {
+	if err := b.Drop(BlobRef{hash, about}); !fault.Is(err, fault.Conflict) || !b.Has(hash) {
 		t.Fatalf("it was dropped: %v", err)
 	}
 	keeper := newSigner("N").ID()
@@ -42,9 +42,9 @@ func TestABlobWithoutAnotherHolderIsNotDropped(t *testing.T) {
 	if len(found) != 0 {
 		t.Errorf("the notes are taken for damage: %v", found)
 	}
-	must(t, b.Drop(Missing{hash, about}))
+	must(t, b.Drop(BlobRef{hash, about}))
 	missing, _ := b.Missing()
-	if b.Has(hash) || len(missing) != 1 || missing[0] != (Missing{hash, about}) {
+	if b.Has(hash) || len(missing) != 1 || missing[0] != (BlobRef{hash, about}) {
 		t.Errorf("after the drop %v is missing", missing)
 	}
 	if _, known := b.Holder(hash); known {

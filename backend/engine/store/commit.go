@@ -15,7 +15,7 @@ type storeUpdate struct {
 	records  []record.ID    // affected records in addition to those named by added and removed
 	frontier *record.Frontier
 	raft     *RaftPosition
-	blobs    []Missing                    // blobs referenced by edits that are new to this store
+	blobs    []BlobRef                    // blobs referenced by edits that are new to this store
 	redacted *redactionRow                // what the update erases in the space of frontier
 	states   map[record.ID]*workingRecord // the record states that the update commits
 
@@ -100,12 +100,12 @@ func (s *Store) updateMemory(c *storeUpdate) {
 }
 
 // affectedRecords returns the update's records and those of its added and removed edits, possibly with duplicates.
-func (c *storeUpdate) affectedRecords() []record.ID {
-	ids := slices.Clone(c.records)
-	for _, e := range c.added {
+func (u *storeUpdate) affectedRecords() []record.ID {
+	ids := slices.Clone(u.records)
+	for _, e := range u.added {
 		ids = append(ids, affectedRecords(e)...)
 	}
-	for _, e := range c.removed {
+	for _, e := range u.removed {
 		ids = append(ids, affectedRecords(e)...)
 	}
 	return ids

@@ -28,7 +28,7 @@ type attempt struct {
 }
 
 // save tries to save n new records in one step.
-func (y *saveLog) save(s *Store, name string, n int) {
+func (l *saveLog) save(s *Store, name string, n int) {
 	var a attempt
 	var drafts []record.Draft
 	for i := range n {
@@ -37,39 +37,39 @@ func (y *saveLog) save(s *Store, name string, n int) {
 		drafts = append(drafts, draftOf(id, true, title))
 	}
 	_, err := s.Append(context.Background(), drafts...)
-	y.mu.Lock()
-	defer y.mu.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if err == nil {
-		y.saved = append(y.saved, a)
+		l.saved = append(l.saved, a)
 	} else {
-		y.refused = append(y.refused, a)
+		l.refused = append(l.refused, a)
 	}
 }
 
 // runSaves saves sequentially and concurrently, with saves both smaller and larger than a frame.
-func (y *saveLog) runSaves(s *Store) {
+func (l *saveLog) runSaves(s *Store) {
 	for i := range 3 {
-		y.save(s, fmt.Sprintf("alone %d", i), 1+i)
+		l.save(s, fmt.Sprintf("alone %d", i), 1+i)
 	}
 	var together sync.WaitGroup
 	for i := range 6 {
-		together.Go(func() { y.save(s, fmt.Sprintf("together %d", i), 2) })
+		together.Go(func() { l.save(s, fmt.Sprintf("together %d", i), 2) })
 	}
 	together.Wait()
-	y.save(s, "last", 40)
+	l.save(s, "last", 40)
 }
 
 // check verifies that acknowledged saves are present and that the others are complete or absent.
-func (y *saveLog) check(t *testing.T, s *Store) {
+func (l *saveLog) check(t *testing.T, s *Store) {
 	t.Helper()
-	for _, a := range y.saved {
+	for _, a := range l.saved {
 		for i, id := range a.ids {
 			if got := titleOf(t, s, id); got != a.titles[i] {
 				t.Errorf("the answered save %q holds %q", a.titles[i], got)
 			}
 		}
 	}
-	for _, a := range y.refused {
+	for _, a := range l.refused {
 		there := 0
 		for _, id := range a.ids {
 			if titleOf(t, s, id) != "" {

@@ -26,33 +26,33 @@ type deferredRow struct {
 const deferredBytesMax = 6 << 20
 
 // put buffers a row under its key and adds its size to the total.
-func (o *deferredRows) put(key []byte, row deferredRow) {
-	if o.rows == nil {
-		o.rows = map[string]deferredRow{}
+func (r *deferredRows) put(key []byte, row deferredRow) {
+	if r.rows == nil {
+		r.rows = map[string]deferredRow{}
 	}
 	row.bytes += len(key) + len(row.value)
-	o.rows[string(key)] = row
-	o.bytes += row.bytes
+	r.rows[string(key)] = row
+	r.bytes += row.bytes
 }
 
 // has reports whether the row is buffered and therefore not in the database yet.
-func (o *deferredRows) has(key []byte) bool {
-	_, found := o.rows[string(key)]
+func (r *deferredRows) has(key []byte) bool {
+	_, found := r.rows[string(key)]
 	return found
 }
 
 // drop discards a buffered row that is no longer needed.
-func (o *deferredRows) drop(key []byte) {
-	if row, found := o.rows[string(key)]; found {
-		delete(o.rows, string(key))
-		o.bytes -= row.bytes
+func (r *deferredRows) drop(key []byte) {
+	if row, found := r.rows[string(key)]; found {
+		delete(r.rows, string(key))
+		r.bytes -= row.bytes
 	}
 }
 
 // sortedRows encodes the buffered rows and returns them in key order.
-func (o *deferredRows) sortedRows() ([]Row, error) {
-	rows := make([]Row, 0, len(o.rows))
-	for key, row := range o.rows {
+func (r *deferredRows) sortedRows() ([]Row, error) {
+	rows := make([]Row, 0, len(r.rows))
+	for key, row := range r.rows {
 		value := row.value
 		if row.edit != nil {
 			var err error

@@ -43,20 +43,20 @@ func (s *Store) delayNotification(edits []*record.Edit) bool {
 }
 
 // has reports whether the notification for a record is still delayed.
-func (h *delayedNotifications) has(id record.ID) bool {
-	_, newer := h.newer[id]
-	_, older := h.older[id]
+func (n *delayedNotifications) has(id record.ID) bool {
+	_, newer := n.newer[id]
+	_, older := n.older[id]
 	return newer || older
 }
 
 // remove forgets records that are being published now.
-func (h *delayedNotifications) remove(ids []record.ID) {
-	if len(h.newer)+len(h.older) == 0 {
+func (n *delayedNotifications) remove(ids []record.ID) {
+	if len(n.newer)+len(n.older) == 0 {
 		return
 	}
 	for _, id := range ids {
-		delete(h.newer, id)
-		delete(h.older, id)
+		delete(n.newer, id)
+		delete(n.older, id)
 	}
 }
 

@@ -30,22 +30,22 @@ const (
 
 // check returns fault.DiskFull if writing bytes would use up the reserve, and records the result for Health. It asks the file system
 // only once every diskCheckIntervalBytes.
-func (r *diskGuard) check(bytes int) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.left -= int64(bytes); r.left > 0 || bytes == 0 {
+func (g *diskGuard) check(bytes int) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.left -= int64(bytes); g.left > 0 || bytes == 0 {
 		return nil
 	}
-	free, err := r.files.FreeBytes(r.dir)
+	free, err := g.files.FreeBytes(g.dir)
 	if err != nil {
 		return nil // unknown free space does not mean that the disk is full
 	}
-	full := free < r.reserve+uint64(2*bytes)
-	r.full.Store(full)
+	full := free < g.reserve+uint64(2*bytes)
+	g.full.Store(full)
 	if full {
-		return errDiskFull(r.dir)
+		return errDiskFull(g.dir)
 	}
-	r.left = diskCheckIntervalBytes
+	g.left = diskCheckIntervalBytes
 	return nil
 }
 

@@ -28,13 +28,13 @@ func (s *Store) FullSnapshot(ctx context.Context) (*Snapshot, error) {
 }
 
 // Frontiers returns the frontiers of all spaces in the snapshot, ordered by name.
-func (n *Snapshot) Frontiers() ([]record.Frontier, error) {
+func (s *Snapshot) Frontiers() ([]record.Frontier, error) {
 	var all []record.Frontier
-	err := scan(n.reader.txn, []byte{famFrontier}, func(_, value []byte) error {
+	err := scan(s.reader.txn, []byte{famFrontier}, func(_, value []byte) error {
 		var f record.Frontier
 		err := record.Decode(value, &f)
 		all = append(all, f)
 		return err
 	})
-	return all, n.reader.db.readFault(err, "store.Snapshot")
+	return all, s.reader.db.readFault(err, "store.Snapshot")
 }

@@ -26,7 +26,7 @@ type Health struct {
 	DatabaseBytes  int64
 	JournalBytes   int64
 	DiskFull       bool // a write was refused, and writes will fail until space is freed
-	Decayed        bool // the last check of the open database's tables found damage; the next Open moves the database aside
+	TablesDamaged  bool // the last check of the open database's tables found damage; the next Open moves the database aside
 }
 
 // incompleteName is the metadata key that holds the path of a damaged database until the replica is known to have caught up again.
@@ -84,7 +84,7 @@ func (s *Store) Health() Health {
 		ClockSuspicion: clockWarning(s.cfg.Wall(), s.newestCommitTime()), FolderWarning: s.health.folderWarning, Damage: s.health.damage,
 		Forks: int(
 			s.health.forks.Load(),
-		), JournalBytes: s.health.journalBytes.Load(), Decayed: s.health.tablesDamaged.Load(),
+		), JournalBytes: s.health.journalBytes.Load(), TablesDamaged: s.health.tablesDamaged.Load(),
 		DiskFull: s.diskGuard.full.Load() || s.journalDiskGuard.full.Load(),
 	}
 	if !s.health.completed.Load() {

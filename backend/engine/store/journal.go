@@ -80,9 +80,9 @@ func newSegment(number int) *segment {
 }
 
 // trackEdit records that the segment contains the edit with header e.
-func (g *segment) trackEdit(e *record.Header) {
+func (s *segment) trackEdit(e *record.Header) {
 	key := spaceIncarnation{e.Space, e.ID.Incarnation}
-	g.newest[key] = max(g.newest[key], e.ID.Sequence)
+	s.newest[key] = max(s.newest[key], e.ID.Sequence)
 }
 
 func (j *journal) path(number int) string {
@@ -266,8 +266,8 @@ func (j *journal) trim(done func(spaceIncarnation, uint64) bool, before func() e
 }
 
 // isObsolete reports whether done holds for the newest edit of every incarnation in the segment.
-func (g *segment) isObsolete(done func(spaceIncarnation, uint64) bool) bool {
-	for at, sequence := range g.newest {
+func (s *segment) isObsolete(done func(spaceIncarnation, uint64) bool) bool {
+	for at, sequence := range s.newest {
 		if !done(at, sequence) {
 			return false
 		}

@@ -83,25 +83,25 @@ func (m *manifest) orphanTables(o badger.Options) ([]orphanTable, error) {
 
 // inspect finds the table's key and newest version by trying each of the folder's keys, since only the manifest records which one is
 // right.
-func (s *orphanTable) inspect(o badger.Options, keys *badger.KeyRegistry) {
+func (t *orphanTable) inspect(o badger.Options, keys *badger.KeyRegistry) {
 	o.ChecksumVerificationMode = options.OnTableRead
 	if len(o.EncryptionKey) > 0 {
-		s.key = 1
+		t.key = 1
 	}
-	for ; ; s.key++ {
-		key, err := keys.DataKey(s.key)
+	for ; ; t.key++ {
+		key, err := keys.DataKey(t.key)
 		if err != nil {
-			s.err = cmp.Or(s.err, err)
+			t.err = cmp.Or(t.err, err)
 			return
 		}
 		indexes, err := newIndexCache(o)
 		if err != nil {
-			s.err = err
+			t.err = err
 			return
 		}
-		s.newest, s.err = checkTable(table.NewFilename(s.id, o.Dir), o, o.Compression, key, indexes)
+		t.newest, t.err = checkTable(table.NewFilename(t.id, o.Dir), o, o.Compression, key, indexes)
 		indexes.Close()
-		if s.err == nil {
+		if t.err == nil {
 			return
 		}
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // BlobRef is a blob that a stored edit references. It may or may not be on this device.
-type Missing struct {
+type BlobRef struct {
 	Hash   record.Hash
 	Record record.ID // the first record that the edit modifies, or zero if unknown
 }
@@ -32,13 +32,13 @@ func (b *Blobs) Wanted(maxCount int) []record.Hash {
 }
 
 // Missing returns all missing blobs, in no particular order, and a revision that changes whenever the list does.
-func (b *Blobs) Missing() ([]Missing, uint64) {
+func (b *Blobs) Missing() ([]BlobRef, uint64) {
 	b.store.buildMissingIndex()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	all := make([]Missing, 0, len(b.index.missing))
+	all := make([]BlobRef, 0, len(b.index.missing))
 	for hash, recordID := range b.index.missing {
-		all = append(all, Missing{hash, recordID})
+		all = append(all, BlobRef{hash, recordID})
 	}
 	return all, b.index.revision
 }
@@ -60,10 +60,10 @@ func firstRecordOf(e *record.Edit) record.ID {
 }
 
 // blobsReferencedBy returns an edit's blobs, each attributed to the edit's first record.
-func blobsReferencedBy(e *record.Edit) []Missing {
-	refs := make([]Missing, 0, len(e.Blobs))
+func blobsReferencedBy(e *record.Edit) []BlobRef {
+	refs := make([]BlobRef, 0, len(e.Blobs))
 	for _, hash := range e.Blobs {
-		refs = append(refs, Missing{hash, firstRecordOf(e)})
+		refs = append(refs, BlobRef{hash, firstRecordOf(e)})
 	}
 	return refs
 }
@@ -84,13 +84,13 @@ func (s *Store) buildMissingIndex() {
 }
 
 // Referenced returns every blob that a stored edit references, present or not, once for each space.
-func (b *Blobs) Referenced() ([]Missing, error) { return b.store.referencedBlobs() }
+func (b *Blobs) Referenced() ([]BlobRef, error) { return b.store.referencedBlobs() }
 
 // referencedBlobs returns the blobs that edits reference, those of committed edits first.
-func (s *Store) referencedBlobs() ([]Missing, error) {
+func (s *Store) referencedBlobs() ([]BlobRef, error) {
 	s.mu.RLock()
 	spaces := s.spacesLocked(record.ID{})
-	var refs, tentative []Missing
+	var refs, tentative []BlobRef
 	for _, edits := range s.pending.ordered {
 		for _, e := range edits {
 			tentative = append(tentative, blobsReferencedBy(e)...)
@@ -128,13 +128,13 @@ func (b *Blobs) ReferencedIn(space record.Space) ([]record.Hash, error) {
 }
 
 // referencedBlobsIn returns the blobs that a space's committed edits reference.
-func (r *reader) referencedBlobsIn(space record.Space) (refs []Missing, err error) {
+func (r *reader) referencedBlobsIn(space record.Space) (refs []BlobRef, err error) {
 	err = scan(r.txn, spaceKey(famBlob, space), func(key, value []byte) error {
 		_, rest, ok := splitSpace(key)
 		if !ok || len(rest) != len(record.Hash{}) {
 			return nil
 		}
-		blob := Missing{Hash: record.Hash(rest)}
+		blob := BlobRef{Hash: record.Hash(rest)}
 		if len(value) == len(blob.Record) {
 			blob.Record = record.ID(value)
 		}
@@ -151,7 +151,7 @@ func (b *Blobs) isIndexBuilt() bool {
 }
 
 // setIndex rebuilds the index of missing blobs from all referenced ones, leaving out those that are present or erased.
-func (b *Blobs) setIndex(refs []Missing) {
+func (b *Blobs) setIndex(refs []BlobRef) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.index = missingIndex{built: true, missing: map[record.Hash]record.ID{}, revision: b.index.revision + 1}
@@ -161,7 +161,7 @@ func (b *Blobs) setIndex(refs []Missing) {
 }
 
 // addMissingLocked adds a blob to the index unless it is present or erased. The first known record is kept. The caller holds mu.
-func (b *Blobs) addMissingLocked(blob Missing) {
+func (b *Blobs) addMissingLocked(blob BlobRef) {
 	if known := b.index.missing[blob.Hash]; known == (record.ID{}) && !b.redacted[blob.Hash] && !b.Has(blob.Hash) {
 		b.index.missing[blob.Hash] = blob.Record
 		b.index.revision++
@@ -169,7 +169,7 @@ func (b *Blobs) addMissingLocked(blob Missing) {
 }
 
 // addMissing adds the blobs of a new edit to the index, if it has been built.
-func (b *Blobs) addMissing(refs []Missing) {
+func (b *Blobs) addMissing(refs []BlobRef) {
 	if len(refs) == 0 {
 		return
 	}

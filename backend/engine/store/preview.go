@@ -13,11 +13,11 @@ const previewMax = 2000
 
 // Preview returns the encoded states of the given records, in order and up to maxBytes, for SpaceImport.Preview. It skips records that
 // are not in the snapshot.
-func (n *SpaceSnapshot) Preview(ids []record.ID, maxBytes int) (states [][]byte, err error) {
+func (s *SpaceSnapshot) Preview(ids []record.ID, maxBytes int) (states [][]byte, err error) {
 	for _, id := range ids {
-		state, err := get(n.reader.txn, recordKey(famState, n.frontier.Space, id))
+		state, err := get(s.reader.txn, recordKey(famState, s.frontier.Space, id))
 		if err != nil {
-			return nil, n.reader.db.readFault(err, "store.SnapshotSpace")
+			return nil, s.reader.db.readFault(err, "store.SnapshotSpace")
 		}
 		if maxBytes -= len(state); maxBytes < 0 {
 			break
@@ -71,9 +71,9 @@ func (s *Store) dropPreviews(space record.Space) (dropped bool) {
 }
 
 // yieldPreviews calls yield with the view of each previewed record, in no particular order.
-func (w *viewScan) yieldPreviews(ctx context.Context, yield func(*record.State) error) error {
-	for _, state := range w.previews {
-		if err := yieldState(ctx, yield, w.foldTentative(state)); err != nil {
+func (s *viewScan) yieldPreviews(ctx context.Context, yield func(*record.State) error) error {
+	for _, state := range s.previews {
+		if err := yieldState(ctx, yield, s.foldTentative(state)); err != nil {
 			return err
 		}
 	}

@@ -84,25 +84,25 @@ type rowCopier struct {
 }
 
 // put queues a copy of the row, so the caller may reuse key and value.
-func (w *rowCopier) put(key, value []byte) error {
-	w.rows = append(w.rows, Row{bytes.Clone(key), append([]byte{}, value...)})
-	if w.bytes += len(key) + len(value) + 32; w.bytes < txnBytesMax/2 && len(w.rows) < txnRowsMax {
+func (c *rowCopier) put(key, value []byte) error {
+	c.rows = append(c.rows, Row{bytes.Clone(key), append([]byte{}, value...)})
+	if c.bytes += len(key) + len(value) + 32; c.bytes < txnBytesMax/2 && len(c.rows) < txnRowsMax {
 		return nil
 	}
-	return w.flush()
+	return c.flush()
 }
 
 // flush writes the queued rows to the new database, after checking for disk space.
-func (w *rowCopier) flush() error {
-	if err := w.diskGuard.check(w.bytes); err != nil {
+func (c *rowCopier) flush() error {
+	if err := c.diskGuard.check(c.bytes); err != nil {
 		return err
 	}
-	for batch := range batches(w.rows, txnBytesMax) {
-		if err := w.fresh.transact(batch); err != nil {
+	for batch := range batches(c.rows, txnBytesMax) {
+		if err := c.fresh.transact(batch); err != nil {
 			return err
 		}
 	}
-	w.rows, w.bytes = w.rows[:0], 0
+	c.rows, c.bytes = c.rows[:0], 0
 	return nil
 }
 

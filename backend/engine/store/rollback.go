@@ -10,8 +10,8 @@ import (
 
 // Rollback records that this replica was restored from an earlier copy of itself: peers hold later edits of this device than it does.
 type Rollback struct {
-	Noticed clock.Stamp `cbor:"1,keyasint"` // when the rollback was detected
-	Stood   clock.Stamp `cbor:"2,keyasint"` // the newest stamp in the restored copy
+	DetectedAt clock.Stamp `cbor:"1,keyasint"` // when the rollback was detected
+	RestoredTo clock.Stamp `cbor:"2,keyasint"` // the newest stamp in the restored copy
 }
 
 // rollbackMetaName is the metadata key of the last Rollback.
@@ -49,7 +49,9 @@ func (s *Store) noteMissingOwnEdit(set *writeSet, at clock.Stamp) {
 		"This device's data is an earlier copy: others know of later work of it. What was shared comes back.", "copy",
 		s.newestAtOpen.Time(),
 	)
-	if err := set.putEncoded(metaKey(rollbackMetaName), Rollback{Noticed: clock.At(s.cfg.Wall()), Stood: s.newestAtOpen}); err != nil {
+	if err := set.putEncoded(metaKey(rollbackMetaName), Rollback{
+		DetectedAt: clock.At(s.cfg.Wall()), RestoredTo: s.newestAtOpen,
+	}); err != nil {
 		s.cfg.Log.Error("That this is an earlier copy could not be noted.", "code", fault.CodeOf(err))
 	}
 }

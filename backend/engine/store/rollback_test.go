@@ -58,7 +58,7 @@ func TestARollbackIsDetectedFromASnapshot(t *testing.T) {
 			c.taken(others, copied)
 			found, err := copied.LastRollback()
 			must(t, err)
-			if noticed := found.Noticed != 0; noticed != c.want || noticed && found.Stood != stood {
+			if noticed := found.DetectedAt != 0; noticed != c.want || noticed && found.RestoredTo != stood {
 				t.Errorf("it is noticed as %+v; the copy stood at %v", found, stood)
 			}
 			if copied.Frontier(lyon) != others.Frontier(lyon) {

@@ -34,7 +34,7 @@ func TestDamageToAnOpenDatabaseIsReported(t *testing.T) {
 		must(t, file.Close())
 	}
 	must(t, s.CheckTables())
-	if !s.Health().Decayed {
+	if !s.Health().TablesDamaged {
 		t.Error("a look at the tables finds nothing")
 	}
 	found, err := s.Verify(t.Context())

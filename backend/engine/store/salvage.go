@@ -43,10 +43,10 @@ func (s *Store) openSalvage(folder string) *salvage {
 }
 
 // copyLocalRows copies the readable rows of localFamilies to a new database.
-func (v *salvage) copyLocalRows(fresh *database) error {
+func (s *salvage) copyLocalRows(fresh *database) error {
 	var rows []Row
 	for i := range localFamilies {
-		err := v.scan([]byte{localFamilies[i]}, func(key, value []byte) error {
+		err := s.scan([]byte{localFamilies[i]}, func(key, value []byte) error {
 			if localFamilies[i] == famTentative {
 				if _, err := decodeTentative(value); err != nil {
 					return nil
@@ -56,7 +56,7 @@ func (v *salvage) copyLocalRows(fresh *database) error {
 			return nil
 		})
 		if err != nil {
-			v.store.cfg.Log.Warn("Some rows of the damaged database could not be read.", "error", err)
+			s.store.cfg.Log.Warn("Some rows of the damaged database could not be read.", "error", err)
 		}
 	}
 	for batch := range batches(rows, txnBytesMax) {
@@ -68,33 +68,33 @@ func (v *salvage) copyLocalRows(fresh *database) error {
 }
 
 // scan calls f for each row with the prefix and converts Badger's panics into errors.
-func (v *salvage) scan(prefix []byte, f func(key, value []byte) error) (err error) {
+func (s *salvage) scan(prefix []byte, f func(key, value []byte) error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("panic: %v", p)
 		}
 	}()
-	txn := v.db.NewTransaction(false)
+	txn := s.db.NewTransaction(false)
 	defer txn.Discard()
 	return scan(txn, prefix, f)
 }
 
 // replayCommits applies the unbroken start of each space's log to the new database.
-func (v *salvage) replayCommits(ctx context.Context) {
-	w := logReplayer{store: v.store, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{}}
-	err := v.scan([]byte{famFrontier}, func(_, value []byte) error {
+func (s *salvage) replayCommits(ctx context.Context) {
+	w := logReplayer{store: s.store, broken: map[record.Space]bool{}, ends: map[record.Space]uint64{}}
+	err := s.scan([]byte{famFrontier}, func(_, value []byte) error {
 		var f record.Frontier
 		if record.Decode(value, &f) == nil {
 			w.ends[f.Space] = f.Commit
 		}
 		return nil
 	})
-	err = errors.Join(err, v.scan([]byte{famCommit}, func(key, value []byte) error { return w.addRow(ctx, key, value) }))
-	v.store.health.commitsBeforeDamage = w.ends
+	err = errors.Join(err, s.scan([]byte{famCommit}, func(key, value []byte) error { return w.addRow(ctx, key, value) }))
+	s.store.health.commitsBeforeDamage = w.ends
 	if err = errors.Join(err, w.finishSpace(ctx)); err != nil {
-		v.store.cfg.Log.Warn("Some of the damaged log could not be read.", "error", err)
+		s.store.cfg.Log.Warn("Some of the damaged log could not be read.", "error", err)
 	}
-	v.store.cfg.Log.Info("Agreed changes were taken out of the damaged database.", "commits", w.applied)
+	s.store.cfg.Log.Info("Agreed changes were taken out of the damaged database.", "commits", w.applied)
 }
 
 // logReplayer groups log rows into entries and applies them, up to the first gap in each space. Commits with the same time belong to
@@ -110,71 +110,71 @@ type logReplayer struct {
 }
 
 // addRow adds one log row to the current entry, first applying that entry if the row starts another.
-func (w *logReplayer) addRow(ctx context.Context, key, value []byte) error {
+func (r *logReplayer) addRow(ctx context.Context, key, value []byte) error {
 	space, rest, ok := splitSpace(key)
 	if !ok || len(rest) != 8 {
 		return nil
 	}
-	if space != w.space {
-		if err := w.finishSpace(ctx); err != nil {
+	if space != r.space {
+		if err := r.finishSpace(ctx); err != nil {
 			return err
 		}
-		w.space, w.next = space, 1
+		r.space, r.next = space, 1
 	}
 	var c Commit
-	if w.broken[space] || binary.BigEndian.Uint64(rest) != w.next || record.Decode(value, &c) != nil || c.Redacted {
-		w.broken[space], w.entry = true, record.Entry{}
+	if r.broken[space] || binary.BigEndian.Uint64(rest) != r.next || record.Decode(value, &c) != nil || c.Redacted {
+		r.broken[space], r.entry = true, record.Entry{}
 		return nil
 	}
-	if c.Generation != w.entry.Generation || c.Time != w.entry.Time {
-		if err := w.flush(ctx); err != nil {
+	if c.Generation != r.entry.Generation || c.Time != r.entry.Time {
+		if err := r.flush(ctx); err != nil {
 			return err
 		}
 	}
-	if len(w.entry.Edits) == 0 {
-		w.entry = record.Entry{Format: record.EntryFormat, Space: space, Generation: c.Generation, EvaluatedAt: w.next - 1, Time: c.Time}
+	if len(r.entry.Edits) == 0 {
+		r.entry = record.Entry{Format: record.EntryFormat, Space: space, Generation: c.Generation, EvaluatedAt: r.next - 1, Time: c.Time}
 	}
-	w.entry.Edits, w.entry.Outcomes = append(w.entry.Edits, c.Sealed), append(w.entry.Outcomes, c.Outcome)
-	w.next++
+	r.entry.Edits, r.entry.Outcomes = append(r.entry.Edits, c.Sealed), append(r.entry.Outcomes, c.Outcome)
+	r.next++
 	return nil
 }
 
 // finishSpace applies a space's last entry, but only if the log was read to its end, so that the entry is known to be complete.
-func (w *logReplayer) finishSpace(ctx context.Context) error {
-	if w.next == 0 || w.ends[w.space] != w.next-1 {
-		w.entry = record.Entry{}
+func (r *logReplayer) finishSpace(ctx context.Context) error {
+	if r.next == 0 || r.ends[r.space] != r.next-1 {
+		r.entry = record.Entry{}
 	}
-	return w.flush(ctx)
+	return r.flush(ctx)
 }
 
 // flush applies the current entry. If that fails, the rest of the space's log is skipped.
-func (w *logReplayer) flush(ctx context.Context) error {
-	entry := w.entry
-	w.entry = record.Entry{}
-	if len(entry.Edits) == 0 || w.broken[entry.Space] {
+func (r *logReplayer) flush(ctx context.Context) error {
+	entry := r.entry
+	r.entry = record.Entry{}
+	if len(entry.Edits) == 0 || r.broken[entry.Space] {
 		return ctx.Err()
 	}
-	if err := w.raiseGeneration(ctx, entry); err != nil {
+	if err := r.raiseGeneration(ctx, entry); err != nil {
 		return err
 	}
-	applied, err := w.store.Apply(ctx, entry, RaftPosition{})
+	applied, err := r.store.Apply(ctx, entry, RaftPosition{})
 	if err != nil || !applied {
-		w.broken[entry.Space] = true
-		w.store.cfg.Log.Warn("A part of the damaged log could not be applied again.", "space", string(entry.Space), "error", err)
+		r.broken[entry.Space] = true
+		r.store.cfg.Log.Warn("A part of the damaged log could not be applied again.", "space", string(entry.Space), "error", err)
 		return ctx.Err()
 	}
-	w.applied += len(entry.Edits)
+	r.applied += len(entry.Edits)
 	return ctx.Err()
 }
 
 // raiseGeneration raises the space to the entry's generation. Originally an entry without edits did that, and those leave no row in the
 // log.
-func (w *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) error {
-	at := w.store.Frontier(entry.Space)
+func (r *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) error {
+	at := r.store.Frontier(entry.Space)
 	if at.Commit == 0 || at.Generation >= entry.Generation {
 		return nil
 	}
-	_, err := w.store.Apply(
+	_, err := r.store.Apply(
 		ctx,
 		record.Entry{Format: record.EntryFormat, Space: entry.Space, Generation: entry.Generation, EvaluatedAt: at.Commit},
 		RaftPosition{},
@@ -183,14 +183,14 @@ func (w *logReplayer) raiseGeneration(ctx context.Context, entry record.Entry) e
 }
 
 // close closes the damaged database. Errors and panics are only logged.
-func (v *salvage) close() {
+func (s *salvage) close() {
 	defer func() {
 		if p := recover(); p != nil {
-			v.store.cfg.Log.Warn("The damaged database could not be closed.", "error", fmt.Sprint(p))
+			s.store.cfg.Log.Warn("The damaged database could not be closed.", "error", fmt.Sprint(p))
 		}
 	}()
-	if err := v.db.Close(); err != nil {
-		v.store.cfg.Log.Warn("The damaged database could not be closed.", "error", err)
+	if err := s.db.Close(); err != nil {
+		s.store.cfg.Log.Warn("The damaged database could not be closed.", "error", err)
 	}
 }
 

@@ -14,30 +14,30 @@ type scanTracker struct {
 }
 
 // begin registers a running scan.
-func (w *scanTracker) begin() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.running == 0 {
-		w.idle = make(chan struct{})
+func (t *scanTracker) begin() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.running == 0 {
+		t.idle = make(chan struct{})
 	}
-	w.running++
+	t.running++
 }
 
 // end unregisters a scan, and wakes the waiters if it was the last.
-func (w *scanTracker) end() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.running--
-	if w.running == 0 {
-		close(w.idle)
+func (t *scanTracker) end() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.running--
+	if t.running == 0 {
+		close(t.idle)
 	}
 }
 
 // wait blocks until no scan is running, maxWait has elapsed or ctx is done.
-func (w *scanTracker) wait(ctx context.Context, maxWait time.Duration) {
-	w.mu.Lock()
-	idle, running := w.idle, w.running
-	w.mu.Unlock()
+func (t *scanTracker) wait(ctx context.Context, maxWait time.Duration) {
+	t.mu.Lock()
+	idle, running := t.idle, t.running
+	t.mu.Unlock()
 	if running == 0 {
 		return
 	}

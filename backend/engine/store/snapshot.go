@@ -51,18 +51,18 @@ func (s *Store) Snapshot(ctx context.Context) (*Snapshot, error) {
 }
 
 // Position returns the Raft position of the snapshot.
-func (n *Snapshot) Position() RaftPosition { return n.position }
+func (s *Snapshot) Position() RaftPosition { return s.position }
 
 // Close releases the snapshot.
-func (n *Snapshot) Close() { n.once.Do(n.reader.close) }
+func (s *Snapshot) Close() { s.once.Do(s.reader.close) }
 
 // WriteTo streams the snapshot with checksums; Restore reads it.
-func (n *Snapshot) WriteTo(w io.Writer) (int64, error) {
+func (s *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	out := &frameWriter{w: bufio.NewWriterSize(w, 1<<16), sum: sha256.New()}
 	out.write([]byte(snapshotMagic))
 	for i := range sharedFamilies {
-		if err := n.writeFamily(out, sharedFamilies[i]); err != nil {
-			return out.written, n.reader.db.readFault(err, "store.Snapshot")
+		if err := s.writeFamily(out, sharedFamilies[i]); err != nil {
+			return out.written, s.reader.db.readFault(err, "store.Snapshot")
 		}
 	}
 	out.flush()
@@ -75,9 +75,9 @@ func (n *Snapshot) WriteTo(w io.Writer) (int64, error) {
 }
 
 // writeFamily streams all rows of one key family, except the committed rows of spaces that are only partly imported.
-func (n *Snapshot) writeFamily(out *frameWriter, family byte) error {
+func (s *Snapshot) writeFamily(out *frameWriter, family byte) error {
 	importing := map[record.Space]bool{}
-	err := scanKeys(n.reader.txn, []byte{famImport}, func(key []byte) error {
+	err := scanKeys(s.reader.txn, []byte{famImport}, func(key []byte) error {
 		if space, _, ok := splitSpace(key); ok {
 			importing[space] = true
 		}
@@ -86,7 +86,7 @@ func (n *Snapshot) writeFamily(out *frameWriter, family byte) error {
 	if err != nil {
 		return err
 	}
-	return scan(n.reader.txn, []byte{family}, func(key, value []byte) error {
+	return scan(s.reader.txn, []byte{family}, func(key, value []byte) error {
 		if space, _, ok := splitSpace(key); ok && importing[space] && bytes.IndexByte([]byte(spaceFamilies), family) >= 0 {
 			return nil // skip spaces that are only partly imported
 		}
@@ -106,42 +106,42 @@ type frameWriter struct {
 }
 
 // addRow buffers a row, and writes a frame once the buffer reaches snapshotFrameBytes.
-func (p *frameWriter) addRow(r Row) {
-	p.rows = append(p.rows, r)
-	if p.bytes += len(r.Key) + len(r.Value); p.bytes >= snapshotFrameBytes {
-		p.flush()
+func (w *frameWriter) addRow(r Row) {
+	w.rows = append(w.rows, r)
+	if w.bytes += len(r.Key) + len(r.Value); w.bytes >= snapshotFrameBytes {
+		w.flush()
 	}
 }
 
 // flush writes the buffered rows, if any, as one frame.
-func (p *frameWriter) flush() {
-	if len(p.rows) > 0 {
-		p.writeFrame(snapshotFrame{Rows: p.rows})
-		p.rows, p.bytes = nil, 0
+func (w *frameWriter) flush() {
+	if len(w.rows) > 0 {
+		w.writeFrame(snapshotFrame{Rows: w.rows})
+		w.rows, w.bytes = nil, 0
 	}
 }
 
 // writeFrame encodes a frame, writes it with its length and checksum, and adds it to the stream's hash.
-func (p *frameWriter) writeFrame(frame snapshotFrame) {
-	if p.err != nil {
+func (w *frameWriter) writeFrame(frame snapshotFrame) {
+	if w.err != nil {
 		return
 	}
 	body, err := record.Encode(frame)
 	if err != nil {
-		p.err = err
+		w.err = err
 		return
 	}
-	p.sum.Write(body)
+	w.sum.Write(body)
 	head := binary.LittleEndian.AppendUint32(nil, uint32(len(body)))
-	p.write(binary.LittleEndian.AppendUint32(head, crc32.Checksum(body, castagnoli)))
-	p.write(body)
+	w.write(binary.LittleEndian.AppendUint32(head, crc32.Checksum(body, castagnoli)))
+	w.write(body)
 }
 
 // write writes and counts raw bytes, unless an earlier write failed.
-func (p *frameWriter) write(raw []byte) {
-	if p.err == nil {
+func (w *frameWriter) write(raw []byte) {
+	if w.err == nil {
 		var n int
-		n, p.err = p.w.Write(raw)
-		p.written += int64(n)
+		n, w.err = w.w.Write(raw)
+		w.written += int64(n)
 	}
 }

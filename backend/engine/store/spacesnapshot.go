@@ -61,83 +61,83 @@ func (s *Store) SnapshotSpace(ctx context.Context, space record.Space, logCommit
 }
 
 // Frontier returns the frontier that the receiver will have after the import.
-func (n *SpaceSnapshot) Frontier() record.Frontier { return n.frontier }
+func (s *SpaceSnapshot) Frontier() record.Frontier { return s.frontier }
 
 // RecordsFirst sends the records before everything else, for a receiver that uses ImportRecordsFirst. Call it before Next.
-func (n *SpaceSnapshot) RecordsFirst() { n.order = recordsFirst }
+func (s *SpaceSnapshot) RecordsFirst() { s.order = recordsFirst }
 
 // Records returns the number of records in the snapshot.
-func (n *SpaceSnapshot) Records() (count uint64, err error) {
-	err = scanKeys(n.reader.txn, spaceKey(famState, n.frontier.Space), func([]byte) error {
+func (s *SpaceSnapshot) Records() (count uint64, err error) {
+	err = scanKeys(s.reader.txn, spaceKey(famState, s.frontier.Space), func([]byte) error {
 		count++
 		return nil
 	})
-	return count, n.reader.db.readFault(err, "store.SnapshotSpace")
+	return count, s.reader.db.readFault(err, "store.SnapshotSpace")
 }
 
 // Next returns the chunk after a key, with at most maxBytes but at least one row. after is nil for the first chunk and may be the last
 // key of any earlier chunk, so an interrupted transfer can resume.
-func (n *SpaceSnapshot) Next(after []byte, maxBytes int) (Chunk, error) {
+func (s *SpaceSnapshot) Next(after []byte, maxBytes int) (Chunk, error) {
 	c := Chunk{Last: after}
-	if n.rows == nil || !bytes.Equal(after, n.last) {
-		n.seek(after)
+	if s.rows == nil || !bytes.Equal(after, s.last) {
+		s.seek(after)
 	}
 	for left := maxBytes; ; {
-		full, err := n.fillChunk(&c, &left)
+		full, err := s.fillChunk(&c, &left)
 		if err != nil {
-			return c, n.reader.db.readFault(err, "store.SnapshotSpace")
+			return c, s.reader.db.readFault(err, "store.SnapshotSpace")
 		}
 		if full {
-			n.last = c.Last
+			s.last = c.Last
 			return c, nil
 		}
-		if n.family+1 == len(n.order) {
+		if s.family+1 == len(s.order) {
 			break
 		}
-		n.seekFamily(n.family+1, nil)
+		s.seekFamily(s.family+1, nil)
 	}
-	n.last, c.Done = c.Last, true
+	s.last, c.Done = c.Last, true
 	return c, nil
 }
 
 // seek positions the iterator after a key, or at the start if it is nil.
-func (n *SpaceSnapshot) seek(after []byte) {
+func (s *SpaceSnapshot) seek(after []byte) {
 	family := 0
 	if len(after) > 0 {
-		family = max(0, n.order.rank(after[0]))
+		family = max(0, s.order.rank(after[0]))
 	}
-	n.seekFamily(family, after)
+	s.seekFamily(family, after)
 }
 
 // seekFamily positions the iterator at a family's first included row, or after the key if it belongs to that family.
-func (n *SpaceSnapshot) seekFamily(family int, after []byte) {
-	prefix := spaceKey(n.order[family], n.frontier.Space)
+func (s *SpaceSnapshot) seekFamily(family int, after []byte) {
+	prefix := spaceKey(s.order[family], s.frontier.Space)
 	from := prefix
 	if prefix[0] == famCommit {
-		from = numberKey(famCommit, n.frontier.Space, n.logFrom)
+		from = numberKey(famCommit, s.frontier.Space, s.logFrom)
 	}
 	if bytes.HasPrefix(after, prefix) {
 		from = append(bytes.Clone(after), 0)
 	}
-	n.closeIterator()
-	n.family, n.rows = family, n.reader.txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
-	n.rows.Seek(from)
+	s.closeIterator()
+	s.family, s.rows = family, s.reader.txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
+	s.rows.Seek(from)
 }
 
-func (n *SpaceSnapshot) closeIterator() {
-	if n.rows != nil {
-		n.rows.Close()
-		n.rows = nil
+func (s *SpaceSnapshot) closeIterator() {
+	if s.rows != nil {
+		s.rows.Close()
+		s.rows = nil
 	}
 }
 
 // fillChunk adds rows of the current family to a chunk and reports whether the chunk is full.
-func (n *SpaceSnapshot) fillChunk(c *Chunk, left *int) (full bool, err error) {
-	for ; n.rows.Valid(); n.rows.Next() {
-		item := n.rows.Item()
+func (s *SpaceSnapshot) fillChunk(c *Chunk, left *int) (full bool, err error) {
+	for ; s.rows.Valid(); s.rows.Next() {
+		item := s.rows.Item()
 		key := item.Key()
 		err := item.Value(func(value []byte) error {
-			if key[0] == famEdit && len(value) == 8 && binary.BigEndian.Uint64(value) < n.logFrom {
+			if key[0] == famEdit && len(value) == 8 && binary.BigEndian.Uint64(value) < s.logFrom {
 				return nil
 			}
 			size := len(key) + len(value) + 8
@@ -157,10 +157,10 @@ func (n *SpaceSnapshot) fillChunk(c *Chunk, left *int) (full bool, err error) {
 }
 
 // Close releases the snapshot.
-func (n *SpaceSnapshot) Close() {
-	n.once.Do(func() {
-		n.closeIterator()
-		n.reader.close()
+func (s *SpaceSnapshot) Close() {
+	s.once.Do(func() {
+		s.closeIterator()
+		s.reader.close()
 	})
 }
 

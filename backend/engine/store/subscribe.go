@@ -41,41 +41,41 @@ type changeAccumulator struct {
 }
 
 // add merges a change set into the backlog. Beyond changeSetRecordsMax records, it reports Everything instead of listing them.
-func (m *changeAccumulator) add(n ChangeSet) {
-	if !m.nonEmpty {
-		*m = changeAccumulator{nonEmpty: true, records: map[record.ID]struct{}{}, moved: map[record.Space]struct{}{}}
+func (a *changeAccumulator) add(n ChangeSet) {
+	if !a.nonEmpty {
+		*a = changeAccumulator{nonEmpty: true, records: map[record.ID]struct{}{}, moved: map[record.Space]struct{}{}}
 	}
-	m.set.Revision, m.set.Pending = n.Revision, n.Pending
-	m.set.Everything = m.set.Everything || n.Everything
+	a.set.Revision, a.set.Pending = n.Revision, n.Pending
+	a.set.Everything = a.set.Everything || n.Everything
 	for _, space := range n.Moved {
-		m.moved[space] = struct{}{}
+		a.moved[space] = struct{}{}
 	}
-	if m.set.Everything {
-		m.records = nil
+	if a.set.Everything {
+		a.records = nil
 		return
 	}
 	for _, id := range n.Records {
-		m.records[id] = struct{}{}
+		a.records[id] = struct{}{}
 	}
-	if len(m.records) > changeSetRecordsMax {
-		m.set.Everything, m.records = true, nil
+	if len(a.records) > changeSetRecordsMax {
+		a.set.Everything, a.records = true, nil
 	}
 }
 
 // take returns the merged change set and empties the backlog. It returns false if the backlog was empty.
-func (m *changeAccumulator) take() (ChangeSet, bool) {
-	if !m.nonEmpty {
+func (a *changeAccumulator) take() (ChangeSet, bool) {
+	if !a.nonEmpty {
 		return ChangeSet{}, false
 	}
-	set := m.set
-	for id := range m.records {
+	set := a.set
+	for id := range a.records {
 		set.Records = append(set.Records, id)
 	}
-	for space := range m.moved {
+	for space := range a.moved {
 		set.Moved = append(set.Moved, space)
 	}
 	slices.Sort(set.Moved)
-	*m = changeAccumulator{}
+	*a = changeAccumulator{}
 	return set, true
 }
 
@@ -173,28 +173,28 @@ func (s *Store) Revision() uint64 {
 }
 
 // publish passes a change set to every subscription without blocking.
-func (a *subscriberList) publish(n ChangeSet) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for sub := range a.members {
+func (l *subscriberList) publish(n ChangeSet) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for sub := range l.members {
 		sub.publish(n)
 	}
 }
 
-func (a *subscriberList) remove(sub *Subscription) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	delete(a.members, sub)
+func (l *subscriberList) remove(sub *Subscription) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	delete(l.members, sub)
 }
 
 // close ends all subscriptions, refuses new ones and waits for their goroutines.
-func (a *subscriberList) close() {
-	a.mu.Lock()
-	a.closed = true
-	for sub := range a.members {
+func (l *subscriberList) close() {
+	l.mu.Lock()
+	l.closed = true
+	for sub := range l.members {
 		sub.once.Do(func() { close(sub.end) })
 	}
-	clear(a.members)
-	a.mu.Unlock()
-	a.running.Wait()
+	clear(l.members)
+	l.mu.Unlock()
+	l.running.Wait()
 }

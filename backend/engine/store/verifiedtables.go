@@ -75,43 +75,43 @@ func readVerifiedTables(folder string) *verifiedTables {
 
 // verify records a table as intact if its checksum is unchanged since it was last verified, or else if check succeeds. It returns the
 // error of check.
-func (p *verifiedTables) verify(id uint64, path string, check func() error) error {
+func (t *verifiedTables) verify(id uint64, path string, check func() error) error {
 	s, err := checksumFile(path)
-	if before, known := p.previous[id]; err != nil || !known || before != s {
+	if before, known := t.previous[id]; err != nil || !known || before != s {
 		if err := check(); err != nil {
 			return err
 		}
 	}
 	if err == nil {
-		p.mu.Lock()
-		p.current[id] = s
-		p.mu.Unlock()
+		t.mu.Lock()
+		t.current[id] = s
+		t.mu.Unlock()
 	}
 	return nil
 }
 
 // carryOver keeps a table's previous entry without reading the table. It returns false if there is no such entry.
-func (p *verifiedTables) carryOver(id uint64) bool {
-	before, known := p.previous[id]
+func (t *verifiedTables) carryOver(id uint64) bool {
+	before, known := t.previous[id]
 	if known {
-		p.mu.Lock()
-		p.current[id] = before
-		p.mu.Unlock()
+		t.mu.Lock()
+		t.current[id] = before
+		t.mu.Unlock()
 	}
 	return known
 }
 
 // save writes the list for the next start, if it changed.
-func (p *verifiedTables) save() error {
-	if maps.Equal(p.previous, p.current) {
+func (t *verifiedTables) save() error {
+	if maps.Equal(t.previous, t.current) {
 		return nil
 	}
-	raw, err := record.Encode(p.current)
+	raw, err := record.Encode(t.current)
 	if err != nil {
 		return err
 	}
 	return diskfile.Replace(
-		filepath.Join(p.folder, verifiedTablesName), binary.BigEndian.AppendUint32(raw, crc32.Checksum(raw, castagnoli)), fileMode,
+		filepath.Join(t.folder, verifiedTablesName), binary.BigEndian.AppendUint32(raw, crc32.Checksum(raw, castagnoli)), fileMode,
 	)
 }
 

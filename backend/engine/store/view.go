@@ -151,30 +151,30 @@ type viewScan struct {
 
 // run starts the reader and the decoders and yields the committed records, then the previews, then the records that are only tentative.
 // It returns the first error.
-func (w *viewScan) run(ctx context.Context, yield func(*record.State) error) error {
-	w.rows, w.states = make(chan []Row, scanReadAhead), make(chan []*record.State, scanReadAhead)
-	w.folded = map[record.ID]bool{}
+func (s *viewScan) run(ctx context.Context, yield func(*record.State) error) error {
+	s.rows, s.states = make(chan []Row, scanReadAhead), make(chan []*record.State, scanReadAhead)
+	s.folded = map[record.ID]bool{}
 	var decoders, all sync.WaitGroup
-	all.Go(w.readRows)
+	all.Go(s.readRows)
 	for range runtime.GOMAXPROCS(0) {
-		decoders.Go(w.decodeRows)
+		decoders.Go(s.decodeRows)
 	}
-	all.Go(func() { decoders.Wait(); close(w.states) })
-	for batch := range w.states {
+	all.Go(func() { decoders.Wait(); close(s.states) })
+	for batch := range s.states {
 		for _, state := range batch {
-			if w.firstError() == nil {
-				w.fail(yieldState(ctx, yield, state))
+			if s.firstError() == nil {
+				s.fail(yieldState(ctx, yield, state))
 			}
 		}
 	}
 	all.Wait()
-	if w.firstError() == nil {
-		w.fail(w.yieldPreviews(ctx, yield))
+	if s.firstError() == nil {
+		s.fail(s.yieldPreviews(ctx, yield))
 	}
-	if w.firstError() == nil {
-		w.fail(w.yieldUncommitted(yield))
+	if s.firstError() == nil {
+		s.fail(s.yieldUncommitted(yield))
 	}
-	return w.firstError()
+	return s.firstError()
 }
 
 // yieldState calls yield unless state is nil or ctx is done.
@@ -186,39 +186,39 @@ func yieldState(ctx context.Context, yield func(*record.State) error, state *rec
 }
 
 // fail records the scan's first error and stops its goroutines. It ignores nil.
-func (w *viewScan) fail(err error) {
+func (s *viewScan) fail(err error) {
 	if err == nil {
 		return
 	}
-	w.mu.Lock()
-	if w.err == nil {
-		w.err = err
+	s.mu.Lock()
+	if s.err == nil {
+		s.err = err
 	}
-	w.mu.Unlock()
-	w.stopOnce.Do(func() { close(w.stop) })
+	s.mu.Unlock()
+	s.stopOnce.Do(func() { close(s.stop) })
 }
 
-func (w *viewScan) firstError() error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.err
+func (s *viewScan) firstError() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.err
 }
 
 // readRows sends the record rows of all spaces to the decoders in batches.
-func (w *viewScan) readRows() {
-	defer close(w.rows)
+func (s *viewScan) readRows() {
+	defer close(s.rows)
 	var batch []Row
 	send := func() error {
 		select {
-		case w.rows <- batch:
+		case s.rows <- batch:
 			batch = make([]Row, 0, scanBatchRows)
 			return nil
-		case <-w.stop:
+		case <-s.stop:
 			return errStop
 		}
 	}
-	for _, space := range w.spaces {
-		err := scan(w.reader.txn, spaceKey(famState, space), func(_, value []byte) error {
+	for _, space := range s.spaces {
+		err := scan(s.reader.txn, spaceKey(famState, space), func(_, value []byte) error {
 			batch = append(batch, Row{Value: value})
 			if len(batch) < scanBatchRows {
 				return nil
@@ -226,7 +226,7 @@ func (w *viewScan) readRows() {
 			return send()
 		})
 		if err != nil {
-			w.fail(w.reader.db.readFault(err, "store.EachView"))
+			s.fail(s.reader.db.readFault(err, "store.EachView"))
 			return
 		}
 	}
@@ -236,40 +236,40 @@ func (w *viewScan) readRows() {
 }
 
 // decodeRows decodes batches of record rows, applies their tentative edits and passes the views on, until the reader is done.
-func (w *viewScan) decodeRows() {
-	for batch := range w.rows {
+func (s *viewScan) decodeRows() {
+	for batch := range s.rows {
 		states := make([]*record.State, 0, len(batch))
 		for _, row := range batch {
 			state, err := record.DecodeState(row.Value)
 			if err != nil {
-				w.fail(err)
+				s.fail(err)
 				continue
 			}
-			states = append(states, w.foldTentative(state))
+			states = append(states, s.foldTentative(state))
 		}
 		select {
-		case w.states <- states:
-		case <-w.stop:
+		case s.states <- states:
+		case <-s.stop:
 		}
 	}
 }
 
 // foldTentative returns the state with its tentative edits applied, and marks the record as handled.
-func (w *viewScan) foldTentative(state *record.State) *record.State {
-	edits := w.tentative[state.ID]
+func (s *viewScan) foldTentative(state *record.State) *record.State {
+	edits := s.tentative[state.ID]
 	if len(edits) == 0 {
 		return state
 	}
-	w.mu.Lock()
-	w.folded[state.ID] = true
-	w.mu.Unlock()
+	s.mu.Lock()
+	s.folded[state.ID] = true
+	s.mu.Unlock()
 	return fold(state.ID, state, edits)
 }
 
 // yieldUncommitted yields the records that exist only as tentative edits.
-func (w *viewScan) yieldUncommitted(yield func(*record.State) error) error {
-	for id, edits := range w.tentative {
-		if w.folded[id] {
+func (s *viewScan) yieldUncommitted(yield func(*record.State) error) error {
+	for id, edits := range s.tentative {
+		if s.folded[id] {
 			continue
 		}
 		if state := fold(id, nil, edits); state != nil {

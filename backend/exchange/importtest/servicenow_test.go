@@ -28,8 +28,8 @@ func (emptyViews) View(record.ID) (*record.State, error) { return nil, nil }
 // recordingAppender collects the drafts that a run would have stored.
 type recordingAppender struct{ drafts []record.Draft }
 
-func (c *recordingAppender) Append(_ context.Context, drafts ...record.Draft) ([]record.EditID, error) {
-	c.drafts = append(c.drafts, drafts...)
+func (a *recordingAppender) Append(_ context.Context, drafts ...record.Draft) ([]record.EditID, error) {
+	a.drafts = append(a.drafts, drafts...)
 	return make([]record.EditID, len(drafts)), nil
 }
 

@@ -18,8 +18,8 @@ import (
 // existingRecords are the records that a site has before the import.
 type existingRecords []*record.State
 
-func (p existingRecords) EachView(_ context.Context, yield func(*record.State) error) error {
-	for _, state := range p {
+func (r existingRecords) EachView(_ context.Context, yield func(*record.State) error) error {
+	for _, state := range r {
 		if err := yield(state); err != nil {
 			return err
 		}
@@ -27,8 +27,8 @@ func (p existingRecords) EachView(_ context.Context, yield func(*record.State) e
 	return nil
 }
 
-func (p existingRecords) View(id record.ID) (*record.State, error) {
-	for _, state := range p {
+func (r existingRecords) View(id record.ID) (*record.State, error) {
+	for _, state := range r {
 		if state.ID == id {
 			return state, nil
 		}
@@ -36,28 +36,28 @@ func (p existingRecords) View(id record.ID) (*record.State, error) {
 	return nil, nil
 }
 
-func (p *existingRecords) add(kind, title string, more ...string) record.ID {
+func (r *existingRecords) add(kind, title string, more ...string) record.ID {
 	id := uuid.NewSHA1(uuid.NameSpaceOID, []byte(kind+title+strings.Join(more, "")))
 	fields := map[string]record.Field{"title": {Values: []record.Held{{Value: record.Text(title)}}}}
 	for i := 0; i+1 < len(more); i += 2 {
 		fields[more[i]] = record.Field{Values: []record.Held{{Value: record.Text(more[i+1])}}}
 	}
-	*p = append(*p, &record.State{ID: id, Kind: kind, Fields: fields})
+	*r = append(*r, &record.State{ID: id, Kind: kind, Fields: fields})
 	return id
 }
 
 // importTable imports a table of tickets or people into a site with these records.
-func (p existingRecords) importTable(t *testing.T, kindName, table string) (exchange.Summary, []record.Draft) {
+func (r existingRecords) importTable(t *testing.T, kindName, table string) (exchange.Summary, []record.Draft) {
 	t.Helper()
 	kinds := slices.Concat(record.Catalogue{}, identity.Kinds(), ticket.Kinds(), catalog.Kinds())
-	here, err := exchange.NewDirectory(t.Context(), p)
+	here, err := exchange.NewDirectory(t.Context(), r)
 	if err != nil {
 		t.Fatal(err)
 	}
 	choice := func(_, field, word string) string {
 		return map[string]string{"channel/Phone": "phone", "impact/High": "1"}[field+"/"+word]
 	}
-	around := exchange.TableOptions{Space: space, Views: p, Directory: here, Choice: choice}
+	around := exchange.TableOptions{Space: space, Views: r, Directory: here, Choice: choice}
 	source, err := exchange.ReadTable(strings.NewReader(table), exchange.TableMapping{Kind: kindName}, kinds, around)
 	if err != nil {
 		t.Fatal(err)

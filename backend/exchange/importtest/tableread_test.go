@@ -81,9 +81,9 @@ func newTableFixture(t testing.TB, here existingRecords) *tableFixture {
 }
 
 // read returns every item of a table, and its layout.
-func (s *tableFixture) read(t testing.TB, table string, mapping exchange.TableMapping) ([]exchange.Item, *exchange.Layout) {
+func (f *tableFixture) read(t testing.TB, table string, mapping exchange.TableMapping) ([]exchange.Item, *exchange.Layout) {
 	t.Helper()
-	source, err := exchange.ReadTable(strings.NewReader(table), mapping, s.kinds, s.around)
+	source, err := exchange.ReadTable(strings.NewReader(table), mapping, f.kinds, f.around)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,43 +25,43 @@ func newFakeSite(t *testing.T) *fakeSite {
 	return l
 }
 
-func (l *fakeSite) View(id record.ID) (*record.State, error) {
-	if len(l.edits[id]) == 0 {
+func (s *fakeSite) View(id record.ID) (*record.State, error) {
+	if len(s.edits[id]) == 0 {
 		return nil, nil
 	}
-	return record.Fold(id, nil, l.edits[id]), nil
+	return record.Fold(id, nil, s.edits[id]), nil
 }
 
-func (l *fakeSite) edit(mutations ...record.Mutation) {
-	l.now += clock.Stamp(1 << 30)
+func (s *fakeSite) edit(mutations ...record.Mutation) {
+	s.now += clock.Stamp(1 << 30)
 	edit := &record.Edit{
 		Header: record.Header{
-			ID: record.EditID{Incarnation: record.Incarnation{Number: 1}, Sequence: uint64(l.now)}, Time: l.now, Space: space,
+			ID: record.EditID{Incarnation: record.Incarnation{Number: 1}, Sequence: uint64(s.now)}, Time: s.now, Space: space,
 		},
 	}
 	edit.Mutations = mutations
 	id := mutations[0].Record
-	l.edits[id] = append(l.edits[id], edit)
+	s.edits[id] = append(s.edits[id], edit)
 }
 
 // importTable imports a table and returns its items.
-func (l *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
+func (s *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
 	t.Helper()
-	items, layout := l.read(t, table, exchange.TableMapping{})
+	items, layout := s.read(t, table, exchange.TableMapping{})
 	if layout.HasOpenQuestions() {
 		t.Fatalf("it asks %+v", layout.Questions)
 	}
 	for _, item := range items {
 		if item.Skip == "" {
-			l.edit(item.Mutations...)
+			s.edit(item.Mutations...)
 		}
 	}
 	return items
 }
 
-func (l *fakeSite) shown(t *testing.T, id record.ID, field string) string {
+func (s *fakeSite) shown(t *testing.T, id record.ID, field string) string {
 	t.Helper()
-	state, err := l.View(id)
+	state, err := s.View(id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,9 +225,9 @@ func TestATicketThatClosedByItselfStaysClosed(t *testing.T) {
 	}
 }
 
-func (l *fakeSite) seen(t *testing.T, id record.ID, field string) []record.EditID {
+func (s *fakeSite) seen(t *testing.T, id record.ID, field string) []record.EditID {
 	t.Helper()
-	state, err := l.View(id)
+	state, err := s.View(id)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -182,14 +182,14 @@ func Read(raw []byte) (*Inventory, error) {
 }
 
 // addSecurityFields sets whether the system disk is encrypted and an antivirus is up to date, if the agent reported that.
-func (f *agentReport) addSecurityFields(device Row) {
-	for _, drive := range f.Content.Drives {
+func (r *agentReport) addSecurityFields(device Row) {
+	for _, drive := range r.Content.Drives {
 		if (drive.System || drive.Mount == "/") && drive.Encrypted != "" {
 			device.set(record.CustomFieldPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
 		}
 	}
 	current := false
-	for _, guard := range f.Content.Guards {
+	for _, guard := range r.Content.Guards {
 		current = current || guard.Enabled && guard.Current
 		device.set(record.CustomFieldPrefix+"virus_guard_current", strconv.FormatBool(current))
 	}

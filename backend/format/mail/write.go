@@ -30,24 +30,24 @@ type Outgoing struct {
 }
 
 // Bytes encodes the mail as a MIME message.
-func (l *Outgoing) Bytes() ([]byte, error) {
-	text, html, contentIDs := l.withEmbeddedPictures()
+func (o *Outgoing) Bytes() ([]byte, error) {
+	text, html, contentIDs := o.withEmbeddedPictures()
 	b := enmime.Builder().From(
-		singleLine(l.From.Name), l.From.Email,
-	).To(singleLine(l.To.Name), l.To.Email).Subject(singleLine(l.Subject)).Date(l.Date)
-	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
+		singleLine(o.From.Name), o.From.Email,
+	).To(singleLine(o.To.Name), o.To.Email).Subject(singleLine(o.Subject)).Date(o.Date)
+	b = b.Header("Message-ID", "<"+o.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
 	if html != "" {
 		b = b.HTML([]byte(html))
 	}
-	if len(l.References) > 0 {
-		b = b.Header("In-Reply-To", "<"+l.References[len(l.References)-1]+">").Header(
-			"References", "<"+strings.Join(l.References, "> <")+">",
+	if len(o.References) > 0 {
+		b = b.Header("In-Reply-To", "<"+o.References[len(o.References)-1]+">").Header(
+			"References", "<"+strings.Join(o.References, "> <")+">",
 		)
 	}
-	if l.Submitted != "" {
-		b = b.Header("Auto-Submitted", l.Submitted)
+	if o.Submitted != "" {
+		b = b.Header("Auto-Submitted", o.Submitted)
 	}
-	for i, file := range l.Files {
+	for i, file := range o.Files {
 		if id, embedded := contentIDs[i]; embedded {
 			b = b.AddInline(file.Content, file.Media, file.Name, id)
 		} else {

@@ -6,22 +6,22 @@ import "strconv"
 func pageAlias(chapter int) string { return "{chapter " + strconv.Itoa(chapter) + "}" }
 
 // Contents lists the chapters that follow, each with its page number.
-func (p *Document) Contents(titles []string) {
+func (d *Document) Contents(titles []string) {
 	const numberWidth = 12
-	height := p.textSize * pointMM * lineFactor
+	height := d.textSize * pointMM * lineFactor
 	for i, title := range titles {
-		p.ensureSpace(height)
-		p.draw(p.left, p.pdf.GetY(), height, []run{{text: pageAlias(i)}})
-		p.draw(p.left+numberWidth, p.pdf.GetY(), height, []run{{text: p.truncate(run{text: title}, p.availableWidth()-numberWidth)}})
-		p.advance(height + 1)
+		d.ensureSpace(height)
+		d.draw(d.left, d.pdf.GetY(), height, []run{{text: pageAlias(i)}})
+		d.draw(d.left+numberWidth, d.pdf.GetY(), height, []run{{text: d.truncate(run{text: title}, d.availableWidth()-numberWidth)}})
+		d.advance(height + 1)
 	}
 }
 
 // Chapter starts a chapter on a new page, so that its pages can be handed out separately.
-func (p *Document) Chapter(docType, title string) {
-	p.pdf.AddPage()
-	p.pdf.SetY(margin)
-	p.pdf.RegisterAlias(pageAlias(p.chapters), strconv.Itoa(p.pdf.PageNo()))
-	p.chapters++
-	p.Title(docType, title)
+func (d *Document) Chapter(docType, title string) {
+	d.pdf.AddPage()
+	d.pdf.SetY(margin)
+	d.pdf.RegisterAlias(pageAlias(d.chapters), strconv.Itoa(d.pdf.PageNo()))
+	d.chapters++
+	d.Title(docType, title)
 }

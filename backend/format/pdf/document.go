@@ -27,9 +27,9 @@ type Options struct {
 }
 
 // fontFiles returns the configured fallback font files, or those of the operating system if none are configured.
-func (l *Options) fontFiles() []string {
-	if l.Fonts != nil {
-		return l.Fonts
+func (o *Options) fontFiles() []string {
+	if o.Fonts != nil {
+		return o.Fonts
 	}
 	return systemFontPaths()
 }
@@ -106,37 +106,37 @@ func New(options Options) *Document {
 const pageCountAlias = "{n}"
 
 // drawLetterhead writes the organisation's name and address above a rule. Without an organisation it writes nothing.
-func (p *Document) drawLetterhead() {
-	if p.options.Organisation == "" {
+func (d *Document) drawLetterhead() {
+	if d.options.Organisation == "" {
 		return
 	}
-	p.writeLine(run{text: p.options.Organisation, style: bold, size: 11, colour: accent})
-	if address := strings.Join(p.options.Address, " · "); address != "" {
-		p.writeLine(run{text: address, size: p.smallSize, colour: muted})
+	d.writeLine(run{text: d.options.Organisation, style: bold, size: 11, colour: accent})
+	if address := strings.Join(d.options.Address, " · "); address != "" {
+		d.writeLine(run{text: address, size: d.smallSize, colour: muted})
 	}
-	p.pdf.SetY(p.pdf.GetY() + 1.5)
-	p.drawRule()
-	p.pdf.SetY(p.pdf.GetY() + 5)
+	d.pdf.SetY(d.pdf.GetY() + 1.5)
+	d.drawRule()
+	d.pdf.SetY(d.pdf.GetY() + 5)
 }
 
 // drawFooter writes the print time, time zone and title on the left of the footer, and "Page n of m" on the right.
-func (p *Document) drawFooter() {
-	width, height := p.pdf.GetPageSize()
+func (d *Document) drawFooter() {
+	width, height := d.pdf.GetPageSize()
 	pageLabel := "Page %s of " + pageCountAlias
-	if p.options.German {
+	if d.options.German {
 		pageLabel = "Seite %s von " + pageCountAlias
 	}
-	pageLabel = strings.Replace(pageLabel, "%s", strconv.Itoa(p.pdf.PageNo()), 1)
-	top, line := height-footerHeight, p.smallSize*pointMM*lineFactor
-	number := run{text: strings.Replace(pageLabel, pageCountAlias, "00", 1), size: p.smallSize, colour: muted}
-	x := width - margin - p.width(number)
+	pageLabel = strings.Replace(pageLabel, "%s", strconv.Itoa(d.pdf.PageNo()), 1)
+	top, line := height-footerHeight, d.smallSize*pointMM*lineFactor
+	number := run{text: strings.Replace(pageLabel, pageCountAlias, "00", 1), size: d.smallSize, colour: muted}
+	x := width - margin - d.width(number)
 	number.text = pageLabel
-	p.draw(x, top, line, []run{number})
+	d.draw(x, top, line, []run{number})
 	// the zone of all times on the page
-	printed := FormatTime(p.options.Printed, p.options.German) + " " + p.options.Printed.Location().String()
-	title := run{text: printed + "  ·  " + p.options.Title, size: p.smallSize, colour: muted}
-	title.text = p.truncate(title, x-margin-10)
-	p.draw(margin, top, line, []run{title})
+	printed := FormatTime(d.options.Printed, d.options.German) + " " + d.options.Printed.Location().String()
+	title := run{text: printed + "  ·  " + d.options.Title, size: d.smallSize, colour: muted}
+	title.text = d.truncate(title, x-margin-10)
+	d.draw(margin, top, line, []run{title})
 }
 
 // FormatTime formats a date and time for a document, in the time's own zone.
@@ -156,92 +156,92 @@ func FormatDate(at time.Time, german bool) string {
 }
 
 // drawRule draws a thin horizontal line across the text width at the current position.
-func (p *Document) drawRule() {
-	width, _ := p.pdf.GetPageSize()
-	p.pdf.SetDrawColor(rule.r, rule.g, rule.b)
-	p.pdf.SetLineWidth(0.25)
-	p.pdf.Line(p.left, p.pdf.GetY(), width-margin, p.pdf.GetY())
+func (d *Document) drawRule() {
+	width, _ := d.pdf.GetPageSize()
+	d.pdf.SetDrawColor(rule.r, rule.g, rule.b)
+	d.pdf.SetLineWidth(0.25)
+	d.pdf.Line(d.left, d.pdf.GetY(), width-margin, d.pdf.GetY())
 }
 
 // availableWidth returns the width between the current left edge and the right margin.
-func (p *Document) availableWidth() float64 {
-	width, _ := p.pdf.GetPageSize()
-	return width - margin - p.left
+func (d *Document) availableWidth() float64 {
+	width, _ := d.pdf.GetPageSize()
+	return width - margin - d.left
 }
 
 // bottom returns the lowest position for text on a page.
-func (p *Document) bottom() float64 {
-	_, height := p.pdf.GetPageSize()
+func (d *Document) bottom() float64 {
+	_, height := d.pdf.GetPageSize()
 	return height - footerHeight - 2
 }
 
 // ensureSpace starts a new page if less than height is left on this one.
-func (p *Document) ensureSpace(height float64) {
-	if p.pdf.GetY()+height > p.bottom() {
-		p.pdf.AddPage()
-		p.pdf.SetY(margin)
+func (d *Document) ensureSpace(height float64) {
+	if d.pdf.GetY()+height > d.bottom() {
+		d.pdf.AddPage()
+		d.pdf.SetY(margin)
 	}
 }
 
-func (p *Document) advance(height float64) { p.pdf.SetY(p.pdf.GetY() + height) }
+func (d *Document) advance(height float64) { d.pdf.SetY(d.pdf.GetY() + height) }
 
 // headingSize scales a heading's size for large print.
-func (p *Document) headingSize(size float64) float64 {
-	if p.options.Large {
+func (d *Document) headingSize(size float64) float64 {
+	if d.options.Large {
 		return size * 1.25
 	}
 	return size
 }
 
 // Title writes the document's title, with its type (docType) above it.
-func (p *Document) Title(docType, title string) {
+func (d *Document) Title(docType, title string) {
 	if docType != "" {
-		p.writeLine(run{text: docType, size: p.textSize, colour: muted})
+		d.writeLine(run{text: docType, size: d.textSize, colour: muted})
 	}
-	p.writeParagraph([]run{{text: title, style: bold, size: p.headingSize(16)}})
-	p.advance(blockGap)
+	d.writeParagraph([]run{{text: title, style: bold, size: d.headingSize(16)}})
+	d.advance(blockGap)
 }
 
 // Heading starts a section. It is never left alone at the end of a page.
-func (p *Document) Heading(text string) { p.writeHeading(text, 12) }
+func (d *Document) Heading(text string) { d.writeHeading(text, 12) }
 
 // writeHeading writes a bold heading of the given size in points, on a new page unless four lines of text fit below it.
-func (p *Document) writeHeading(text string, size float64) {
-	size = p.headingSize(size)
-	p.ensureSpace(size*pointMM*lineFactor + 4*p.textSize*pointMM*lineFactor)
-	p.advance(blockGap)
-	p.writeParagraph([]run{{text: text, style: bold, size: size}})
-	p.advance(blockGap / 2)
+func (d *Document) writeHeading(text string, size float64) {
+	size = d.headingSize(size)
+	d.ensureSpace(size*pointMM*lineFactor + 4*d.textSize*pointMM*lineFactor)
+	d.advance(blockGap)
+	d.writeParagraph([]run{{text: text, style: bold, size: size}})
+	d.advance(blockGap / 2)
 }
 
 // Text writes a paragraph of plain text.
-func (p *Document) Text(text string) {
-	p.writeParagraph([]run{{text: text}})
-	p.advance(blockGap)
+func (d *Document) Text(text string) {
+	d.writeParagraph([]run{{text: text}})
+	d.advance(blockGap)
 }
 
 // Note writes an explanatory line in small type.
-func (p *Document) Note(text string) {
-	p.writeParagraph([]run{{text: text, size: p.smallSize, colour: muted}})
-	p.advance(blockGap / 2)
+func (d *Document) Note(text string) {
+	d.writeParagraph([]run{{text: text, size: d.smallSize, colour: muted}})
+	d.advance(blockGap / 2)
 }
 
 // Byline writes the author and time above a comment.
-func (p *Document) Byline(author, when string) {
-	p.ensureSpace(4 * p.textSize * pointMM * lineFactor)
-	p.advance(blockGap / 2)
-	p.writeParagraph([]run{{text: author, style: bold}, {text: "   " + when, size: p.smallSize, colour: muted}})
+func (d *Document) Byline(author, when string) {
+	d.ensureSpace(4 * d.textSize * pointMM * lineFactor)
+	d.advance(blockGap / 2)
+	d.writeParagraph([]run{{text: author, style: bold}, {text: "   " + when, size: d.smallSize, colour: muted}})
 }
 
 // Field is a labelled value.
 type Field struct{ Name, Value string }
 
 // Fields writes labelled values in two columns. A pair that does not fit on the page is written as paragraphs.
-func (p *Document) Fields(fields []Field) {
-	half := (p.availableWidth() - 6) / 2
+func (d *Document) Fields(fields []Field) {
+	half := (d.availableWidth() - 6) / 2
 	nameWidth := 0.0
 	for _, field := range fields {
-		nameWidth = max(nameWidth, p.width(run{text: field.Name, size: p.smallSize}))
+		nameWidth = max(nameWidth, d.width(run{text: field.Name, size: d.smallSize}))
 	}
 	nameWidth = min(nameWidth+4, half*0.45)
 	for i := 0; i < len(fields); i += 2 {
@@ -249,43 +249,43 @@ func (p *Document) Fields(fields []Field) {
 		var columns [2][][]run
 		lines := 1
 		for at, field := range pair {
-			columns[at] = p.wrap([]run{{text: field.Value}}, half-nameWidth)
+			columns[at] = d.wrap([]run{{text: field.Value}}, half-nameWidth)
 			lines = max(lines, len(columns[at]))
 		}
-		p.ensureSpace(float64(min(lines, 10)) * p.textSize * pointMM * lineFactor)
-		top := p.pdf.GetY()
-		height := p.textSize * pointMM * lineFactor
-		if top+float64(lines)*height > p.bottom() { // too long for the page; paragraphs can continue on the next
+		d.ensureSpace(float64(min(lines, 10)) * d.textSize * pointMM * lineFactor)
+		top := d.pdf.GetY()
+		height := d.textSize * pointMM * lineFactor
+		if top+float64(lines)*height > d.bottom() { // too long for the page; paragraphs can continue on the next
 			for _, field := range pair {
-				p.writeParagraph([]run{{text: field.Name + "  ", size: p.smallSize, colour: muted}, {text: field.Value}})
+				d.writeParagraph([]run{{text: field.Name + "  ", size: d.smallSize, colour: muted}, {text: field.Value}})
 			}
 			continue
 		}
 		for at, field := range pair {
-			x := p.left + float64(at)*(half+6)
-			p.draw(x, top, height, []run{{
-				text: p.truncate(run{text: field.Name, size: p.smallSize}, nameWidth-1), size: p.smallSize, colour: muted,
+			x := d.left + float64(at)*(half+6)
+			d.draw(x, top, height, []run{{
+				text: d.truncate(run{text: field.Name, size: d.smallSize}, nameWidth-1), size: d.smallSize, colour: muted,
 			}})
 			for n, line := range columns[at] {
-				p.draw(x+nameWidth, top+float64(n)*height, height, line)
+				d.draw(x+nameWidth, top+float64(n)*height, height, line)
 			}
 		}
-		p.pdf.SetY(top + float64(lines)*height + 0.6)
+		d.pdf.SetY(top + float64(lines)*height + 0.6)
 	}
-	p.advance(blockGap)
+	d.advance(blockGap)
 }
 
 // Write finishes the document and writes it.
-func (p *Document) Write(to io.Writer) error {
-	p.noteMissingScripts()
-	return p.pdf.Output(to)
+func (d *Document) Write(to io.Writer) error {
+	d.noteMissingScripts()
+	return d.pdf.Output(to)
 }
 
 // writeLine writes one line, truncated if it is too long.
-func (p *Document) writeLine(r run) {
-	height := cmp.Or(r.size, p.textSize) * pointMM * lineFactor
-	p.ensureSpace(height)
-	r.text = p.truncate(r, p.availableWidth())
-	p.draw(p.left, p.pdf.GetY(), height, []run{r})
-	p.advance(height)
+func (d *Document) writeLine(r run) {
+	height := cmp.Or(r.size, d.textSize) * pointMM * lineFactor
+	d.ensureSpace(height)
+	r.text = d.truncate(r, d.availableWidth())
+	d.draw(d.left, d.pdf.GetY(), height, []run{r})
+	d.advance(height)
 }

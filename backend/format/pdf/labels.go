@@ -70,7 +70,7 @@ func Labels(options Options, sheet Sheet, first int, labels []Label) (*Document,
 }
 
 // drawLabel draws one label at x, y: a QR code, the code and name beside it, and a barcode below if the label is large enough.
-func (p *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
+func (d *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 	x, y = x+labelEdge, y+labelEdge
 	width, height := sheet.Width-2*labelEdge, sheet.Height-2*labelEdge
 	square := height
@@ -81,41 +81,41 @@ func (p *Document) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 	if bars != nil {
 		square -= barcodeHeight + 1
 	}
-	if err := p.drawQRCode(x, y, square, label.Code); err != nil {
+	if err := d.drawQRCode(x, y, square, label.Code); err != nil {
 		return err
 	}
 	beside := x + square + 1.5
 	room := x + width - beside
 	size := min(square*0.32/pointMM/lineFactor, 12)
 	code := run{text: label.Code, style: bold, size: size}
-	for p.width(code) > room && code.size > 4 {
+	for d.width(code) > room && code.size > 4 {
 		code.size -= 0.5
 	}
-	code.text = p.truncate(code, room)
+	code.text = d.truncate(code, room)
 	lineHeight := size * pointMM * lineFactor
-	p.draw(beside, y, lineHeight, []run{code})
+	d.draw(beside, y, lineHeight, []run{code})
 	small := run{size: max(size*0.75, 4)}
-	lines := p.wrap([]run{{text: label.Name, size: small.size}}, room)
+	lines := d.wrap([]run{{text: label.Name, size: small.size}}, room)
 	step := small.size * pointMM * 1.2
 	for i, line := range lines {
 		if top := y + lineHeight + float64(i)*step; top+step <= y+square+0.2 {
-			p.draw(beside, top, step, line)
+			d.draw(beside, top, step, line)
 		}
 	}
 	if bars != nil {
-		p.drawBarcode(x, y+height-barcodeHeight, width, bars)
+		d.drawBarcode(x, y+height-barcodeHeight, width, bars)
 	}
 	return nil
 }
 
 // drawQRCode draws a QR code, for phones.
-func (p *Document) drawQRCode(x, y, side float64, text string) error {
+func (d *Document) drawQRCode(x, y, side float64, text string) error {
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
 		return err
 	}
 	module := side / float64(code.Size+2*quietModules)
-	p.pdf.SetFillColor(0, 0, 0)
+	d.pdf.SetFillColor(0, 0, 0)
 	for row := range code.Size {
 		for from := 0; from < code.Size; from++ {
 			to := from
@@ -123,7 +123,7 @@ func (p *Document) drawQRCode(x, y, side float64, text string) error {
 				to++
 			}
 			if to > from {
-				p.pdf.Rect(
+				d.pdf.Rect(
 					x+float64(from+quietModules)*module, y+float64(row+quietModules)*module, float64(to-from)*module, module*1.02, "F",
 				)
 				from = to
@@ -144,17 +144,17 @@ func encodeBarcode(text string, width float64) barcode.Barcode {
 }
 
 // drawBarcode draws the bars from x, y, scaled to fit width but no wider than 0.4 mm a module.
-func (p *Document) drawBarcode(x, y, width float64, bars barcode.Barcode) {
+func (d *Document) drawBarcode(x, y, width float64, bars barcode.Barcode) {
 	count := bars.Bounds().Dx()
 	module := min(width/float64(count), 0.4)
-	p.pdf.SetFillColor(0, 0, 0)
+	d.pdf.SetFillColor(0, 0, 0)
 	for from := 0; from < count; from++ {
 		to := from
 		for to < count && isBlack(bars, to) {
 			to++
 		}
 		if to > from {
-			p.pdf.Rect(x+float64(from)*module, y, float64(to-from)*module, barcodeHeight, "F")
+			d.pdf.Rect(x+float64(from)*module, y, float64(to-from)*module, barcodeHeight, "F")
 			from = to
 		}
 	}

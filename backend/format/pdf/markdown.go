@@ -18,8 +18,8 @@ import (
 var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM))
 
 // Markdown renders Markdown. If breaks is true, every line break in the source is kept, as for text typed into records.
-func (p *Document) Markdown(source string, breaks bool) {
-	m := markdownWriter{p, []byte(source), breaks}
+func (d *Document) Markdown(source string, breaks bool) {
+	m := markdownWriter{d, []byte(source), breaks}
 	m.writeBlocks(markdown.Parser().Parse(text.NewReader(m.source)))
 }
 

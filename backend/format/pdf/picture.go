@@ -31,63 +31,63 @@ const (
 )
 
 // Pictures writes photos two to a row. For an unreadable one it writes only the caption.
-func (p *Document) Pictures(pictures []Picture) {
-	width := (p.availableWidth() - 6) / 2
-	caption := p.smallSize * pointMM * lineFactor
+func (d *Document) Pictures(pictures []Picture) {
+	width := (d.availableWidth() - 6) / 2
+	caption := d.smallSize * pointMM * lineFactor
 	for i := 0; i < len(pictures); i += 2 {
 		pair := pictures[i:min(i+2, len(pictures))]
 		var names [2]string
 		var sizes [2][2]float64
 		high := 0.0
 		for at, picture := range pair {
-			names[at], sizes[at] = p.registerImage(picture.Content, width, pictureHeight)
+			names[at], sizes[at] = d.registerImage(picture.Content, width, pictureHeight)
 			high = max(high, sizes[at][1])
 		}
-		p.ensureSpace(high + caption + 3)
-		top := p.pdf.GetY()
+		d.ensureSpace(high + caption + 3)
+		top := d.pdf.GetY()
 		for at, picture := range pair {
-			x := p.left + float64(at)*(width+6)
-			p.drawImage(names[at], x, top, sizes[at])
-			label := run{text: picture.Caption, size: p.smallSize, colour: muted}
-			label.text = p.truncate(label, width)
-			p.draw(x, top+high+0.8, caption, []run{label})
+			x := d.left + float64(at)*(width+6)
+			d.drawImage(names[at], x, top, sizes[at])
+			label := run{text: picture.Caption, size: d.smallSize, colour: muted}
+			label.text = d.truncate(label, width)
+			d.draw(x, top+high+0.8, caption, []run{label})
 		}
-		p.pdf.SetY(top + high + caption + 4)
+		d.pdf.SetY(top + high + caption + 4)
 	}
 }
 
 // Signature writes a signature above a line, with its caption below.
-func (p *Document) Signature(picture Picture) {
-	name, size := p.registerImage(picture.Content, 80, signatureHeight)
-	caption := p.smallSize * pointMM * lineFactor
-	p.ensureSpace(size[1] + caption + 4)
-	top := p.pdf.GetY()
-	p.drawImage(name, p.left, top, size)
+func (d *Document) Signature(picture Picture) {
+	name, size := d.registerImage(picture.Content, 80, signatureHeight)
+	caption := d.smallSize * pointMM * lineFactor
+	d.ensureSpace(size[1] + caption + 4)
+	top := d.pdf.GetY()
+	d.drawImage(name, d.left, top, size)
 	y := top + size[1] + 0.8
-	p.pdf.SetDrawColor(muted.r, muted.g, muted.b)
-	p.pdf.SetLineWidth(0.25)
-	p.pdf.Line(p.left, y, p.left+80, y)
-	p.draw(p.left, y+0.8, caption, []run{{text: picture.Caption, size: p.smallSize, colour: muted}})
-	p.pdf.SetY(y + caption + 4)
+	d.pdf.SetDrawColor(muted.r, muted.g, muted.b)
+	d.pdf.SetLineWidth(0.25)
+	d.pdf.Line(d.left, y, d.left+80, y)
+	d.draw(d.left, y+0.8, caption, []run{{text: picture.Caption, size: d.smallSize, colour: muted}})
+	d.pdf.SetY(y + caption + 4)
 }
 
 // SignHere leaves space for a handwritten signature above a line, with the caption below.
-func (p *Document) SignHere(caption string) {
-	p.ensureSpace(signatureHeight + 8)
-	p.advance(signatureHeight)
-	p.Signature(Picture{Caption: caption})
+func (d *Document) SignHere(caption string) {
+	d.ensureSpace(signatureHeight + 8)
+	d.advance(signatureHeight)
+	d.Signature(Picture{Caption: caption})
 }
 
 // drawImage draws an image that registerImage returned. An empty name draws nothing.
-func (p *Document) drawImage(name string, x, y float64, size [2]float64) {
+func (d *Document) drawImage(name string, x, y float64, size [2]float64) {
 	if name != "" {
-		p.pdf.ImageOptions(name, x, y, size[0], size[1], false, fpdf.ImageOptions{ImageType: "jpg"}, 0, "")
+		d.pdf.ImageOptions(name, x, y, size[0], size[1], false, fpdf.ImageOptions{ImageType: "jpg"}, 0, "")
 	}
 }
 
 // registerImage adds a downscaled, upright copy of a picture to the PDF. It returns the image's name and its printed size, or "" if the
 // picture cannot be read.
-func (p *Document) registerImage(content []byte, maxWidth, maxHeight float64) (name string, size [2]float64) {
+func (d *Document) registerImage(content []byte, maxWidth, maxHeight float64) (name string, size [2]float64) {
 	small, err := prepareImage(content)
 	if err != nil {
 		return "", size
@@ -98,9 +98,9 @@ func (p *Document) registerImage(content []byte, maxWidth, maxHeight float64) (n
 	}
 	bounds := small.Bounds()
 	scale := min(maxWidth/float64(bounds.Dx()), maxHeight/float64(bounds.Dy()), pixelMax)
-	name = fmt.Sprintf("picture %d", p.pictures)
-	p.pictures++
-	p.pdf.RegisterImageOptionsReader(name, fpdf.ImageOptions{ImageType: "jpg"}, &file)
+	name = fmt.Sprintf("picture %d", d.pictures)
+	d.pictures++
+	d.pdf.RegisterImageOptionsReader(name, fpdf.ImageOptions{ImageType: "jpg"}, &file)
 	return name, [2]float64{float64(bounds.Dx()) * scale, float64(bounds.Dy()) * scale}
 }
 

@@ -57,7 +57,7 @@ type segment struct {
 
 // splitByFont splits a text into segments by the font that each needs. A character that no font has becomes a box and is reported at
 // the end of the document.
-func (p *Document) splitByFont(text string, style face) []segment {
+func (d *Document) splitByFont(text string, style face) []segment {
 	text = printable(text)
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxLatin1 }) {
 		return []segment{{text, ""}}
@@ -74,7 +74,7 @@ func (p *Document) splitByFont(text string, style face) []segment {
 	for _, r := range visualOrder(text) {
 		font := ""
 		if r > unicode.MaxLatin1 {
-			r, font = p.fontFor(r, style)
+			r, font = d.fontFor(r, style)
 		}
 		if font != in {
 			end()
@@ -93,22 +93,22 @@ type glyphChoice struct {
 }
 
 // fontFor returns the character to print, which may be the box, and its font. Results are cached.
-func (p *Document) fontFor(r rune, style face) (rune, string) {
+func (d *Document) fontFor(r rune, style face) (rune, string) {
 	key := [2]rune{r, 0}
 	if style == mono {
 		key[1] = 1
 	}
-	known, cached := p.glyphs[key]
+	known, cached := d.glyphs[key]
 	if !cached {
-		known.rune, known.family = p.findFont(r, style)
-		p.glyphs[key] = known
+		known.rune, known.family = d.findFont(r, style)
+		d.glyphs[key] = known
 	}
 	return known.rune, known.family
 }
 
 // findFont returns the character and the family that can print it: "" for the run's own font, else the built-in text font or a system
 // font. If none can, it notes the script as missing and returns the box.
-func (p *Document) findFont(r rune, style face) (rune, string) {
+func (d *Document) findFont(r rune, style face) (rune, string) {
 	own := plain
 	if style == mono {
 		own = mono
@@ -120,33 +120,33 @@ func (p *Document) findFont(r rune, style face) (rune, string) {
 	case hasGlyph(builtinFonts()[plain], r):
 		return r, family
 	case r < 0xFFFF:
-		for _, font := range p.loadSystemFonts() {
+		for _, font := range d.loadSystemFonts() {
 			if hasGlyph(font.font, r) {
 				return r, font.family
 			}
 		}
 	}
 	if r != missingGlyph {
-		p.missingScripts[scriptOf(r)] = true
+		d.missingScripts[scriptOf(r)] = true
 	}
 	return missingGlyph, ""
 }
 
 // loadSystemFonts adds the system fonts to the document on first use, and returns them.
-func (p *Document) loadSystemFonts() []systemFont {
-	if p.systemFontsLoaded {
-		return p.systemFonts
+func (d *Document) loadSystemFonts() []systemFont {
+	if d.systemFontsLoaded {
+		return d.systemFonts
 	}
-	p.systemFontsLoaded = true
-	for i, path := range p.options.fontFiles() {
+	d.systemFontsLoaded = true
+	for i, path := range d.options.fontFiles() {
 		content := readFont(path)
 		if font := parseFont(content); font != nil {
 			family := fmt.Sprintf("machine%d", i)
-			p.pdf.AddUTF8FontFromBytes(family, "", content)
-			p.systemFonts = append(p.systemFonts, systemFont{family, font})
+			d.pdf.AddUTF8FontFromBytes(family, "", content)
+			d.systemFonts = append(d.systemFonts, systemFont{family, font})
 		}
 	}
-	return p.systemFonts
+	return d.systemFonts
 }
 
 // hebrew matches consecutive Hebrew words, which run right to left but need no shaping.
@@ -193,26 +193,26 @@ func scriptOf(r rune) int {
 }
 
 // noteMissingScripts adds a note that lists the scripts printed as boxes.
-func (p *Document) noteMissingScripts() {
-	if len(p.missingScripts) == 0 {
+func (d *Document) noteMissingScripts() {
+	if len(d.missingScripts) == 0 {
 		return
 	}
 	var names []string
 	for i := range scripts {
-		if p.missingScripts[i] && p.options.German {
+		if d.missingScripts[i] && d.options.German {
 			names = append(names, scripts[i].german)
-		} else if p.missingScripts[i] {
+		} else if d.missingScripts[i] {
 			names = append(names, scripts[i].english)
 		}
 	}
-	if p.missingScripts[len(scripts)] {
-		names = append(names, map[bool]string{true: "seltene Zeichen", false: "rare characters"}[p.options.German])
+	if d.missingScripts[len(scripts)] {
+		names = append(names, map[bool]string{true: "seltene Zeichen", false: "rare characters"}[d.options.German])
 	}
 	message := "%c stands for what this computer could not print: %s. Holdfast shows it whole."
-	if p.options.German {
+	if d.options.German {
 		message = "%c steht für das, was dieser Computer nicht drucken konnte: %s. In Holdfast ist es vollständig."
 	}
-	clear(p.missingScripts)
-	p.advance(blockGap)
-	p.Note(fmt.Sprintf(message, missingGlyph, strings.Join(names, ", ")))
+	clear(d.missingScripts)
+	d.advance(blockGap)
+	d.Note(fmt.Sprintf(message, missingGlyph, strings.Join(names, ", ")))
 }

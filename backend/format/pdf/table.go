@@ -14,61 +14,61 @@ const (
 )
 
 // Table writes a table and repeats its headings on every page.
-func (p *Document) Table(table Table) {
-	widths := p.columnWidths(table)
-	height := p.smallSize*pointMM*lineFactor + 0.2
-	p.ensureSpace(4 * height)
+func (d *Document) Table(table Table) {
+	widths := d.columnWidths(table)
+	height := d.smallSize*pointMM*lineFactor + 0.2
+	d.ensureSpace(4 * height)
 	heading := func() {
-		p.drawRow(table.Headings, widths, run{style: bold, size: p.smallSize, colour: muted}, height)
+		d.drawRow(table.Headings, widths, run{style: bold, size: d.smallSize, colour: muted}, height)
 	}
 	heading()
 	for _, cells := range table.Rows {
 		lines := 1
 		for i, cell := range cells {
 			if i < len(widths) {
-				lines = max(lines, min(len(p.wrap([]run{{text: cell, size: p.smallSize}}, widths[i])), cellLinesMax))
+				lines = max(lines, min(len(d.wrap([]run{{text: cell, size: d.smallSize}}, widths[i])), cellLinesMax))
 			}
 		}
-		if p.pdf.GetY()+float64(lines)*height+1.6 > p.bottom() {
-			p.pdf.AddPage()
-			p.pdf.SetY(margin)
+		if d.pdf.GetY()+float64(lines)*height+1.6 > d.bottom() {
+			d.pdf.AddPage()
+			d.pdf.SetY(margin)
 			heading()
 		}
-		p.drawRow(cells, widths, run{size: p.smallSize}, height)
+		d.drawRow(cells, widths, run{size: d.smallSize}, height)
 	}
-	p.advance(blockGap)
+	d.advance(blockGap)
 }
 
 // drawRow draws one row with a rule below it and moves past it. Cells wrap and are cut off at cellLinesMax lines.
-func (p *Document) drawRow(cells []string, widths []float64, style run, height float64) {
-	top, lines, x := p.pdf.GetY()+0.8, 1, p.left
+func (d *Document) drawRow(cells []string, widths []float64, style run, height float64) {
+	top, lines, x := d.pdf.GetY()+0.8, 1, d.left
 	for i, width := range widths {
 		if i >= len(cells) {
 			break
 		}
 		style.text = cells[i]
-		wrapped := p.wrap([]run{style}, width)
+		wrapped := d.wrap([]run{style}, width)
 		if len(wrapped) > cellLinesMax {
 			wrapped = append(wrapped[:cellLinesMax-1:cellLinesMax-1], []run{{text: "…", size: style.size}})
 		}
 		for n, line := range wrapped {
-			p.draw(x, top+float64(n)*height, height, line)
+			d.draw(x, top+float64(n)*height, height, line)
 		}
 		lines = max(lines, len(wrapped))
 		x += width + cellGap
 	}
-	p.pdf.SetY(top + float64(lines)*height + 0.8)
-	p.drawRule()
+	d.pdf.SetY(top + float64(lines)*height + 0.8)
+	d.drawRule()
 }
 
 // columnWidths divides the page width among the columns. Each gets what its cells need; if that is too much, the widest shrink first.
-func (p *Document) columnWidths(table Table) []float64 {
+func (d *Document) columnWidths(table Table) []float64 {
 	widths := make([]float64, len(table.Headings))
 	measure := func(cells []string, style face) {
 		for i, cell := range cells {
 			if i < len(widths) {
-				for _, line := range p.wrap([]run{{text: cell, style: style, size: p.smallSize}}, 1e6) {
-					widths[i] = max(widths[i], columnMin, p.width(run{text: plainText(line), style: style, size: p.smallSize})+0.2)
+				for _, line := range d.wrap([]run{{text: cell, style: style, size: d.smallSize}}, 1e6) {
+					widths[i] = max(widths[i], columnMin, d.width(run{text: plainText(line), style: style, size: d.smallSize})+0.2)
 				}
 			}
 		}
@@ -77,7 +77,7 @@ func (p *Document) columnWidths(table Table) []float64 {
 	for _, cells := range table.Rows[:min(len(table.Rows), measuredMax)] {
 		measure(cells, plain)
 	}
-	room := p.availableWidth() - cellGap*float64(max(len(widths)-1, 0))
+	room := d.availableWidth() - cellGap*float64(max(len(widths)-1, 0))
 	return fitWidths(widths, room)
 }
 

@@ -24,12 +24,12 @@ const (
 const family = "text"
 
 // addFonts embeds the built-in regular, bold, oblique and monospace fonts.
-func (p *Document) addFonts() {
+func (d *Document) addFonts() {
 	// From bytes: the library does not find fonts by absolute paths.
-	p.pdf.AddUTF8FontFromBytes(family, string(plain), dejavusanscondensed.TTF)
-	p.pdf.AddUTF8FontFromBytes(family, string(bold), dejavusanscondensedbold.TTF)
-	p.pdf.AddUTF8FontFromBytes(family, string(oblique), dejavusanscondensedoblique.TTF)
-	p.pdf.AddUTF8FontFromBytes(string(mono), "", dejavusansmono.TTF)
+	d.pdf.AddUTF8FontFromBytes(family, string(plain), dejavusanscondensed.TTF)
+	d.pdf.AddUTF8FontFromBytes(family, string(bold), dejavusanscondensedbold.TTF)
+	d.pdf.AddUTF8FontFromBytes(family, string(oblique), dejavusanscondensedoblique.TTF)
+	d.pdf.AddUTF8FontFromBytes(string(mono), "", dejavusansmono.TTF)
 }
 
 // run is a piece of text in one style.
@@ -43,25 +43,25 @@ type run struct {
 }
 
 // setStyle selects the font, size and colour of a run. In large print all text is black.
-func (p *Document) setStyle(r run) {
-	size := cmp.Or(r.size, p.textSize)
+func (d *Document) setStyle(r run) {
+	size := cmp.Or(r.size, d.textSize)
 	if r.style == mono {
-		p.pdf.SetFont(string(mono), "", size*0.92)
+		d.pdf.SetFont(string(mono), "", size*0.92)
 	} else {
-		p.pdf.SetFont(family, string(r.style), size)
+		d.pdf.SetFont(family, string(r.style), size)
 	}
 	c := cmp.Or(r.colour, ink)
-	if p.options.Large {
+	if d.options.Large {
 		c = colour{}
 	}
-	p.pdf.SetTextColor(c.r, c.g, c.b)
+	d.pdf.SetTextColor(c.r, c.g, c.b)
 }
 
 // setSegmentFont selects the font for a segment of a run.
-func (p *Document) setSegmentFont(part segment, r run) {
-	p.setStyle(r)
+func (d *Document) setSegmentFont(part segment, r run) {
+	d.setStyle(r)
 	if part.family != "" {
-		p.pdf.SetFont(part.family, "", cmp.Or(r.size, p.textSize))
+		d.pdf.SetFont(part.family, "", cmp.Or(r.size, d.textSize))
 	}
 }
 
@@ -83,31 +83,31 @@ func printable(text string) string {
 }
 
 // width returns the width of a run in millimetres. Results are cached, because documents repeat their words.
-func (p *Document) width(r run) float64 {
-	size := cmp.Or(r.size, p.textSize)
+func (d *Document) width(r run) float64 {
+	size := cmp.Or(r.size, d.textSize)
 	key := string(r.style) + "\x00" + r.text
-	if known, ok := p.widths[key]; ok {
+	if known, ok := d.widths[key]; ok {
 		return known * size
 	}
 	unitWidth := 0.0
-	for _, part := range p.splitByFont(r.text, r.style) {
-		p.setSegmentFont(part, run{style: r.style, size: 10})
-		unitWidth += p.pdf.GetStringWidth(part.text) / 10
+	for _, part := range d.splitByFont(r.text, r.style) {
+		d.setSegmentFont(part, run{style: r.style, size: 10})
+		unitWidth += d.pdf.GetStringWidth(part.text) / 10
 	}
-	p.widths[key] = unitWidth
+	d.widths[key] = unitWidth
 	return unitWidth * size
 }
 
 // truncate shortens a run's text with an ellipsis so that it is no wider than room.
-func (p *Document) truncate(r run, room float64) string {
-	if p.width(r) <= room {
+func (d *Document) truncate(r run, room float64) string {
+	if d.width(r) <= room {
 		return r.text
 	}
 	runes := []rune(r.text)
 	low, high := 0, len(runes)
 	for low < high {
 		middle := (low + high + 1) / 2
-		if p.width(run{text: string(runes[:middle]) + "…", style: r.style, size: r.size}) <= room {
+		if d.width(run{text: string(runes[:middle]) + "…", style: r.style, size: r.size}) <= room {
 			low = middle
 		} else {
 			high = middle - 1
@@ -117,45 +117,45 @@ func (p *Document) truncate(r run, room float64) string {
 }
 
 // draw draws runs side by side on one baseline, centred vertically in height.
-func (p *Document) draw(x, top, height float64, runs []run) {
+func (d *Document) draw(x, top, height float64, runs []run) {
 	for _, r := range runs {
-		size := cmp.Or(r.size, p.textSize)
+		size := cmp.Or(r.size, d.textSize)
 		base := top + height/2 + size*pointMM*0.36
-		width := p.width(r)
+		width := d.width(r)
 		at := x
-		for _, part := range p.splitByFont(r.text, r.style) {
-			p.setSegmentFont(part, r)
-			p.pdf.Text(at, base, part.text)
-			at += p.pdf.GetStringWidth(part.text)
+		for _, part := range d.splitByFont(r.text, r.style) {
+			d.setSegmentFont(part, r)
+			d.pdf.Text(at, base, part.text)
+			at += d.pdf.GetStringWidth(part.text)
 		}
 		if r.struck {
-			p.pdf.SetDrawColor(ink.r, ink.g, ink.b)
-			p.pdf.SetLineWidth(0.2)
-			p.pdf.Line(x, base-size*pointMM*0.28, x+width, base-size*pointMM*0.28)
+			d.pdf.SetDrawColor(ink.r, ink.g, ink.b)
+			d.pdf.SetLineWidth(0.2)
+			d.pdf.Line(x, base-size*pointMM*0.28, x+width, base-size*pointMM*0.28)
 		}
 		if r.link != "" {
-			p.pdf.LinkString(x, top, width, height, r.link)
+			d.pdf.LinkString(x, top, width, height, r.link)
 		}
 		x += width
 	}
 }
 
 // writeParagraph writes text over as many lines and pages as it needs.
-func (p *Document) writeParagraph(runs []run) {
+func (d *Document) writeParagraph(runs []run) {
 	size := 0.0
 	for _, r := range runs {
-		size = max(size, cmp.Or(r.size, p.textSize))
+		size = max(size, cmp.Or(r.size, d.textSize))
 	}
 	height := size * pointMM * lineFactor
-	for _, line := range p.wrap(runs, p.availableWidth()) {
-		p.ensureSpace(height)
-		p.draw(p.left, p.pdf.GetY(), height, line)
-		p.advance(height)
+	for _, line := range d.wrap(runs, d.availableWidth()) {
+		d.ensureSpace(height)
+		d.draw(d.left, d.pdf.GetY(), height, line)
+		d.advance(height)
 	}
 }
 
 // wrap breaks runs into lines no wider than room. It breaks within a word only if the word is wider than a line.
-func (p *Document) wrap(runs []run, room float64) [][]run {
+func (d *Document) wrap(runs []run, room float64) [][]run {
 	var lines [][]run
 	var line []run
 	used := 0.0
@@ -178,20 +178,20 @@ func (p *Document) wrap(runs []run, room float64) [][]run {
 			for _, word := range splitWords(part) {
 				fragment := r
 				fragment.text = word
-				width := p.width(fragment)
+				width := d.width(fragment)
 				bare := fragment
 				bare.text = strings.TrimRight(word, " ")
-				if used > 0 && used+p.width(bare) > room {
+				if used > 0 && used+d.width(bare) > room {
 					end()
 				}
-				for used == 0 && p.width(bare) > room { // wider than a line
+				for used == 0 && d.width(bare) > room { // wider than a line
 					first := bare
-					first.text = p.fittingPrefix(bare, room)
+					first.text = d.fittingPrefix(bare, room)
 					line = append(line, first)
 					end()
 					bare.text = bare.text[len(first.text):]
 					fragment.text = fragment.text[len(first.text):]
-					width = p.width(fragment)
+					width = d.width(fragment)
 				}
 				if fragment.text != "" {
 					add(fragment, width)
@@ -211,12 +211,12 @@ func (r run) sameStyle(other run) bool {
 }
 
 // fittingPrefix returns the longest prefix of a run that fits into room, at least one character.
-func (p *Document) fittingPrefix(r run, room float64) string {
+func (d *Document) fittingPrefix(r run, room float64) string {
 	runes := []rune(r.text)
 	low, high := 1, len(runes)
 	for low < high {
 		middle := (low + high + 1) / 2
-		if p.width(run{text: string(runes[:middle]), style: r.style, size: r.size}) <= room {
+		if d.width(run{text: string(runes[:middle]), style: r.style, size: r.size}) <= room {
 			low = middle
 		} else {
 			high = middle - 1

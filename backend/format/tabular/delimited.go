@@ -73,15 +73,15 @@ func newDelimitedReader(from io.Reader, separator rune) *delimitedReader {
 }
 
 // skipDeclaration skips a first line such as "sep=;", which Excel reads and does not display.
-func (s *delimitedReader) skipDeclaration() {
-	start, err := s.from.Peek(len("sep=;\n"))
+func (d *delimitedReader) skipDeclaration() {
+	start, err := d.from.Peek(len("sep=;\n"))
 	if err != nil && len(start) < len("sep=;") {
 		return
 	}
 	if _, declared := declaredSeparator(string(start)); declared {
 		// The line was already peeked at, so this cannot fail.
-		_, _ = s.from.ReadString('\n')
-		s.line++
+		_, _ = d.from.ReadString('\n')
+		d.line++
 	}
 }
 
@@ -95,8 +95,8 @@ const (
 
 // next parses the next row, which may span lines inside quotes, or returns io.EOF. An unclosed quote becomes a Problem, and a row
 // longer than RowBytesMax is an error.
-func (s *delimitedReader) next() (Row, error) {
-	row := Row{Line: s.line}
+func (d *delimitedReader) next() (Row, error) {
+	row := Row{Line: d.line}
 	var cell strings.Builder
 	state, bytes := cellStart, 0
 	finish := func() {
@@ -105,7 +105,7 @@ func (s *delimitedReader) next() (Row, error) {
 		state = cellStart
 	}
 	for {
-		r, size, err := s.from.ReadRune()
+		r, size, err := d.from.ReadRune()
 		if errors.Is(err, io.EOF) {
 			if state == quoted {
 				return Row{
@@ -127,14 +127,14 @@ func (s *delimitedReader) next() (Row, error) {
 			)
 		}
 		if r == '\n' {
-			s.line++
+			d.line++
 		}
 		switch {
 		case state == quoted && r == '"':
 			state = afterQuote
 		case state == quoted:
 			cell.WriteRune(r)
-		case r == s.separator:
+		case r == d.separator:
 			finish()
 		case r == '\n':
 			finish()

@@ -68,42 +68,42 @@ func scanBytes(from io.Reader) (*byteStats, error) {
 }
 
 // add updates the statistics with the next chunk of the file. Zero bytes are counted in the first chunk only.
-func (l *byteStats) add(chunk []byte) {
-	if l.total == 0 {
+func (s *byteStats) add(chunk []byte) {
+	if s.total == 0 {
 		for i, b := range chunk {
 			switch {
 			case b != 0:
 			case i%2 == 0:
-				l.even++
+				s.even++
 			default:
-				l.odd++
+				s.odd++
 			}
 		}
-		l.total = len(chunk)
+		s.total = len(chunk)
 	}
-	l.checkUTF8(chunk)
+	s.checkUTF8(chunk)
 	for _, b := range chunk {
-		l.checkWestern(b)
+		s.checkWestern(b)
 	}
-	l.addSample(chunk)
+	s.addSample(chunk)
 }
 
 // checkUTF8 notes invalid UTF-8 and counts multi-byte characters, keeping an incomplete character for the next chunk.
-func (l *byteStats) checkUTF8(chunk []byte) {
-	rest := append(l.partOfRune, chunk...)
+func (s *byteStats) checkUTF8(chunk []byte) {
+	rest := append(s.partOfRune, chunk...)
 	for len(rest) > 0 {
 		_, size := utf8.DecodeRune(rest)
 		if size == 1 && rest[0] >= utf8.RuneSelf {
 			if !utf8.FullRune(rest) {
 				break
 			}
-			l.utf8 = false
+			s.utf8 = false
 		} else if size > 1 {
-			l.runes++
+			s.runes++
 		}
 		rest = rest[size:]
 	}
-	l.partOfRune = bytes.Clone(rest)
+	s.partOfRune = bytes.Clone(rest)
 }
 
 // western marks the non-ASCII Windows-1252 bytes that occur in English, French, German, Italian, Spanish, Dutch and Portuguese. Polish,
@@ -122,29 +122,29 @@ const nonASCIIRunMin = 4
 
 // checkWestern marks the file as doubtful if a byte, or the run of non-ASCII bytes that it extends, is unlikely in Western European
 // text.
-func (l *byteStats) checkWestern(b byte) {
+func (s *byteStats) checkWestern(b byte) {
 	if b < utf8.RuneSelf {
-		l.run = 0
+		s.run = 0
 		return
 	}
-	l.run++
-	l.doubtful = l.doubtful || !western[b] || l.run >= nonASCIIRunMin
+	s.run++
+	s.doubtful = s.doubtful || !western[b] || s.run >= nonASCIIRunMin
 }
 
 // sampleBytes is the size of the sample that is shown to the user.
 const sampleBytes = 240
 
 // addSample adds the text around the first non-ASCII byte of each line to the sample, until that has sampleBytes.
-func (l *byteStats) addSample(chunk []byte) {
+func (s *byteStats) addSample(chunk []byte) {
 	for line := range bytes.Lines(chunk) {
-		if len(l.sample) >= sampleBytes {
+		if len(s.sample) >= sampleBytes {
 			return
 		}
 		at := bytes.IndexFunc(line, func(r rune) bool { return r >= utf8.RuneSelf })
 		if at >= 0 {
 			begin := max(0, at-sampleBytes/6)
-			l.sample = append(l.sample, bytes.TrimRight(line[begin:endOfSample(line, at+sampleBytes/6)], "\r\n")...)
-			l.sample = append(l.sample, ' ')
+			s.sample = append(s.sample, bytes.TrimRight(line[begin:endOfSample(line, at+sampleBytes/6)], "\r\n")...)
+			s.sample = append(s.sample, ' ')
 		}
 	}
 }
@@ -203,13 +203,13 @@ type newlineReader struct {
 }
 
 // Read reads from the underlying reader and replaces CRLF and a lone CR with LF, also across calls.
-func (e *newlineReader) Read(into []byte) (int, error) {
+func (nr *newlineReader) Read(into []byte) (int, error) {
 	for {
-		n, err := e.from.Read(into)
+		n, err := nr.from.Read(into)
 		kept := 0
 		for _, b := range into[:n] {
-			after := e.cr
-			e.cr = b == '\r'
+			after := nr.cr
+			nr.cr = b == '\r'
 			if b == '\n' && after {
 				continue
 			}

@@ -42,10 +42,10 @@ type extraction struct {
 	partial   bool
 }
 
-func (t *extraction) add(texts ...string) {
+func (e *extraction) add(texts ...string) {
 	for _, text := range texts {
-		t.words.WriteString(text)
-		t.words.WriteByte('\n')
+		e.words.WriteString(text)
+		e.words.WriteByte('\n')
 	}
 }
 
@@ -53,37 +53,37 @@ var mailHead = regexp.MustCompile(`(?i)\A(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*)*?(?:mi
 
 // addFile adds a file's name and text, detecting its format from the content and descending into archives, mails and PDFs. It marks the
 // extraction as partial if the format cannot be read fully or a limit is reached.
-func (t *extraction) addFile(ctx context.Context, name string, content []byte, depth int) {
-	t.add(name)
-	if depth > depthMax || t.bytesLeft <= 0 || ctx.Err() != nil {
-		t.partial = true
+func (e *extraction) addFile(ctx context.Context, name string, content []byte, depth int) {
+	e.add(name)
+	if depth > depthMax || e.bytesLeft <= 0 || ctx.Err() != nil {
+		e.partial = true
 		return
 	}
 	if packed, err := zip.NewReader(bytes.NewReader(content), int64(len(content))); err == nil {
-		t.addArchive(ctx, packed, depth)
+		e.addArchive(ctx, packed, depth)
 		return
 	}
 	switch {
 	case isPDF(content):
-		t.addPDF(ctx, content, depth)
+		e.addPDF(ctx, content, depth)
 	case bytes.HasPrefix(content, compoundFileMagic):
-		t.add(decodeAllWays(content)...)
-		t.partial = true
+		e.add(decodeAllWays(content)...)
+		e.partial = true
 	case mailHead.Match(content[:min(len(content), 64<<10)]):
-		t.addMail(ctx, content, depth)
+		e.addMail(ctx, content, depth)
 	default:
 		text, plain := decodeText(content)
-		t.add(textVariants(name, text)...)
-		t.partial = t.partial || !plain
+		e.add(textVariants(name, text)...)
+		e.partial = e.partial || !plain
 	}
 }
 
 // addArchive adds the text of every file in a ZIP archive, which includes office documents.
-func (t *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth int) {
+func (e *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth int) {
 	for _, file := range packed.File {
-		content, err := readZipEntry(file, t.bytesLeft)
-		t.partial = t.partial || err != nil
-		t.addNested(ctx, file.Name, content, depth)
+		content, err := readZipEntry(file, e.bytesLeft)
+		e.partial = e.partial || err != nil
+		e.addNested(ctx, file.Name, content, depth)
 	}
 }
 
@@ -98,21 +98,21 @@ func readZipEntry(file *zip.File, bytesMax int) ([]byte, error) {
 }
 
 // addNested extracts a file that was contained in another, charging it to the size limit.
-func (t *extraction) addNested(ctx context.Context, name string, content []byte, depth int) {
-	t.bytesLeft -= len(content)
-	t.addFile(ctx, name, content, depth+1)
+func (e *extraction) addNested(ctx context.Context, name string, content []byte, depth int) {
+	e.bytesLeft -= len(content)
+	e.addFile(ctx, name, content, depth+1)
 }
 
 // addMail adds a mail's raw source, its decoded subject, names and text, and the text of its attachments.
-func (t *extraction) addMail(ctx context.Context, content []byte, depth int) {
+func (e *extraction) addMail(ctx context.Context, content []byte, depth int) {
 	source, _ := decodeText(content)
 	message := mail.Read(content)
-	t.add(source, message.Subject, message.From.Name, markdownEscape.ReplaceAllString(message.Text, "$1"))
+	e.add(source, message.Subject, message.From.Name, markdownEscape.ReplaceAllString(message.Text, "$1"))
 	for _, other := range message.Others {
-		t.add(other.Name)
+		e.add(other.Name)
 	}
 	for _, file := range message.Files {
-		t.addNested(ctx, file.Name, file.Content, depth)
+		e.addNested(ctx, file.Name, file.Content, depth)
 	}
-	t.partial = t.partial || message.Partial
+	e.partial = e.partial || message.Partial
 }

@@ -209,12 +209,12 @@ func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DO
 }
 
 // addPDF adds the text of a PDF and of the files embedded in it. Any failure marks the extraction as partial.
-func (t *extraction) addPDF(ctx context.Context, file []byte, depth int) {
-	content, err := t.pdf.read(ctx, file, t.bytesLeft)
-	t.add(content.texts...)
-	t.bytesLeft -= content.bytes
-	t.partial = t.partial || err != nil || content.partial
+func (e *extraction) addPDF(ctx context.Context, file []byte, depth int) {
+	content, err := e.pdf.read(ctx, file, e.bytesLeft)
+	e.add(content.texts...)
+	e.bytesLeft -= content.bytes
+	e.partial = e.partial || err != nil || content.partial
 	for _, attached := range content.files {
-		t.addNested(ctx, attached.Name, attached.Content, depth)
+		e.addNested(ctx, attached.Name, attached.Content, depth)
 	}
 }

@@ -101,9 +101,9 @@ type Assessment struct {
 
 // Assess computes the risk of a change from the answers (by question key) and from the first matching condition. The higher of the two
 // applies.
-func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
+func (m *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 	a := Assessment{Score: -1}
-	for _, question := range s.Questions {
+	for _, question := range m.Questions {
 		a.MaxSum += question.Weight * maxAnswer
 		answer, given := answers[question.Key]
 		if !given || answer < 0 || answer > maxAnswer {
@@ -120,8 +120,8 @@ func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 			}
 		}
 	}
-	for i := range s.Conditions {
-		c := &s.Conditions[i]
+	for i := range m.Conditions {
+		c := &m.Conditions[i]
 		if !c.matches(facts) {
 			continue
 		}

@@ -24,11 +24,11 @@ type Feedback struct {
 }
 
 // AnswerText returns the text of the answer, which may be empty.
-func (r *Feedback) AnswerText() string {
-	if r.Answer == nil {
+func (f *Feedback) AnswerText() string {
+	if f.Answer == nil {
 		return ""
 	}
-	return r.Answer.Value.AsNamed()[trait.ItemText].AsText()
+	return f.Answer.Value.AsNamed()[trait.ItemText].AsText()
 }
 
 // FeedbackOf returns the readers' feedback on an article, oldest first.

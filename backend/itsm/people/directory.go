@@ -26,8 +26,8 @@ type Entry struct {
 	Disabled    bool   // disabled or expired
 }
 
-// Some is a count of people with the names of the first few.
-type Some struct {
+// NameSample is a count of people with the names of the first few.
+type NameSample struct {
 	Count int      `json:"count"`
 	Names []string `json:"names,omitempty" doc:"the first 20"`
 }
@@ -35,7 +35,7 @@ type Some struct {
 const maxSampleNames = 20
 
 // add counts a person and keeps their name if it is among the first maxSampleNames.
-func (s *Some) add(name string) {
+func (s *NameSample) add(name string) {
 	if s.Count++; s.Count <= maxSampleNames {
 		s.Names = append(s.Names, name)
 	}
@@ -43,13 +43,13 @@ func (s *Some) add(name string) {
 
 // DirectoryRun summarises what a directory sync does, or would do in a dry run.
 type DirectoryRun struct {
-	Read    int  `json:"read"`
-	New     Some `json:"new"`
-	Changed Some `json:"changed"`
-	Leavers Some `json:"leavers"`
-	Applied bool `json:"applied"`
+	Read    int        `json:"read"`
+	New     NameSample `json:"new"`
+	Changed NameSample `json:"changed"`
+	Leavers NameSample `json:"leavers"`
+	Applied bool       `json:"applied"`
 
-	Conflicts *Some `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
+	Conflicts *NameSample `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
 }
 
 // Update holds the field values to write to one person.

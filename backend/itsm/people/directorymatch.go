@@ -16,7 +16,7 @@ type matching struct {
 	skipped   map[string]bool          // entry ids that are neither linked nor created
 	contested map[record.ID]bool       // people whom a skipped account may be; they do not become leavers
 	claims    map[string][]*Entry      // the enabled accounts that claim each address, login or person
-	conflicts Some
+	conflicts NameSample
 }
 
 // candidates are the people who have an account's address and its login. Either may be nil.

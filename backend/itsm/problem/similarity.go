@@ -187,11 +187,11 @@ type cluster struct {
 }
 
 // canMerge reports whether both clusters together fit within clusterSpan and all pairs across them are similar.
-func (g *cluster) canMerge(other *cluster) bool {
-	if latest(g.to, other.to).Sub(earliest(g.from, other.from)) > clusterSpan {
+func (c *cluster) canMerge(other *cluster) bool {
+	if latest(c.to, other.to).Sub(earliest(c.from, other.from)) > clusterSpan {
 		return false
 	}
-	for _, a := range g.words {
+	for _, a := range c.words {
 		for _, b := range other.words {
 			if Similarity(a, b) < minSimilarity {
 				return false
@@ -202,14 +202,14 @@ func (g *cluster) canMerge(other *cluster) bool {
 }
 
 // merge adds another cluster's members and distinct keyword lists to this one, and widens its period to cover both.
-func (g *cluster) merge(other *cluster) {
-	g.members = append(g.members, other.members...)
+func (c *cluster) merge(other *cluster) {
+	c.members = append(c.members, other.members...)
 	for _, words := range other.words {
-		if !slices.ContainsFunc(g.words, func(existing []int) bool { return slices.Equal(existing, words) }) {
-			g.words = append(g.words, words)
+		if !slices.ContainsFunc(c.words, func(existing []int) bool { return slices.Equal(existing, words) }) {
+			c.words = append(c.words, words)
 		}
 	}
-	g.from, g.to = earliest(g.from, other.from), latest(g.to, other.to)
+	c.from, c.to = earliest(c.from, other.from), latest(c.to, other.to)
 }
 
 func earliest(a, b time.Time) time.Time {

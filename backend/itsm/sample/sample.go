@@ -249,39 +249,39 @@ type recordBuilder struct {
 }
 
 // setOrigin sets the time and the author of the mutations that follow.
-func (t *recordBuilder) setOrigin(ago, by string) error {
-	when, err := t.parseAgo(ago)
+func (b *recordBuilder) setOrigin(ago, by string) error {
+	when, err := b.parseAgo(ago)
 	if err == nil {
-		t.by, err = t.sampler.lookupID(by)
+		b.by, err = b.sampler.lookupID(by)
 	}
-	t.on = clock.At(when)
+	b.on = clock.At(when)
 	return err
 }
 
 // add appends a mutation on the record, with the author and time from setOrigin.
-func (t *recordBuilder) add(m record.Mutation) {
-	m.Record, m.By, m.On = t.id, t.by, t.on
-	t.mutations = append(t.mutations, m)
+func (b *recordBuilder) add(m record.Mutation) {
+	m.Record, m.By, m.On = b.id, b.by, b.on
+	b.mutations = append(b.mutations, m)
 }
 
 // setFields adds the mutations that set sample values, choosing the operation by each field's merge rule. A state field becomes a
 // transition. It fails for an unknown field.
-func (t *recordBuilder) setFields(fields yaml.MapSlice) error {
+func (b *recordBuilder) setFields(fields yaml.MapSlice) error {
 	for _, item := range fields {
-		field, known := t.kind.Field(fmt.Sprint(item.Key))
+		field, known := b.kind.Field(fmt.Sprint(item.Key))
 		if !known {
-			return fault.New(fault.Internal, "desk.sample", t.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
+			return fault.New(fault.Internal, "desk.sample", b.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
 		}
-		value := t.localise(item.Value)
+		value := b.localise(item.Value)
 		switch field.Rule {
 		case record.RuleState:
-			if err := t.transitionTo(fmt.Sprint(value)); err != nil {
+			if err := b.transitionTo(fmt.Sprint(value)); err != nil {
 				return err
 			}
 		case record.RuleSet:
 			members, _ := value.([]any)
 			for _, member := range members {
-				if err := t.set(record.OpAdd, field, member); err != nil {
+				if err := b.set(record.OpAdd, field, member); err != nil {
 					return err
 				}
 			}
@@ -290,13 +290,13 @@ func (t *recordBuilder) setFields(fields yaml.MapSlice) error {
 			if err != nil {
 				return err
 			}
-			t.add(record.Mutation{Op: record.OpCount, Field: field.Name, Delta: count})
+			b.add(record.Mutation{Op: record.OpCount, Field: field.Name, Delta: count})
 		case record.RuleText:
-			if err := t.set(record.OpText, field, value); err != nil {
+			if err := b.set(record.OpText, field, value); err != nil {
 				return err
 			}
 		default:
-			if err := t.set(record.OpSet, field, value); err != nil {
+			if err := b.set(record.OpSet, field, value); err != nil {
 				return err
 			}
 		}
@@ -305,24 +305,24 @@ func (t *recordBuilder) setFields(fields yaml.MapSlice) error {
 }
 
 // set parses a sample value by its field's type and adds a mutation with op for it.
-func (t *recordBuilder) set(op record.Op, field record.Definition, raw any) error {
-	value, err := t.parseValue(field, strings.TrimSpace(fmt.Sprint(raw)))
+func (b *recordBuilder) set(op record.Op, field record.Definition, raw any) error {
+	value, err := b.parseValue(field, strings.TrimSpace(fmt.Sprint(raw)))
 	if err != nil {
 		return fmt.Errorf("%s: %w", field.Name, err)
 	}
-	t.add(record.Mutation{Op: op, Field: field.Name, Value: value})
+	b.add(record.Mutation{Op: op, Field: field.Name, Value: value})
 	return nil
 }
 
 // parseValue parses a value by its field's type. A date is a number of days from today, such as -400 or "3 12:30", and an amount is
 // written 1249.00.
-func (t *recordBuilder) parseValue(field record.Definition, word string) (record.Value, error) {
+func (b *recordBuilder) parseValue(field record.Definition, word string) (record.Value, error) {
 	switch field.Type {
 	case record.TypeRef:
-		id, err := t.sampler.lookupID(word)
+		id, err := b.sampler.lookupID(word)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		at, err := t.parseDay(word)
+		at, err := b.parseDay(word)
 		return record.Instant(clock.At(at)), err
 	case record.TypeFlag:
 		return record.Flag(word == "yes"), nil
@@ -337,29 +337,29 @@ func (t *recordBuilder) parseValue(field record.Definition, word string) (record
 }
 
 // addLinks adds the record's links, given as keys of sample records by link type.
-func (t *recordBuilder) addLinks(links map[string][]string) error {
+func (b *recordBuilder) addLinks(links map[string][]string) error {
 	for _, as := range slices.Sorted(maps.Keys(links)) {
 		for _, key := range links[as] {
-			to, err := t.sampler.lookupID(key)
+			to, err := b.sampler.lookupID(key)
 			if err != nil {
 				return err
 			}
-			t.add(record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value()})
+			b.add(record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value()})
 		}
 	}
 	return nil
 }
 
 // addStep adds the mutations of a later edit.
-func (t *recordBuilder) addStep(step *sampleStep) error {
-	if err := t.setOrigin(step.Ago, step.By); err != nil {
+func (b *recordBuilder) addStep(step *sampleStep) error {
+	if err := b.setOrigin(step.Ago, step.By); err != nil {
 		return err
 	}
-	if err := t.setFields(step.Fields); err != nil {
+	if err := b.setFields(step.Fields); err != nil {
 		return err
 	}
 	if step.Rating != nil {
-		if err := t.appendEntry(ticket.FieldRatings, step.Rating.Value()); err != nil {
+		if err := b.appendEntry(ticket.FieldRatings, step.Rating.Value()); err != nil {
 			return err
 		}
 	}
@@ -370,7 +370,7 @@ func (t *recordBuilder) addStep(step *sampleStep) error {
 		if entry.text == nil {
 			continue
 		}
-		if err := t.appendText(entry.field, strings.TrimSpace(fmt.Sprint(t.localise(entry.text)))); err != nil {
+		if err := b.appendText(entry.field, strings.TrimSpace(fmt.Sprint(b.localise(entry.text)))); err != nil {
 			return err
 		}
 	}
@@ -378,15 +378,15 @@ func (t *recordBuilder) addStep(step *sampleStep) error {
 }
 
 // transitionTo moves the record to a state and records the phase that it enters, so that its SLA clocks are right.
-func (t *recordBuilder) transitionTo(state string) error {
-	field := t.kind.Fields[slices.IndexFunc(t.kind.Fields, func(f record.Definition) bool { return f.Rule == record.RuleState })].Name
-	before, phase := t.desk.Phase(t.kind.Name, t.state), t.desk.Phase(t.kind.Name, state)
-	t.add(record.Mutation{Op: record.OpTransition, Field: field, From: t.state, Value: record.Text(state)})
-	first := t.state == ""
-	if t.state = state; first || phase == before || !t.kind.Has(trait.HasWorkflow) {
+func (b *recordBuilder) transitionTo(state string) error {
+	field := b.kind.Fields[slices.IndexFunc(b.kind.Fields, func(f record.Definition) bool { return f.Rule == record.RuleState })].Name
+	before, phase := b.desk.Phase(b.kind.Name, b.state), b.desk.Phase(b.kind.Name, state)
+	b.add(record.Mutation{Op: record.OpTransition, Field: field, From: b.state, Value: record.Text(state)})
+	first := b.state == ""
+	if b.state = state; first || phase == before || !b.kind.Has(trait.HasWorkflow) {
 		return nil
 	}
-	if err := t.appendText(trait.FieldPhases, phase); err != nil {
+	if err := b.appendText(trait.FieldPhases, phase); err != nil {
 		return err
 	}
 	for _, end := range []struct {
@@ -394,19 +394,19 @@ func (t *recordBuilder) transitionTo(state string) error {
 		field string
 	}{{workflow.Resolved, trait.FieldResolvedAt}, {workflow.Closed, trait.FieldClosedAt}} {
 		if phase == string(end.phase) {
-			t.add(record.Mutation{Op: record.OpSet, Field: end.field, Value: record.Instant(t.on)})
+			b.add(record.Mutation{Op: record.OpSet, Field: end.field, Value: record.Instant(b.on)})
 		}
 	}
 	return nil
 }
 
 // appendText adds an entry with a text to a list.
-func (t *recordBuilder) appendText(list, text string) error {
-	return t.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
+func (b *recordBuilder) appendText(list, text string) error {
+	return b.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
 }
 
-func (t *recordBuilder) appendEntry(list string, entry record.Value) error {
-	item, err := t.desk.NewID()
-	t.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})
+func (b *recordBuilder) appendEntry(list string, entry record.Value) error {
+	item, err := b.desk.NewID()
+	b.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})
 	return err
 }

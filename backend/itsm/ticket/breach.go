@@ -83,14 +83,14 @@ func ReadBreachLog(state *record.State) *BreachLog {
 }
 
 // IsActive reports whether a breach is recorded and has not been retracted since.
-func (n *BreachLog) IsActive(b Breach) bool { return n.counts[b.key()]%2 == 1 }
+func (l *BreachLog) IsActive(b Breach) bool { return l.counts[b.key()]%2 == 1 }
 
 // Active returns the active breaches in the order in which they were first recorded.
-func (n *BreachLog) Active() []Breach {
+func (l *BreachLog) Active() []Breach {
 	var active []Breach
-	for _, key := range n.ordered {
-		if n.counts[key]%2 == 1 {
-			active = append(active, n.breach[key])
+	for _, key := range l.ordered {
+		if l.counts[key]%2 == 1 {
+			active = append(active, l.breach[key])
 		}
 	}
 	return active
@@ -98,7 +98,7 @@ func (n *BreachLog) Active() []Breach {
 
 // Toggle returns the mutation that records an inactive breach or retracts an active one. The item id derives from the ticket, the
 // breach and its entry count, so every device produces the same entry.
-func (n *BreachLog) Toggle(b Breach) record.Mutation {
+func (l *BreachLog) Toggle(b Breach) record.Mutation {
 	key := b.key()
 	named := map[string]record.Value{
 		itemMetric: record.Text(b.Metric), itemStart: record.Instant(clock.At(b.Start)), itemTarget: record.Text(b.Target),
@@ -107,11 +107,11 @@ func (n *BreachLog) Toggle(b Breach) record.Mutation {
 	if b.Party != "" {
 		named[itemTeam] = record.Text(b.Party)
 	}
-	if n.IsActive(b) {
+	if l.IsActive(b) {
 		named[itemRetracted] = record.Flag(true)
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: n.record, Field: FieldBreaches, Value: record.Named(named),
-		Item: uuid.NewSHA1(n.record, []byte("breach\x00"+key+"\x00"+strconv.Itoa(n.counts[key]))),
+		Op: record.OpAppend, Record: l.record, Field: FieldBreaches, Value: record.Named(named),
+		Item: uuid.NewSHA1(l.record, []byte("breach\x00"+key+"\x00"+strconv.Itoa(l.counts[key]))),
 	}
 }

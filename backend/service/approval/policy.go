@@ -21,8 +21,8 @@ type GroupRule struct {
 }
 
 // AppliesTo reports whether a record meets the When conditions. value returns the text of one of its fields.
-func (a *GroupRule) AppliesTo(value func(field string) string) bool {
-	for field, wanted := range a.When {
+func (r *GroupRule) AppliesTo(value func(field string) string) bool {
+	for field, wanted := range r.When {
 		if !slices.Contains(wanted, value(field)) {
 			return false
 		}

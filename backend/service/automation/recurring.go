@@ -140,15 +140,15 @@ const maxShiftDays = 60
 
 // Last returns the latest occurrence up to now, or zero if there was none in the last 60 days. Occurrences on closed days are shifted,
 // and several on one day count as one.
-func (p *Schedule) Last(now time.Time) time.Time {
-	today := sla.DateOf(now.In(p.calendar.Zone()))
+func (s *Schedule) Last(now time.Time) time.Time {
+	today := sla.DateOf(now.In(s.calendar.Zone()))
 	var last time.Time
-	for _, day := range p.days.Between(midnight(today.Add(-maxShiftDays)), midnight(today.Add(maxShiftDays)), true) {
-		date, occurs := p.shiftToOpenDay(sla.DateOf(day))
+	for _, day := range s.days.Between(midnight(today.Add(-maxShiftDays)), midnight(today.Add(maxShiftDays)), true) {
+		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue
 		}
-		if at := p.calendar.At(date, p.seconds); !at.After(now) && at.After(last) {
+		if at := s.calendar.At(date, s.seconds); !at.After(now) && at.After(last) {
 			last = at
 		}
 	}
@@ -159,22 +159,22 @@ func (p *Schedule) Last(now time.Time) time.Time {
 const lookaheadDays = 800
 
 // Next returns up to count upcoming occurrences.
-func (p *Schedule) Next(now time.Time, count int) []time.Time {
-	next := p.Between(now, now.AddDate(0, 0, lookaheadDays))
+func (s *Schedule) Next(now time.Time, count int) []time.Time {
+	next := s.Between(now, now.AddDate(0, 0, lookaheadDays))
 	return next[:min(len(next), count)]
 }
 
 // Between returns the occurrences strictly between from and to, in order and in the calendar's zone.
-func (p *Schedule) Between(from, to time.Time) []time.Time {
-	first, last := sla.DateOf(from.In(p.calendar.Zone())), sla.DateOf(to.In(p.calendar.Zone()))
+func (s *Schedule) Between(from, to time.Time) []time.Time {
+	first, last := sla.DateOf(from.In(s.calendar.Zone())), sla.DateOf(to.In(s.calendar.Zone()))
 	var next []time.Time
-	for _, day := range p.days.Between(midnight(first.Add(-maxShiftDays)), midnight(last.Add(maxShiftDays)), true) {
-		date, occurs := p.shiftToOpenDay(sla.DateOf(day))
+	for _, day := range s.days.Between(midnight(first.Add(-maxShiftDays)), midnight(last.Add(maxShiftDays)), true) {
+		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue
 		}
-		if at := p.calendar.At(date, p.seconds); at.After(from) && at.Before(to) {
-			next = append(next, at.In(p.calendar.Zone()))
+		if at := s.calendar.At(date, s.seconds); at.After(from) && at.Before(to) {
+			next = append(next, at.In(s.calendar.Zone()))
 		}
 	}
 	slices.SortFunc(next, time.Time.Compare)
@@ -182,10 +182,10 @@ func (p *Schedule) Between(from, to time.Time) []time.Time {
 }
 
 // shiftToOpenDay returns the day on which an occurrence takes place if its own day may be closed. It returns false if it is skipped.
-func (p *Schedule) shiftToOpenDay(d sla.Date) (sla.Date, bool) {
-	step := map[Shift]int{ShiftAfter: 1, ShiftBefore: -1}[p.shift]
+func (s *Schedule) shiftToOpenDay(d sla.Date) (sla.Date, bool) {
+	step := map[Shift]int{ShiftAfter: 1, ShiftBefore: -1}[s.shift]
 	for range maxShiftDays {
-		if p.calendar.OpensOn(d) {
+		if s.calendar.OpensOn(d) {
 			return d, true
 		}
 		if step == 0 {

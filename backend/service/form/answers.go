@@ -87,13 +87,13 @@ func (f *Form) Fill(answers map[string]string) Submission {
 }
 
 // expand replaces each {key} in a line with the answer to that question.
-func (f *Submission) expand(line string) string {
-	for i := range f.form.Questions {
-		q := &f.form.Questions[i]
-		display, _ := q.describe(f.Answers[q.Key])
+func (s *Submission) expand(line string) string {
+	for i := range s.form.Questions {
+		q := &s.form.Questions[i]
+		display, _ := q.describe(s.Answers[q.Key])
 		line = strings.ReplaceAll(line, "{"+q.Key+"}", display)
 	}
-	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+RequesterKey+"}", f.Answers[RequesterKey])), " ")
+	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+RequesterKey+"}", s.Answers[RequesterKey])), " ")
 }
 
 // conditionsMet reports whether each named question has one of the listed answers.

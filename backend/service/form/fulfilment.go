@@ -11,32 +11,32 @@ const firstYearMonths = 12
 
 // Approvers returns the approval policy for a request, or nil if it needs no approval. Groups are filtered by the answers and the price
 // only while text, the request's visible description, still matches the answers. Otherwise all groups apply.
-func (f *Submission) Approvers(text string) *approval.Policy {
-	if f.form.Approval == nil || len(f.Errors) > 0 || f.Text != text && f.unescaped != text {
-		return f.form.Approval
+func (s *Submission) Approvers(text string) *approval.Policy {
+	if s.form.Approval == nil || len(s.Errors) > 0 || s.Text != text && s.unescaped != text {
+		return s.form.Approval
 	}
-	return f.ApproversSoFar()
+	return s.ApproversSoFar()
 }
 
 // ApproversSoFar returns the approval policy for the answers given so far, while the form is still being filled in.
-func (f *Submission) ApproversSoFar() *approval.Policy {
-	if f.form.Approval == nil {
+func (s *Submission) ApproversSoFar() *approval.Policy {
+	if s.form.Approval == nil {
 		return nil
 	}
-	cost := f.Price.Once + firstYearMonths*f.Price.Monthly
-	policy := *f.form.Approval
+	cost := s.Price.Once + firstYearMonths*s.Price.Monthly
+	policy := *s.form.Approval
 	policy.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.GroupRule) bool {
-		return !conditionsMet(group.When, f.Answers) || group.CostAbove > 0 && cost <= group.CostAbove
+		return !conditionsMet(group.When, s.Answers) || group.CostAbove > 0 && cost <= group.CostAbove
 	})
 	return &policy
 }
 
 // FulfilmentTasks returns the tasks that the answers call for. The dependants of an omitted task inherit its prerequisites. If the
 // answers are invalid or unknown, it returns all tasks.
-func (f *Submission) FulfilmentTasks() []Task {
+func (s *Submission) FulfilmentTasks() []Task {
 	var work []Task
 	instead := map[string][]string{} // the prerequisites that replace each omitted task
-	for _, task := range f.form.Tasks {
+	for _, task := range s.form.Tasks {
 		var after []string
 		for _, key := range task.After {
 			waits, omitted := instead[key]
@@ -49,15 +49,15 @@ func (f *Submission) FulfilmentTasks() []Task {
 				}
 			}
 		}
-		if len(f.Errors) == 0 && !conditionsMet(task.When, f.Answers) {
+		if len(s.Errors) == 0 && !conditionsMet(task.When, s.Answers) {
 			instead[task.Key] = after
 			continue
 		}
-		task.After, task.Label, task.Description = after, f.expand(task.Label), f.expand(task.Description)
+		task.After, task.Label, task.Description = after, s.expand(task.Label), s.expand(task.Description)
 		work = append(work, task)
 	}
 	return work
 }
 
 // CompletionMessage returns the message for the requester when all tasks are done, or "" if the form has none.
-func (f *Submission) CompletionMessage() string { return f.expand(f.form.Done) }
+func (s *Submission) CompletionMessage() string { return s.expand(s.form.Done) }

@@ -32,51 +32,51 @@ type validator struct {
 	findings []finding.Finding
 }
 
-func (c *validator) add(path, format string, args ...any) {
-	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
+func (v *validator) add(path, format string, args ...any) {
+	v.findings = append(v.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
 }
 
 // checkQuestion reports a duplicate key, misplaced or missing choices, inverted bounds and an invalid condition. It then remembers the
 // question, so that later conditions may refer to it.
-func (c *validator) checkQuestion(path string, q *Question) {
-	if c.earlier[q.Key] != nil {
-		c.add(path+".key", "%q is asked twice.", q.Key)
+func (v *validator) checkQuestion(path string, q *Question) {
+	if v.earlier[q.Key] != nil {
+		v.add(path+".key", "%q is asked twice.", q.Key)
 	}
 	if (q.Type == Choice) != (len(q.Options) > 0) {
-		c.add(path+".choices", "Choices belong to a question of the type choice, and it needs some.")
+		v.add(path+".choices", "Choices belong to a question of the type choice, and it needs some.")
 	}
 	if q.Max != 0 && q.Max < q.Min {
-		c.add(path+".max", "The largest number is smaller than the smallest.")
+		v.add(path+".max", "The largest number is smaller than the smallest.")
 	}
-	c.checkCondition(path, q.When)
-	c.earlier[q.Key] = q
+	v.checkCondition(path, q.When)
+	v.earlier[q.Key] = q
 }
 
 // checkCondition reports a condition that names no earlier question, or an answer that is not among that question's choices.
-func (c *validator) checkCondition(path string, when map[string][]string) {
+func (v *validator) checkCondition(path string, when map[string][]string) {
 	for key, answers := range when {
-		other := c.earlier[key]
+		other := v.earlier[key]
 		if other == nil {
-			c.add(path+".when", "No question before this one has the key %q.", key)
+			v.add(path+".when", "No question before this one has the key %q.", key)
 			continue
 		}
 		for _, answer := range answers {
 			if other.Type == Choice && answer != Any && other.option(answer) == nil {
-				c.add(path+".when."+key, "%q is no answer to %q.", answer, other.Label)
+				v.add(path+".when."+key, "%q is no answer to %q.", answer, other.Label)
 			}
 		}
 	}
 }
 
 // checkTask checks a task against the keys of the earlier ones. Allowing only earlier prerequisites rules out cycles.
-func (c *validator) checkTask(path string, t *Task, before []string) {
+func (v *validator) checkTask(path string, t *Task, before []string) {
 	if slices.Contains(before, t.Key) {
-		c.add(path+".key", "There are two tasks with the key %q.", t.Key)
+		v.add(path+".key", "There are two tasks with the key %q.", t.Key)
 	}
 	for i, key := range t.After {
 		if !slices.Contains(before, key) {
-			c.add(fmt.Sprintf("%s.after[%d]", path, i), "No task before this one has the key %q.", key)
+			v.add(fmt.Sprintf("%s.after[%d]", path, i), "No task before this one has the key %q.", key)
 		}
 	}
-	c.checkCondition(path, t.When)
+	v.checkCondition(path, t.When)
 }

@@ -33,11 +33,11 @@ type aggregate struct {
 }
 
 // add counts a point and adds its value and weight to the sums. keepValues also stores the value, for medians and distributions.
-func (t *aggregate) add(p *Point, keepValues bool) {
-	t.count++
-	t.sum, t.weight = t.sum+p.Value, t.weight+p.Weight
+func (a *aggregate) add(p *Point, keepValues bool) {
+	a.count++
+	a.sum, a.weight = a.sum+p.Value, a.weight+p.Weight
 	if keepValues {
-		t.values = append(t.values, p.Value)
+		a.values = append(a.values, p.Value)
 	}
 }
 
@@ -56,57 +56,57 @@ func percentage(part, whole int64, decimals int) *float64 {
 
 // result computes the metric's value in a unit: a count, a sum of money, a duration statistic, a survey score or a percentage. Without
 // points, only counts and money have a value.
-func (t *aggregate) result(q *Query, unit string) Result {
-	r := Result{Count: t.count}
+func (a *aggregate) result(q *Query, unit string) Result {
+	r := Result{Count: a.count}
 	switch {
 	case unit == Count:
-		r.Value = new(float64(t.count))
+		r.Value = new(float64(a.count))
 	case unit == Money:
-		r.Value = new(float64(t.sum) / 100)
-	case t.count == 0:
+		r.Value = new(float64(a.sum) / 100)
+	case a.count == 0:
 	case q.IsDuration():
-		r.Statistics = t.durationStatistics(unit)
+		r.Statistics = a.durationStatistics(unit)
 		r.Value = new(r.Statistics[cmp.Or(q.Statistic, Median)])
 	case q.Event == Rated || q.Event == Recommended:
-		t.addSurveyResult(q.Event, &r)
+		a.addSurveyResult(q.Event, &r)
 	case q.Event == Uptime:
-		r.Value = percentage(t.sum, t.weight, 3)
+		r.Value = percentage(a.sum, a.weight, 3)
 	default:
-		r.Value = percentage(t.sum, int64(t.count), 1)
+		r.Value = percentage(a.sum, int64(a.count), 1)
 	}
 	return r
 }
 
 // durationStatistics returns the median, mean and 90th percentile, in minutes or milliseconds. It sorts the values in place; there must
 // be at least one.
-func (t *aggregate) durationStatistics(unit string) map[string]float64 {
-	slices.Sort(t.values)
-	n, per := t.count, 1.0
+func (a *aggregate) durationStatistics(unit string) map[string]float64 {
+	slices.Sort(a.values)
+	n, per := a.count, 1.0
 	if unit == Minutes {
 		per = float64(time.Minute.Milliseconds())
 	}
 	return map[string]float64{
-		Median: roundTo(float64(t.values[(n-1)/2]+t.values[n/2])/2/per, 2),
-		Mean:   roundTo(float64(t.sum)/float64(n)/per, 2),
-		P90:    roundTo(float64(t.values[(9*n+9)/10-1])/per, 2),
+		Median: roundTo(float64(a.values[(n-1)/2]+a.values[n/2])/2/per, 2),
+		Mean:   roundTo(float64(a.sum)/float64(n)/per, 2),
+		P90:    roundTo(float64(a.values[(9*n+9)/10-1])/per, 2),
 	}
 }
 
 // addSurveyResult fills in the CSAT or NPS value, the mean and the distribution, provided there are enough responses.
-func (t *aggregate) addSurveyResult(of Event, r *Result) {
-	if t.count < responsesMin {
+func (a *aggregate) addSurveyResult(of Event, r *Result) {
+	if a.count < responsesMin {
 		return
 	}
 	var counts [11]int
-	for _, rating := range t.values {
+	for _, rating := range a.values {
 		counts[rating]++
 	}
-	r.Statistics = map[string]float64{Mean: roundTo(float64(t.sum)/float64(t.count), 2)}
+	r.Statistics = map[string]float64{Mean: roundTo(float64(a.sum)/float64(a.count), 2)}
 	if of == Rated {
-		r.Distribution, r.Value = counts[1:6], percentage(int64(counts[4]+counts[5]), int64(t.count), 1)
+		r.Distribution, r.Value = counts[1:6], percentage(int64(counts[4]+counts[5]), int64(a.count), 1)
 		return
 	}
 	promoters := counts[9] + counts[10]
-	detractors := t.count - promoters - counts[7] - counts[8]
-	r.Distribution, r.Value = counts[:], new(math.Round(100*float64(promoters-detractors)/float64(t.count)))
+	detractors := a.count - promoters - counts[7] - counts[8]
+	r.Distribution, r.Value = counts[:], new(math.Round(100*float64(promoters-detractors)/float64(a.count)))
 }

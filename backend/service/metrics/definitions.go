@@ -110,27 +110,27 @@ func (c Catalogue) Lookup(name string) (*Metric, error) {
 }
 
 // Dimension returns one of the metric's dimensions by name or label. It fails with fault.Invalid.
-func (f *Metric) Dimension(name string) (Dimension, error) {
+func (m *Metric) Dimension(name string) (Dimension, error) {
 	var names []string
-	for _, d := range f.Dimensions {
+	for _, d := range m.Dimensions {
 		if strings.EqualFold(name, d.Name()) || strings.EqualFold(name, d.Label()) {
 			return d, nil
 		}
 		names = append(names, d.Name())
 	}
 	return 0, fault.Newf(
-		fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "),
+		fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", m.Name, name, strings.Join(names, ", "),
 		strings.Join(intervals, ", "),
 	)
 }
 
 // IsForecast reports whether the metric counts future events, namely SLA targets that are about to be breached.
-func (f *Metric) IsForecast() bool { return f.Event == SLAOutcome && f.Unit == Count }
+func (m *Metric) IsForecast() bool { return m.Event == SLAOutcome && m.Unit == Count }
 
 // IsDuration reports whether the metric measures time, and so has a median, a mean and a 90th percentile.
-func (f *Metric) IsDuration() bool { return f.Unit == Minutes || f.Unit == Milliseconds }
+func (m *Metric) IsDuration() bool { return m.Unit == Minutes || m.Unit == Milliseconds }
 
 // MeetsTarget reports whether a value is at least as good as a target. If neither direction is better, the target is an upper limit.
-func (f *Metric) MeetsTarget(value, target float64) bool {
-	return value == target || (value > target) == (f.Better == HigherIsBetter)
+func (m *Metric) MeetsTarget(value, target float64) bool {
+	return value == target || (value > target) == (m.Better == HigherIsBetter)
 }

@@ -38,10 +38,10 @@ func PackFacts(all ...Fact) *Facts {
 }
 
 // Pack encodes a fact and interns its strings. The caller stores the result in Packed.
-func (s *Facts) Pack(f *Fact) Packed {
+func (fa *Facts) Pack(f *Fact) Packed {
 	packed := make([]byte, 1, 256)
 	for _, key := range f.Keys {
-		packed = binary.AppendUvarint(packed, s.intern(key))
+		packed = binary.AppendUvarint(packed, fa.intern(key))
 	}
 	packed[0] = byte(len(packed))
 	for _, p := range f.Points {
@@ -54,7 +54,7 @@ func (s *Facts) Pack(f *Fact) Packed {
 			packed = binary.AppendVarint(packed, number)
 		}
 		if p.Label != "" {
-			packed = binary.AppendUvarint(packed, s.intern(p.Label))
+			packed = binary.AppendUvarint(packed, fa.intern(p.Label))
 		}
 		packed[begins+1] = byte(len(packed) - begins)
 	}
@@ -62,24 +62,24 @@ func (s *Facts) Pack(f *Fact) Packed {
 }
 
 // intern returns the index of a string in Strings, adding it if necessary.
-func (s *Facts) intern(text string) uint64 {
-	if s.codes == nil {
-		s.codes = make(map[string]uint64, len(s.Strings))
-		for code, known := range s.Strings {
-			s.codes[known] = uint64(code)
+func (fa *Facts) intern(text string) uint64 {
+	if fa.codes == nil {
+		fa.codes = make(map[string]uint64, len(fa.Strings))
+		for code, known := range fa.Strings {
+			fa.codes[known] = uint64(code)
 		}
 	}
-	code, known := s.codes[text]
+	code, known := fa.codes[text]
 	if !known {
 		text = strings.Clone(text) // a substring would keep the whole encoded record in memory
-		code = uint64(len(s.Strings))
-		s.codes[text], s.Strings = code, append(s.Strings, text)
+		code = uint64(len(fa.Strings))
+		fa.codes[text], fa.Strings = code, append(fa.Strings, text)
 	}
 	return code
 }
 
 // Key returns a fact's value in one of the stored dimensions, those before Customer.
-func (s *Facts) Key(f *Packed, d Dimension) string {
+func (fa *Facts) Key(f *Packed, d Dimension) string {
 	at := 1
 	for ; d > 0; at++ {
 		if f.Bytes[at] < 0x80 { // the last byte of a varint
@@ -87,14 +87,14 @@ func (s *Facts) Key(f *Packed, d Dimension) string {
 		}
 	}
 	code, _ := binary.Uvarint(f.Bytes[at:])
-	return s.Strings[code]
+	return fa.Strings[code]
 }
 
 // Points iterates over a fact's points of one event.
-func (s *Facts) Points(f *Packed, of Event) iter.Seq[Point] {
+func (fa *Facts) Points(f *Packed, of Event) iter.Seq[Point] {
 	return func(yield func(Point) bool) {
 		for rest := f.Bytes[f.Bytes[0]:]; len(rest) > 0; rest = rest[rest[1]:] {
-			if Event(rest[0]) == of && !yield(s.decodePoint(f, rest[:rest[1]])) {
+			if Event(rest[0]) == of && !yield(fa.decodePoint(f, rest[:rest[1]])) {
 				return
 			}
 		}
@@ -102,7 +102,7 @@ func (s *Facts) Points(f *Packed, of Event) iter.Seq[Point] {
 }
 
 // decodePoint decodes one point that Pack has encoded, and restores its absolute times and its label.
-func (s *Facts) decodePoint(f *Packed, packed []byte) Point {
+func (fa *Facts) decodePoint(f *Packed, packed []byte) Point {
 	var numbers [3]int64
 	rest := packed[2:]
 	for i := range numbers {
@@ -114,7 +114,7 @@ func (s *Facts) decodePoint(f *Packed, packed []byte) Point {
 		p.Value, p.Weight = p.Value+p.At, p.Weight+p.At
 	}
 	if code, length := binary.Uvarint(rest); length > 0 {
-		p.Label = s.Strings[code]
+		p.Label = fa.Strings[code]
 	}
 	return p
 }

@@ -74,45 +74,45 @@ func (q *Query) newScanner(facts *Facts) *scanner {
 }
 
 // key returns the value of a fact or point in a dimension.
-func (w *scanner) key(d Dimension, f *Packed, p *Point) string {
+func (s *scanner) key(d Dimension, f *Packed, p *Point) string {
 	switch d {
 	case Customer:
-		return cmp.Or(w.Customers[w.facts.Key(f, Requester)], None)
+		return cmp.Or(s.Customers[s.facts.Key(f, Requester)], None)
 	case Clock:
 		return p.Label
 	case Rating:
 		return strconv.FormatInt(p.Value, 10)
 	case Age:
-		return ageBands[BoolValue(p.Weight < w.ageBandStarts[0])+BoolValue(p.Weight < w.ageBandStarts[1])+
-			BoolValue(p.Weight < w.ageBandStarts[2])]
+		return ageBands[BoolValue(p.Weight < s.ageBandStarts[0])+BoolValue(p.Weight < s.ageBandStarts[1])+
+			BoolValue(p.Weight < s.ageBandStarts[2])]
 	}
-	return cmp.Or(w.facts.Key(f, d), None)
+	return cmp.Or(s.facts.Key(f, d), None)
 }
 
 // each calls take for every matching point: once with "" if it counts towards the total, and once with the key of each row in which it
 // counts.
-func (w *scanner) each(take func(row string, f *Packed, p *Point)) {
+func (s *scanner) each(take func(row string, f *Packed, p *Point)) {
 	var p Point // reused, because whatever is passed to take escapes to the heap
-	for i := range w.facts.Packed {
-		f := &w.facts.Packed[i]
-		if f.Tells&(1<<w.Event) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.matches(w.factFilters, f, nil) {
+	for i := range s.facts.Packed {
+		f := &s.facts.Packed[i]
+		if f.Tells&(1<<s.Event) == 0 || f.Last < min(s.from, s.to) || f.First >= s.to || !s.matches(s.factFilters, f, nil) {
 			continue
 		}
-		for p = range w.facts.Points(f, w.Event) {
-			if w.Event == AreaEvent && p.Label != w.Name {
+		for p = range s.facts.Points(f, s.Event) {
+			if s.Event == AreaEvent && p.Label != s.Name {
 				continue
 			}
-			if p.At < w.to && (p.At >= w.from || p.Event == Open) && w.matches(w.pointFilters, f, &p) {
-				w.assignToRows(f, &p, take)
+			if p.At < s.to && (p.At >= s.from || p.Event == Open) && s.matches(s.pointFilters, f, &p) {
+				s.assignToRows(f, &p, take)
 			}
 		}
 	}
 }
 
 // matches reports whether a fact and its point pass all filters. p may be nil for filters on the fact alone.
-func (w *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
+func (s *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
 	for _, filter := range filters {
-		if !slices.Contains(filter.Keys, w.key(filter.Dimension, f, p)) {
+		if !slices.Contains(filter.Keys, s.key(filter.Dimension, f, p)) {
 			return false
 		}
 	}
@@ -121,18 +121,18 @@ func (w *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
 
 // assignToRows calls take for the total and the rows in which a point counts. An open ticket counts in every time bucket at whose end
 // it was open.
-func (w *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *Point)) {
-	if p.Event != Open || p.Value >= w.to {
-		if take("", f, p); w.By != nil {
-			take(w.key(*w.By, f, p), f, p)
+func (s *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *Point)) {
+	if p.Event != Open || p.Value >= s.to {
+		if take("", f, p); s.By != nil {
+			take(s.key(*s.By, f, p), f, p)
 		}
 	}
-	bucket, _ := slices.BinarySearch(w.bucketEnds, p.At+1)
-	if p.Event != Open && bucket < len(w.bucketEnds) {
-		take(w.Buckets[bucket].Key, f, p)
+	bucket, _ := slices.BinarySearch(s.bucketEnds, p.At+1)
+	if p.Event != Open && bucket < len(s.bucketEnds) {
+		take(s.Buckets[bucket].Key, f, p)
 	}
-	for ; p.Event == Open && bucket < len(w.bucketEnds) && w.bucketEnds[bucket] <= p.Value; bucket++ {
-		take(w.Buckets[bucket].Key, f, p)
+	for ; p.Event == Open && bucket < len(s.bucketEnds) && s.bucketEnds[bucket] <= p.Value; bucket++ {
+		take(s.Buckets[bucket].Key, f, p)
 	}
 }
 

@@ -15,25 +15,25 @@ var (
 
 // ParseValue parses a value as people write it, such as "99,5 %", "4 h 30 min" or "1,200.00". A duration without a unit is in the
 // metric's own unit.
-func (f *Metric) ParseValue(written string) (value float64, ok bool) {
-	if f.Unit != Percent && strings.Contains(written, "%") {
+func (m *Metric) ParseValue(written string) (value float64, ok bool) {
+	if m.Unit != Percent && strings.Contains(written, "%") {
 		return 0, false
 	}
 	factors := map[string]map[string]float64{
 		Minutes:      {"": 1, "m": 1, "mi": 1, "h": 60, "ho": 60, "st": 60, "d": 1440, "da": 1440, "t": 1440, "ta": 1440},
 		Milliseconds: {"": 1, "ms": 1, "s": 1000, "se": 1000},
-	}[f.Unit]
+	}[m.Unit]
 	found := amountPattern.FindAllStringSubmatch(strings.ToLower(written), -1)
 	for _, part := range found {
-		if grouped := thousandsPattern.FindStringSubmatch(part[1]); grouped != nil && f.Unit != Percent {
+		if grouped := thousandsPattern.FindStringSubmatch(part[1]); grouped != nil && m.Unit != Percent {
 			part[1] = strings.NewReplacer(".", "", ",", "").Replace(grouped[1]) + grouped[2]
 		}
 		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
 		factor, known := factors[part[2][:min(len(part[2]), 2)]]
-		if err != nil || f.IsDuration() && !known || !f.IsDuration() && timeUnitPattern.MatchString(part[2]) {
+		if err != nil || m.IsDuration() && !known || !m.IsDuration() && timeUnitPattern.MatchString(part[2]) {
 			return 0, false
 		}
 		value += number * cmp.Or(factor, 1)
 	}
-	return value, len(found) == 1 || len(found) > 1 && f.IsDuration()
+	return value, len(found) == 1 || len(found) > 1 && m.IsDuration()
 }

@@ -28,26 +28,26 @@ type TicketHistory struct {
 }
 
 // LastTransition returns the latest transition. Its To is Reopened for as long as the ticket is open.
-func (l *TicketHistory) LastTransition() Transition {
-	if len(l.Transitions) == 0 {
-		return Transition{l.Created, Reopened}
+func (h *TicketHistory) LastTransition() Transition {
+	if len(h.Transitions) == 0 {
+		return Transition{h.Created, Reopened}
 	}
-	return l.Transitions[len(l.Transitions)-1]
+	return h.Transitions[len(h.Transitions)-1]
 }
 
 // AddTransition records a transition, unless the ticket is already open or ended as the transition would leave it. Its time is never
 // before that of the previous transition.
-func (l *TicketHistory) AddTransition(to Event, at time.Time) {
-	if last := l.LastTransition(); (to == Reopened) != (last.To == Reopened) {
-		l.Transitions = append(l.Transitions, Transition{slices.MaxFunc([]time.Time{at, last.At}, time.Time.Compare), to})
+func (h *TicketHistory) AddTransition(to Event, at time.Time) {
+	if last := h.LastTransition(); (to == Reopened) != (last.To == Reopened) {
+		h.Transitions = append(h.Transitions, Transition{slices.MaxFunc([]time.Time{at, last.At}, time.Time.Compare), to})
 	}
 }
 
 // AddPointsTo adds the data points of this history to a fact.
-func (l *TicketHistory) AddPointsTo(f *Fact) {
-	f.AddValue(Created, l.Created, 0)
-	open := Point{Event: Open, At: l.Created.UnixMilli(), Weight: l.Created.UnixMilli()}
-	for _, transition := range l.Transitions {
+func (h *TicketHistory) AddPointsTo(f *Fact) {
+	f.AddValue(Created, h.Created, 0)
+	open := Point{Event: Open, At: h.Created.UnixMilli(), Weight: h.Created.UnixMilli()}
+	for _, transition := range h.Transitions {
 		if f.AddValue(transition.To, transition.At, 0); transition.To == Reopened {
 			open.At = transition.At.UnixMilli()
 			continue
@@ -55,21 +55,21 @@ func (l *TicketHistory) AddPointsTo(f *Fact) {
 		open.Value = transition.At.UnixMilli()
 		f.Add(open)
 	}
-	switch end := l.LastTransition(); end.To {
+	switch end := h.LastTransition(); end.To {
 	case Reopened:
 		open.Value = math.MaxInt64
 		f.Add(open)
 	case Resolved:
-		f.AddValue(Solved, end.At, end.At.Sub(l.Created).Milliseconds())
+		f.AddValue(Solved, end.At, end.At.Sub(h.Created).Milliseconds())
 	}
-	for _, at := range l.Reassignments {
+	for _, at := range h.Reassignments {
 		f.AddValue(Reassigned, at, 0)
 	}
-	if len(l.Responses) > 0 {
-		f.AddValue(Responded, l.Responses[0], max(l.Responses[0].Sub(l.Created).Milliseconds(), 0))
+	if len(h.Responses) > 0 {
+		f.AddValue(Responded, h.Responses[0], max(h.Responses[0].Sub(h.Created).Milliseconds(), 0))
 	}
-	l.addFirstContactPoint(f)
-	l.addSLAPoints(f)
+	h.addFirstContactPoint(f)
+	h.addSLAPoints(f)
 }
 
 // reopenWindow is how long a ticket must stay resolved to count as resolved at first contact.
@@ -77,30 +77,30 @@ const reopenWindow = 7 * 24 * time.Hour
 
 // addFirstContactPoint adds whether the first resolution was one at first contact: no reassignment, at most one response, and no
 // reopening within reopenWindow. Alerts, cancelled tickets and tickets that were never resolved get no point.
-func (l *TicketHistory) addFirstContactPoint(f *Fact) {
-	if l.Alert || len(l.Transitions) == 0 || l.Transitions[0].To != Resolved || l.LastTransition().To == Cancelled {
+func (h *TicketHistory) addFirstContactPoint(f *Fact) {
+	if h.Alert || len(h.Transitions) == 0 || h.Transitions[0].To != Resolved || h.LastTransition().To == Cancelled {
 		return
 	}
-	resolved := l.Transitions[0].At
+	resolved := h.Transitions[0].At
 	until := func(all []time.Time) int64 {
 		count, _ := slices.BinarySearchFunc(all, resolved.Add(time.Millisecond), time.Time.Compare)
 		return int64(count)
 	}
-	stayedResolved := len(l.Transitions) == 1 || l.Transitions[1].At.Sub(resolved) > reopenWindow
+	stayedResolved := len(h.Transitions) == 1 || h.Transitions[1].At.Sub(resolved) > reopenWindow
 	f.AddValue(
 		FirstContact, resolved,
-		BoolValue(stayedResolved && until(l.Reassignments) == 0 && until(l.Responses)+BoolValue(l.FromConversation) <= 1),
+		BoolValue(stayedResolved && until(h.Reassignments) == 0 && until(h.Responses)+BoolValue(h.FromConversation) <= 1),
 	)
 }
 
 // addSLAPoints adds the outcome of each SLA clock, and the times to response and resolution in business hours.
-func (l *TicketHistory) addSLAPoints(f *Fact) {
+func (h *TicketHistory) addSLAPoints(f *Fact) {
 	var worked []time.Duration
-	for _, c := range l.Clocks {
-		switch responded := len(l.Responses) > 0; {
+	for _, c := range h.Clocks {
+		switch responded := len(h.Responses) > 0; {
 		case c.Metric == sla.FirstResponse && responded:
-			f.AddValue(RespondedInHours, l.Responses[0], c.Elapsed.Milliseconds())
-		case c.Metric == sla.FirstResponse && l.Imported && c.Status == sla.Met:
+			f.AddValue(RespondedInHours, h.Responses[0], c.Elapsed.Milliseconds())
+		case c.Metric == sla.FirstResponse && h.Imported && c.Status == sla.Met:
 			continue // the source system did not record when the response was given
 		case c.Metric == sla.Resolution:
 			worked = append(worked, c.Elapsed)
@@ -109,16 +109,16 @@ func (l *TicketHistory) addSLAPoints(f *Fact) {
 		switch {
 		case len(c.Breaches) > 0:
 			p.At = c.Breaches[0].At.UnixMilli()
-		case c.Status == sla.Running && l.LastTransition().To == Reopened:
+		case c.Status == sla.Running && h.LastTransition().To == Reopened:
 			p.At = c.Deadline.Due.UnixMilli()
-		case c.Status == sla.Met && (l.LastTransition().To != Cancelled || c.MetAt.Before(l.LastTransition().At)):
+		case c.Status == sla.Met && (h.LastTransition().To != Cancelled || c.MetAt.Before(h.LastTransition().At)):
 			p.At, p.Value = c.MetAt.UnixMilli(), 1
 		default:
 			continue
 		}
 		f.Add(p)
 	}
-	if end := l.LastTransition(); end.To == Resolved && len(worked) > 0 {
+	if end := h.LastTransition(); end.To == Resolved && len(worked) > 0 {
 		var sum time.Duration
 		for _, cycle := range worked {
 			sum += cycle

@@ -7,23 +7,23 @@ import (
 
 // evaluateCycle computes the clock of one cycle under each set of targets that applied during it. It returns false if no target applies
 // at its end and none was breached.
-func (s *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
+func (ti *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	clock := Clock{Metric: c.metric, PartyName: c.party.name, Status: Running, Start: c.from}
-	end := s.now
+	end := ti.now
 	switch {
 	case c.unmet:
 		end, clock.Status = c.to, Cancelled
 	case !c.to.IsZero():
 		end, clock.Status, clock.MetAt = c.to, Met, c.to
 	}
-	overridden := c.metric == Resolution && !s.dueOverride.Due.IsZero() && s.dueOverride.At.Before(end)
+	overridden := c.metric == Resolution && !ti.dueOverride.Due.IsZero() && ti.dueOverride.At.Before(end)
 	targeted := false
-	for i, t := range s.terms {
+	for i, t := range ti.terms {
 		until := end
-		if i+1 < len(s.terms) && s.terms[i+1].from.Before(end) {
-			until = s.terms[i+1].from
+		if i+1 < len(ti.terms) && ti.terms[i+1].from.Before(end) {
+			until = ti.terms[i+1].from
 		}
-		if t.from.After(end) || (i+1 < len(s.terms) && !s.terms[i+1].from.After(c.from)) {
+		if t.from.After(end) || (i+1 < len(ti.terms) && !ti.terms[i+1].from.After(c.from)) {
 			continue
 		}
 		if !c.to.IsZero() {
@@ -33,14 +33,14 @@ func (s *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 			continue
 		}
 		if overridden {
-			until = minTime(until, s.dueOverride.At)
+			until = minTime(until, ti.dueOverride.At)
 		}
-		if err := s.applyTerm(&clock, t, until, end); err != nil {
+		if err := ti.applyTerm(&clock, t, until, end); err != nil {
 			return Clock{}, false, err
 		}
 	}
 	if overridden && targeted {
-		s.applyDueOverride(&clock, end)
+		ti.applyDueOverride(&clock, end)
 	}
 	return clock, targeted || len(clock.Breaches) > 0, nil
 }
@@ -70,10 +70,10 @@ func (t term) hasTarget(clock *Clock, with party) bool {
 }
 
 // applyTerm computes the clock under one term, which is in force up to until, and records a breach that falls within it.
-func (s *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
+func (ti *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
 	target, calendar := t.event.Targets.TargetFor(clock.Metric, clock.Party)
-	start, pauses := s.startAndPauses(clock.Start, t)
-	pauses = s.pausesBeforeStop(pauses, clock, end)
+	start, pauses := ti.startAndPauses(clock.Start, t)
+	pauses = ti.pausesBeforeStop(pauses, clock, end)
 	deadline, err := Due(calendar, start, target, pauses)
 	if err != nil {
 		return err
@@ -85,52 +85,52 @@ func (s *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
 	}
 	if !clock.Status.isStopped() {
 		clock.Status = Running
-		if s.isPaused() {
+		if ti.isPaused() {
 			clock.Status = Paused
 		}
 	}
-	if s.deadlinesOnly {
+	if ti.deadlinesOnly {
 		return nil
 	}
 	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Status.isStopped())
 	clock.Elapsed = Elapsed(calendar, start, end, pauses)
-	return s.setRemaining(clock, calendar, start, target, pauses, end)
+	return ti.setRemaining(clock, calendar, start, target, pauses, end)
 }
 
 // applyDueOverride replaces the computed due time with the manually set one. Earlier breaches remain.
-func (s *timeline) applyDueOverride(clock *Clock, end time.Time) {
+func (ti *timeline) applyDueOverride(clock *Clock, end time.Time) {
 	explanation := &clock.Deadline.Explanation
-	clock.Deadline.Due, clock.Deadline.Paused = s.dueOverride.Due.In(explanation.Start.Location()), false
-	explanation.FixedDue, explanation.FixedReason = clock.Deadline.Due, s.dueOverride.Reason
+	clock.Deadline.Due, clock.Deadline.Paused = ti.dueOverride.Due.In(explanation.Start.Location()), false
+	explanation.FixedDue, explanation.FixedReason = clock.Deadline.Due, ti.dueOverride.Reason
 	breached := slices.ContainsFunc(clock.Breaches, func(b Breach) bool { return b.Target == explanation.Target })
-	if end.After(s.dueOverride.Due) && !breached {
+	if end.After(ti.dueOverride.Due) && !breached {
 		clock.Breaches = append(clock.Breaches, Breach{
-			maxTime(s.dueOverride.Due, s.dueOverride.At), explanation.Policy, explanation.Target,
+			maxTime(ti.dueOverride.Due, ti.dueOverride.At), explanation.Policy, explanation.Target,
 		})
 	}
-	if !s.deadlinesOnly {
-		clock.Remaining = s.dueOverride.Due.Sub(end)
+	if !ti.deadlinesOnly {
+		clock.Remaining = ti.dueOverride.Due.Sub(end)
 	}
 }
 
-func (s *timeline) isPaused() bool { return !s.pausedSince.IsZero() }
+func (ti *timeline) isPaused() bool { return !ti.pausedSince.IsZero() }
 
 // startAndPauses returns the start and the pauses from which a term's deadline is computed, according to its ChangeRule.
-func (s *timeline) startAndPauses(start time.Time, t term) (time.Time, []Span) {
+func (ti *timeline) startAndPauses(start time.Time, t term) (time.Time, []Span) {
 	if t.initial || !start.Before(t.from) {
-		return start, s.pauses
+		return start, ti.pauses
 	}
 	switch t.event.OnChange {
 	case Restart:
-		return t.from, s.pauses
+		return t.from, ti.pauses
 	case RetroactiveIgnoringPauses:
-		return start, normalizePauses(t.from, s.pauses)
+		return start, normalizePauses(t.from, ti.pauses)
 	}
-	return start, s.pauses
+	return start, ti.pauses
 }
 
 // pausesBeforeStop drops the pauses that began once the clock had stopped, since resolving a ticket also starts a pause.
-func (s *timeline) pausesBeforeStop(pauses []Span, clock *Clock, end time.Time) []Span {
+func (ti *timeline) pausesBeforeStop(pauses []Span, clock *Clock, end time.Time) []Span {
 	if !clock.Status.isStopped() {
 		return pauses
 	}
@@ -144,7 +144,7 @@ func (s *timeline) pausesBeforeStop(pauses []Span, clock *Clock, end time.Time) 
 }
 
 // setRemaining sets the business time that is left at end. An ongoing pause is treated as ending then.
-func (s *timeline) setRemaining(clock *Clock, c *Calendar, start time.Time, target Target, pauses []Span, end time.Time) error {
+func (ti *timeline) setRemaining(clock *Clock, c *Calendar, start time.Time, target Target, pauses []Span, end time.Time) error {
 	due, ended := clock.Deadline.Due, pauses
 	if slices.ContainsFunc(pauses, func(p Span) bool { return p.To.IsZero() }) {
 		ended = slices.Clone(pauses)

@@ -115,10 +115,10 @@ func Deadlines(events []Event, now time.Time) ([]Clock, error) {
 }
 
 // clocks computes the clock of each cycle, and leaves out those that have neither a target nor a breach.
-func (s *timeline) clocks() ([]Clock, error) {
+func (ti *timeline) clocks() ([]Clock, error) {
 	var clocks []Clock
-	for _, c := range s.cycles {
-		clock, targeted, err := s.evaluateCycle(c)
+	for _, c := range ti.cycles {
+		clock, targeted, err := ti.evaluateCycle(c)
 		if err != nil {
 			return nil, err
 		}
@@ -229,138 +229,138 @@ func newTimeline(events []Event, now time.Time) *timeline {
 }
 
 // add replays one event: it starts and stops the cycles that the event affects, and updates the terms and the pause.
-func (s *timeline) add(e Event) {
+func (ti *timeline) add(e Event) {
 	switch e.Type {
 	case Created:
-		s.terms = append(s.terms, term{from: e.At, event: e, initial: true})
-		s.begin(FirstResponse, e.At)
-		s.begin(Resolution, e.At)
+		ti.terms = append(ti.terms, term{from: e.At, event: e, initial: true})
+		ti.begin(FirstResponse, e.At)
+		ti.begin(Resolution, e.At)
 	case Retargeted:
-		s.terms = append(s.terms, term{from: e.At, event: e})
+		ti.terms = append(ti.terms, term{from: e.At, event: e})
 	case Held:
-		s.held = true
+		ti.held = true
 	case Resumed:
-		s.held = false
+		ti.held = false
 	case CustomerWrote:
-		if !s.withdrawn {
-			s.begin(NextUpdate, e.At)
+		if !ti.withdrawn {
+			ti.begin(NextUpdate, e.At)
 		}
 	case Answered:
-		s.end(FirstResponse, e.At)
-		s.end(NextUpdate, e.At)
-		s.restartNextUpdate(e.At)
+		ti.end(FirstResponse, e.At)
+		ti.end(NextUpdate, e.At)
+		ti.restartNextUpdate(e.At)
 	case Done:
-		s.done, s.doneAt = true, e.At
+		ti.done, ti.doneAt = true, e.At
 		for _, m := range []Metric{NextUpdate, Resolution, Approval, Agreement} {
-			s.end(m, e.At)
+			ti.end(m, e.At)
 		}
 	case Withdrawn:
-		s.withdraw(e.At)
+		ti.withdraw(e.At)
 	case Reopened:
-		s.reopen(e.At)
+		ti.reopen(e.At)
 	case Submitted:
-		s.begin(Approval, e.At)
+		ti.begin(Approval, e.At)
 	case Decided:
-		s.end(Approval, e.At)
+		ti.end(Approval, e.At)
 	case Assigned:
-		s.end(Agreement, e.At)
-		s.party = party{e.Party, e.MatchesParty}
-		s.beginAgreement(e.At)
+		ti.end(Agreement, e.At)
+		ti.party = party{e.Party, e.MatchesParty}
+		ti.beginAgreement(e.At)
 	case DueOverridden:
-		s.dueOverride = e
+		ti.dueOverride = e
 	}
-	s.updatePause(e.At)
+	ti.updatePause(e.At)
 }
 
 // options returns the clock options of the policy in force.
-func (s *timeline) options() ClockOptions {
-	if n := len(s.terms); n > 0 && s.terms[n-1].event.Targets != nil {
-		return s.terms[n-1].event.Targets.Options
+func (ti *timeline) options() ClockOptions {
+	if n := len(ti.terms); n > 0 && ti.terms[n-1].event.Targets != nil {
+		return ti.terms[n-1].event.Targets.Options
 	}
 	return ClockOptions{}
 }
 
 // restartNextUpdate starts the next update clock if the policy requires updates even when the customer has not asked.
-func (s *timeline) restartNextUpdate(at time.Time) {
-	if s.options().KeepInformed && !s.done {
-		s.begin(NextUpdate, at)
+func (ti *timeline) restartNextUpdate(at time.Time) {
+	if ti.options().KeepInformed && !ti.done {
+		ti.begin(NextUpdate, at)
 	}
 }
 
 // beginAgreement starts the Agreement clock if the ticket is assigned to a party and is not done.
-func (s *timeline) beginAgreement(at time.Time) {
-	if s.party.name != "" && !s.done {
-		s.begin(Agreement, at)
+func (ti *timeline) beginAgreement(at time.Time) {
+	if ti.party.name != "" && !ti.done {
+		ti.begin(Agreement, at)
 	}
 }
 
 // withdraw stops every running clock without meeting it.
-func (s *timeline) withdraw(at time.Time) {
-	s.done, s.doneAt, s.withdrawn = true, at, true
+func (ti *timeline) withdraw(at time.Time) {
+	ti.done, ti.doneAt, ti.withdrawn = true, at, true
 	for _, m := range Metrics() {
-		s.cancel(m, at)
+		ti.cancel(m, at)
 	}
 }
 
 // reopen resumes the resolution clock with the time that was left, or restarts it if the policy says so.
-func (s *timeline) reopen(at time.Time) {
-	s.done, s.withdrawn = false, false
-	if i, exists := s.openCycles[FirstResponse]; exists && s.cycles[i].unmet {
-		s.resume(FirstResponse)
+func (ti *timeline) reopen(at time.Time) {
+	ti.done, ti.withdrawn = false, false
+	if i, exists := ti.openCycles[FirstResponse]; exists && ti.cycles[i].unmet {
+		ti.resume(FirstResponse)
 	}
-	if s.options().RestartOnReopen {
-		delete(s.openCycles, Resolution)
-		s.begin(Resolution, at)
+	if ti.options().RestartOnReopen {
+		delete(ti.openCycles, Resolution)
+		ti.begin(Resolution, at)
 	} else {
-		s.resume(Resolution)
+		ti.resume(Resolution)
 	}
-	s.restartNextUpdate(at)
-	s.beginAgreement(at)
+	ti.restartNextUpdate(at)
+	ti.beginAgreement(at)
 }
 
 // updatePause starts or ends a pause according to whether the ticket is on hold or done.
-func (s *timeline) updatePause(at time.Time) {
-	paused := s.held || s.done
+func (ti *timeline) updatePause(at time.Time) {
+	paused := ti.held || ti.done
 	switch {
-	case paused && s.pausedSince.IsZero():
-		s.pausedSince = at
-	case !paused && !s.pausedSince.IsZero():
-		s.pauses = append(s.pauses, Span{s.pausedSince, at})
-		s.pausedSince = time.Time{}
+	case paused && ti.pausedSince.IsZero():
+		ti.pausedSince = at
+	case !paused && !ti.pausedSince.IsZero():
+		ti.pauses = append(ti.pauses, Span{ti.pausedSince, at})
+		ti.pausedSince = time.Time{}
 	}
 }
 
 // begin starts a cycle unless one is running. FirstResponse and Resolution start only once.
-func (s *timeline) begin(m Metric, at time.Time) {
+func (ti *timeline) begin(m Metric, at time.Time) {
 	once := m == FirstResponse || m == Resolution
-	if i, exists := s.openCycles[m]; exists && (once || s.cycles[i].to.IsZero()) {
+	if i, exists := ti.openCycles[m]; exists && (once || ti.cycles[i].to.IsZero()) {
 		return
 	}
-	s.openCycles[m] = len(s.cycles)
+	ti.openCycles[m] = len(ti.cycles)
 	begun := cycle{metric: m, from: at}
 	if m == Agreement {
-		begun.party = s.party
+		begun.party = ti.party
 	}
-	s.cycles = append(s.cycles, begun)
+	ti.cycles = append(ti.cycles, begun)
 }
 
 // end stops a metric's running cycle, if any, as met.
-func (s *timeline) end(m Metric, at time.Time) {
-	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
-		s.cycles[i].to = at
+func (ti *timeline) end(m Metric, at time.Time) {
+	if i, exists := ti.openCycles[m]; exists && ti.cycles[i].to.IsZero() {
+		ti.cycles[i].to = at
 	}
 }
 
 // cancel stops a metric's running cycle, if any, without meeting it.
-func (s *timeline) cancel(m Metric, at time.Time) {
-	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
-		s.cycles[i].to, s.cycles[i].unmet = at, true
+func (ti *timeline) cancel(m Metric, at time.Time) {
+	if i, exists := ti.openCycles[m]; exists && ti.cycles[i].to.IsZero() {
+		ti.cycles[i].to, ti.cycles[i].unmet = at, true
 	}
 }
 
 // resume reopens the latest cycle of a metric.
-func (s *timeline) resume(m Metric) {
-	if i, exists := s.openCycles[m]; exists {
-		s.cycles[i].to, s.cycles[i].unmet = time.Time{}, false
+func (ti *timeline) resume(m Metric) {
+	if i, exists := ti.openCycles[m]; exists {
+		ti.cycles[i].to, ti.cycles[i].unmet = time.Time{}, false
 	}
 }

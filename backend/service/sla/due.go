@@ -101,30 +101,30 @@ func normalizePauses(start time.Time, pauses []Span) []Span {
 }
 
 // advance walks forward from an instant until need of unpaused open time is used up.
-func (r *dueCalculator) advance(from time.Time, need time.Duration) (Deadline, error) {
-	for span := range r.calendar.openSpans(from, r.explanation.addSkipped) {
-		for _, part := range r.subtractPauses(span) {
+func (c *dueCalculator) advance(from time.Time, need time.Duration) (Deadline, error) {
+	for span := range c.calendar.openSpans(from, c.explanation.addSkipped) {
+		for _, part := range c.subtractPauses(span) {
 			if part.length() >= need {
-				due := part.From.Add(need).In(r.calendar.Zone())
-				r.explanation.addUsed(Span{part.From, due})
-				return r.finish(due), nil
+				due := part.From.Add(need).In(c.calendar.Zone())
+				c.explanation.addUsed(Span{part.From, due})
+				return c.finish(due), nil
 			}
 			need -= part.length()
-			r.explanation.addUsed(part)
+			c.explanation.addUsed(part)
 		}
-		if r.hasOngoingPauseBefore(span.To) {
-			r.explanation.close(r.calendar, span.To, r.pauses)
-			return Deadline{Paused: true, Explanation: r.explanation}, nil
+		if c.hasOngoingPauseBefore(span.To) {
+			c.explanation.close(c.calendar, span.To, c.pauses)
+			return Deadline{Paused: true, Explanation: c.explanation}, nil
 		}
 	}
 	return Deadline{}, neverDueError()
 }
 
 // subtractPauses returns the parts of a span that no pause covers.
-func (r *dueCalculator) subtractPauses(span Span) []Span {
+func (c *dueCalculator) subtractPauses(span Span) []Span {
 	parts := []Span{}
 	at := span.From
-	for _, p := range r.pauses {
+	for _, p := range c.pauses {
 		if !p.To.IsZero() && !p.To.After(at) {
 			continue
 		}
@@ -146,12 +146,12 @@ func (r *dueCalculator) subtractPauses(span Span) []Span {
 }
 
 // hasOngoingPauseBefore reports whether a pause that has not ended began before t.
-func (r *dueCalculator) hasOngoingPauseBefore(t time.Time) bool {
-	n := len(r.pauses)
-	return n > 0 && r.pauses[n-1].To.IsZero() && r.pauses[n-1].From.Before(t)
+func (c *dueCalculator) hasOngoingPauseBefore(t time.Time) bool {
+	n := len(c.pauses)
+	return n > 0 && c.pauses[n-1].To.IsZero() && c.pauses[n-1].From.Before(t)
 }
 
-func (r *dueCalculator) finish(due time.Time) Deadline {
-	r.explanation.close(r.calendar, due, r.pauses)
-	return Deadline{Due: due, Explanation: r.explanation}
+func (c *dueCalculator) finish(due time.Time) Deadline {
+	c.explanation.close(c.calendar, due, c.pauses)
+	return Deadline{Due: due, Explanation: c.explanation}
 }

@@ -52,18 +52,18 @@ type ClockOptions struct {
 }
 
 // TargetFor returns the target for one metric, and its calendar. party selects the agreement.
-func (p *TargetSet) TargetFor(m Metric, party string) (Target, *Calendar) {
+func (s *TargetSet) TargetFor(m Metric, party string) (Target, *Calendar) {
 	switch m {
 	case FirstResponse:
-		return p.FirstResponse, p.Calendar
+		return s.FirstResponse, s.Calendar
 	case NextUpdate:
-		return p.NextUpdate, p.Calendar
+		return s.NextUpdate, s.Calendar
 	case Resolution:
-		return p.Resolution, p.Calendar
+		return s.Resolution, s.Calendar
 	case Approval:
-		return p.Approval, p.Calendar
+		return s.Approval, s.Calendar
 	}
-	for _, agreed := range p.Agreements {
+	for _, agreed := range s.Agreements {
 		if agreed.Party == party {
 			return agreed.Target, agreed.Calendar
 		}

@@ -102,7 +102,7 @@ func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time
 
 // reminderTime returns when a clock reaches a reminder step: at an offset from its due time, or when a percentage of its target is used
 // up. With a manual due time, the percentage is of calendar time and not of open time.
-func (s *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) {
+func (ti *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) {
 	if step.Percent == 0 {
 		return clock.Deadline.Due.Add(step.Offset), nil
 	}
@@ -110,9 +110,9 @@ func (s *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) 
 		whole := clock.Deadline.Due.Sub(clock.Start)
 		return clock.Start.Add(whole * time.Duration(step.Percent) / 100), nil
 	}
-	t := s.terms[len(s.terms)-1]
+	t := ti.terms[len(ti.terms)-1]
 	target, calendar := t.event.Targets.TargetFor(clock.Metric, clock.Party)
-	start, pauses := s.startAndPauses(clock.Start, t)
+	start, pauses := ti.startAndPauses(clock.Start, t)
 	reached, err := DueAtPercent(calendar, start, target, pauses, step.Percent)
 	return reached.Due, err
 }

@@ -4,34 +4,34 @@ import "time"
 
 // workingDays computes a target in working days. It is due that many working days after the day on which the clock starts, either at
 // the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover.
-func (r *dueCalculator) workingDays(target Target) (Deadline, error) {
-	start, err := r.calendar.NextOpen(r.explanation.Start)
+func (c *dueCalculator) workingDays(target Target) (Deadline, error) {
+	start, err := c.calendar.NextOpen(c.explanation.Start)
 	if err != nil {
 		return Deadline{}, err
 	}
-	day, err := r.calendar.workingDayAfter(r.calendar.workingDayOf(start), target.Amount, r.explanation.addSkipped)
+	day, err := c.calendar.workingDayAfter(c.calendar.workingDayOf(start), target.Amount, c.explanation.addSkipped)
 	if err != nil {
 		return Deadline{}, err
 	}
-	due := r.calendar.closingTime(day)
+	due := c.calendar.closingTime(day)
 	if target.Unit == WorkingDays {
-		due = r.calendar.sameTimeOn(start, day)
+		due = c.calendar.sameTimeOn(start, day)
 	}
-	r.explanation.addUsed(Span{start, due})
-	return r.postponeByPauses(start, due)
+	c.explanation.addUsed(Span{start, due})
+	return c.postponeByPauses(start, due)
 }
 
 // postponeByPauses moves a due time by the open time of the pauses before it, including pauses that the move itself brings before it.
-func (r *dueCalculator) postponeByPauses(start, due time.Time) (Deadline, error) {
-	if r.hasOngoingPauseBefore(due) {
-		r.explanation.close(r.calendar, due, r.pauses)
-		return Deadline{Paused: true, Explanation: r.explanation}, nil
+func (c *dueCalculator) postponeByPauses(start, due time.Time) (Deadline, error) {
+	if c.hasOngoingPauseBefore(due) {
+		c.explanation.close(c.calendar, due, c.pauses)
+		return Deadline{Paused: true, Explanation: c.explanation}, nil
 	}
-	lost := r.calendar.OpenBetween(start, due) - Elapsed(r.calendar, start, due, r.pauses)
+	lost := c.calendar.OpenBetween(start, due) - Elapsed(c.calendar, start, due, c.pauses)
 	if lost == 0 {
-		return r.finish(due), nil
+		return c.finish(due), nil
 	}
-	return r.advance(due, lost)
+	return c.advance(due, lost)
 }
 
 // workingDayOf returns the start date of the window that contains an open instant.

@@ -160,11 +160,11 @@ type stallTimer struct {
 }
 
 // stalledFor takes the results of Session.AwaitingPeer and returns how long this side has waited without progress.
-func (d *stallTimer) stalledFor(waiting bool, progress uint64) time.Duration {
-	if !waiting || progress != d.progress {
-		d.progress, d.since = progress, time.Now()
+func (t *stallTimer) stalledFor(waiting bool, progress uint64) time.Duration {
+	if !waiting || progress != t.progress {
+		t.progress, t.since = progress, time.Now()
 	}
-	return time.Since(d.since)
+	return time.Since(t.since)
 }
 
 // handleFrame decodes a frame, steps the session with it and queues the replies. An undecodable frame aborts the session, and a read

@@ -33,15 +33,15 @@ func newConnPair() (*memoryConn, *memoryConn) {
 	return a, b
 }
 
-func (w *memoryConn) ReadFrame() ([]byte, error) {
+func (c *memoryConn) ReadFrame() ([]byte, error) {
 	select {
-	case frame := <-w.in:
+	case frame := <-c.in:
 		return frame, nil
-	case <-w.closed:
+	case <-c.closed:
 		return nil, closedError()
-	case <-w.peer.closed:
+	case <-c.peer.closed:
 		select {
-		case frame := <-w.in:
+		case frame := <-c.in:
 			return frame, nil
 		default:
 			return nil, io.EOF
@@ -49,19 +49,19 @@ func (w *memoryConn) ReadFrame() ([]byte, error) {
 	}
 }
 
-func (w *memoryConn) WriteFrame(frame []byte) error {
+func (c *memoryConn) WriteFrame(frame []byte) error {
 	select {
-	case w.out <- frame:
+	case c.out <- frame:
 		return nil
-	case <-w.closed:
+	case <-c.closed:
 		return closedError()
-	case <-w.peer.closed:
+	case <-c.peer.closed:
 		return closedError()
 	}
 }
 
-func (w *memoryConn) Close() error {
-	w.once.Do(func() { close(w.closed) })
+func (c *memoryConn) Close() error {
+	c.once.Do(func() { close(c.closed) })
 	return nil
 }
 
@@ -80,18 +80,18 @@ func newTestDevice(name string) *testDevice {
 	return &testDevice{replica: r, roster: memory.NewRoster(r.PublicKey()), changes: make(chan struct{}, 1), ended: make(chan error, 1)}
 }
 
-func (p *testDevice) run(ctx context.Context, conn drive.FrameConn, node bool) {
-	p.session = session.New(session.Config{Self: p.replica.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
-		CommitsFromRaft: node, Devices: p.roster}, p.replica)
-	go func() { p.ended <- drive.Run(ctx, conn, p.session, p.changes) }()
+func (d *testDevice) run(ctx context.Context, conn drive.FrameConn, node bool) {
+	d.session = session.New(session.Config{Self: d.replica.ID(), Cluster: "acme", Spaces: []record.Space{record.Organisation},
+		CommitsFromRaft: node, Devices: d.roster}, d.replica)
+	go func() { d.ended <- drive.Run(ctx, conn, d.session, d.changes) }()
 }
 
-func (p *testDevice) save(t *testing.T, note string) {
+func (d *testDevice) save(t *testing.T, note string) {
 	t.Helper()
-	if err := p.replica.Append(record.Organisation, note); err != nil {
+	if err := d.replica.Append(record.Organisation, note); err != nil {
 		t.Fatal(err)
 	}
-	p.changes <- struct{}{}
+	d.changes <- struct{}{}
 }
 
 func TestSavedEditReachesPeer(t *testing.T) {

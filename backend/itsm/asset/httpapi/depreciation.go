@@ -264,12 +264,12 @@ func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput
 	return list, nil
 }
 
-func (s *BookValueTotal) add(line *BookValueLine) {
-	s.Count++
-	s.Price += line.Price
-	s.Opening += line.Opening
-	s.Depreciation += line.Depreciation
-	s.Closing += line.Closing
+func (t *BookValueTotal) add(line *BookValueLine) {
+	t.Count++
+	t.Price += line.Price
+	t.Opening += line.Opening
+	t.Depreciation += line.Depreciation
+	t.Closing += line.Closing
 }
 
 // classFilter returns a filter for an asset class, given by key or label.

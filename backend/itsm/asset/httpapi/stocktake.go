@@ -154,13 +154,13 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 }
 
 // resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime.
-func (c *stocktakeTally) resolveUnknownCodes(round *record.State) {
+func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
 		code := element.Value.AsText()
-		if id := findAssetByCode(c.Services, code); id != (record.ID{}) {
-			c.found[id] = append(c.found[id], c.counterByRound[round.ID])
-		} else if !slices.ContainsFunc(c.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
-			c.unknown = append(c.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: c.counterByRound[round.ID]})
+		if id := findAssetByCode(t.Services, code); id != (record.ID{}) {
+			t.found[id] = append(t.found[id], t.counterByRound[round.ID])
+		} else if !slices.ContainsFunc(t.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
+			t.unknown = append(t.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: t.counterByRound[round.ID]})
 		}
 	}
 }
@@ -205,14 +205,14 @@ func retiredRank(v *api.Services, id record.ID) int {
 }
 
 // seenAssets returns the assets that the rounds found, with the names of those who saw them.
-func (c *stocktakeTally) seenAssets() map[record.ID][]string {
+func (t *stocktakeTally) seenAssets() map[record.ID][]string {
 	seen := map[record.ID][]string{}
-	for id, by := range c.found {
+	for id, by := range t.found {
 		seen[id] = slices.Clone(by)
 	}
-	for _, round := range c.rounds {
-		for _, id := range c.assetsSeenIn(round.ID) {
-			if who := c.counterByRound[round.ID]; !slices.Contains(seen[id], who) {
+	for _, round := range t.rounds {
+		for _, id := range t.assetsSeenIn(round.ID) {
+			if who := t.counterByRound[round.ID]; !slices.Contains(seen[id], who) {
 				seen[id] = append(seen[id], who)
 			}
 		}
@@ -220,29 +220,29 @@ func (c *stocktakeTally) seenAssets() map[record.ID][]string {
 	return seen
 }
 
-func (c *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
-	return c.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
+func (t *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
+	return t.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
 }
 
 // expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
-func (c *stocktakeTally) expectedAssets() []record.ID {
-	table := c.Tables.For(asset.Asset)
+func (t *stocktakeTally) expectedAssets() []record.ID {
+	table := t.Tables.For(asset.Asset)
 	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool {
-		return !stocktake.IsWithin(location, c.place)
+		return !stocktake.IsWithin(location, t.place)
 	})
 	if len(places) == 0 {
 		return nil
 	}
 	here := table.Matching(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
-	return slices.DeleteFunc(here, func(id record.ID) bool { return c.RecordSummary(id).Status == asset.Ordered })
+	return slices.DeleteFunc(here, func(id record.ID) bool { return t.RecordSummary(id).Status == asset.Ordered })
 }
 
 // outcome classifies a seen asset as retired, found or elsewhere.
-func (c *stocktakeTally) outcome(device *CountedAsset) string {
+func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	switch {
 	case device.StatusPhase == string(workflow.Closed):
 		return "retired"
-	case stocktake.IsWithin(device.Location, c.place):
+	case stocktake.IsWithin(device.Location, t.place):
 		return "found"
 	}
 	return "elsewhere"
@@ -285,22 +285,22 @@ func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stock
 
 // view classifies the seen and expected assets as found, elsewhere, retired, missing or on loan. It counts all of them and lists up to
 // maxAssets for each outcome.
-func (c *stocktakeTally) view(maxAssets int) Stocktake {
-	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
-	for _, round := range c.rounds {
+func (t *stocktakeTally) view(maxAssets int) Stocktake {
+	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
+	for _, round := range t.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created),
-			Open: isRoundOpen(c.Services, round),
-			Seen: len(c.assetsSeenIn(round.ID)),
+			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: api.OriginTime(round.Created),
+			Open: isRoundOpen(t.Services, round),
+			Seen: len(t.assetsSeenIn(round.ID)),
 		})
 	}
-	seen, expected := c.seenAssets(), c.expectedAssets()
+	seen, expected := t.seenAssets(), t.expectedAssets()
 	labels := map[string]bool{}
 	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
 	for id, by := range seen {
-		device := countedAssetView(c.Services, id, by)
+		device := countedAssetView(t.Services, id, by)
 		labels[strings.ToLower(device.Tag)] = true
-		list := lists[c.outcome(&device)]
+		list := lists[t.outcome(&device)]
 		list.Assets = append(list.Assets, device)
 	}
 	for _, id := range expected {
@@ -308,10 +308,10 @@ func (c *stocktakeTally) view(maxAssets int) Stocktake {
 			view.Expected++
 			continue
 		}
-		switch device := countedAssetView(c.Services, id, nil); {
+		switch device := countedAssetView(t.Services, id, nil); {
 		// a duplicate record of an asset that was seen; the data quality list reports it
 		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
-		case isLent(c.Services, &device, id):
+		case isLent(t.Services, &device, id):
 			view.Lent.Assets = append(view.Lent.Assets, device)
 		default:
 			view.Expected++
@@ -369,39 +369,39 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 }
 
 // ensureOwnRound returns the actor's open round at this location, and starts one if there is none.
-func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
-	for _, round := range append([]*record.State{opened}, c.rounds...) {
-		if round.Created.Author == c.Actor.Person && isRoundOpen(c.Services, round) {
+func (t *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
+	for _, round := range append([]*record.State{opened}, t.rounds...) {
+		if round.Created.Author == t.Actor.Person && isRoundOpen(t.Services, round) {
 			return round.ID, nil
 		}
 	}
-	if !isRoundOpen(c.Services, opened) {
+	if !isRoundOpen(t.Services, opened) {
 		return record.ID{}, fault.New(
 			fault.Invalid, "api.scanAsset", "This stock-take is finished. Choose “Go on” first, or begin a new one.",
 		)
 	}
-	begun, err := c.Desk.Create(ctx, c.Actor, desk.Creation{
-		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(c.place)},
+	begun, err := t.Desk.Create(ctx, t.Actor, desk.Creation{
+		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(t.place)},
 	})
 	if err != nil {
 		return record.ID{}, err
 	}
-	if who := c.Ref(c.Actor.Person); who != nil {
-		c.counterByRound[begun.ID] = who.Title
+	if who := t.Ref(t.Actor.Person); who != nil {
+		t.counterByRound[begun.ID] = who.Title
 	}
 	return begun.ID, nil
 }
 
 // recordScan records an asset or an unknown code in a round, unless the stock-take has it already.
-func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
+func (t *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (ScanResult, error) {
 	scanned := ScanResult{Outcome: "unknown", Code: code, Round: round.String()}
 	intent := desk.Intent{
 		Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknownCodes, Value: record.Text(code)}},
 	}
 	if seen == (record.ID{}) {
-		scanned.Again = slices.ContainsFunc(c.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
+		scanned.Again = slices.ContainsFunc(t.unknown, func(known UnknownCode) bool { return strings.EqualFold(known.Code, code) })
 	} else {
-		state, err := c.Store.View(seen)
+		state, err := t.Store.View(seen)
 		if err != nil {
 			return scanned, err
 		}
@@ -410,12 +410,12 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 				fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.",
 			)
 		}
-		by, was := c.seenAssets()[seen]
+		by, was := t.seenAssets()[seen]
 		if !was {
-			by = []string{c.counterByRound[round]}
+			by = []string{t.counterByRound[round]}
 		}
-		device := countedAssetView(c.Services, seen, by)
-		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, c.outcome(&device)
+		device := countedAssetView(t.Services, seen, by)
+		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, t.outcome(&device)
 		intent = desk.Intent{
 			Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}},
 		}
@@ -423,6 +423,6 @@ func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code s
 	if scanned.Again {
 		return scanned, nil
 	}
-	_, err := c.Desk.Edit(ctx, c.Actor, intent)
+	_, err := t.Desk.Edit(ctx, t.Actor, intent)
 	return scanned, err
 }

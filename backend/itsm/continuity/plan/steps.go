@@ -71,43 +71,43 @@ type expander struct {
 
 // expandPlan adds the steps of a plan in place of the step that includes it, and returns the keys of its final steps. ancestors are the
 // plans that include it.
-func (x *expander) expandPlan(plan *record.State, including Step, ancestors []*record.State) []string {
+func (e *expander) expandPlan(plan *record.State, including Step, ancestors []*record.State) []string {
 	if at := slices.IndexFunc(ancestors, func(s *record.State) bool { return s.ID == plan.ID }); at >= 0 {
-		x.findings = append(x.findings, planCycleFinding(ancestors[at:]))
+		e.findings = append(e.findings, planCycleFinding(ancestors[at:]))
 		return including.After
 	}
 	ancestors = append(slices.Clip(ancestors), plan)
 	including.Role = cmp.Or(plan.Shown(FieldLeadRole).AsRef(), including.Role)
-	first := len(x.steps)
+	first := len(e.steps)
 	ends := map[record.ID][]string{}
-	for _, state := range x.sortedSteps(plan.ID) {
-		step := x.readStep(state, &including, ends)
+	for _, state := range e.sortedSteps(plan.ID) {
+		step := e.readStep(state, &including, ends)
 		if state.Archived { // its dependants inherit its prerequisites
 			ends[state.ID] = step.After
 			continue
 		}
-		if x.count++; x.count > MaxSteps {
+		if e.count++; e.count > MaxSteps {
 			break
 		}
-		ends[state.ID] = x.add(state, step, ancestors)
+		ends[state.ID] = e.add(state, step, ancestors)
 	}
-	if len(x.steps) == first {
+	if len(e.steps) == first {
 		return including.After
 	}
-	return finalSteps(x.steps[first:], slices.Concat(including.Restores, plan.Refs(FieldRestores)))
+	return finalSteps(e.steps[first:], slices.Concat(including.Restores, plan.Refs(FieldRestores)))
 }
 
 // add appends a step, or expands the plan that it includes, and returns the keys that its dependants must wait for.
-func (x *expander) add(state *record.State, step Step, ancestors []*record.State) []string {
+func (e *expander) add(state *record.State, step Step, ancestors []*record.State) []string {
 	if id := state.Shown(FieldIncludes).AsRef(); id != (record.ID{}) {
-		if included := x.records.Get(id); included != nil && IsUsable(included) {
+		if included := e.records.Get(id); included != nil && IsUsable(included) {
 			step.Key += "/"
 			step.From = titleOf(included)
-			return x.expandPlan(included, step, ancestors)
+			return e.expandPlan(included, step, ancestors)
 		}
-		x.findings = append(x.findings, missingPlanFinding(state))
+		e.findings = append(e.findings, missingPlanFinding(state))
 	}
-	x.steps = append(x.steps, step)
+	e.steps = append(e.steps, step)
 	return []string{step.Key}
 }
 
@@ -130,7 +130,7 @@ func finalSteps(steps []Step, services []record.ID) (last []string) {
 }
 
 // readStep builds a step from its record and the step that includes its plan. ends maps earlier step records to the keys to wait for.
-func (x *expander) readStep(state *record.State, including *Step, ends map[record.ID][]string) Step {
+func (e *expander) readStep(state *record.State, including *Step, ends map[record.ID][]string) Step {
 	step := Step{
 		Key: including.Key + state.ID.String(), Title: titleOf(state), From: including.From,
 		Minutes: boundedMinutes(state.Shown(FieldMinutes)),
@@ -145,12 +145,12 @@ func (x *expander) readStep(state *record.State, including *Step, ends map[recor
 	if step.After = slices.Compact(step.After); len(step.After) == 0 {
 		step.After = including.After
 	}
-	if decision := x.records.Get(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
+	if decision := e.records.Get(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
 		condition := Condition{Decision: including.Key + decision.ID.String(), Answer: state.Shown(FieldAnswer).AsText()}
 		if slices.Contains(step.After, condition.Decision) && slices.Contains(DecisionAnswers(decision), condition.Answer) {
 			step.OnlyIf = append(step.OnlyIf, condition)
 		} else {
-			x.findings = append(x.findings, missingAnswerFinding(state))
+			e.findings = append(e.findings, missingAnswerFinding(state))
 		}
 	}
 	return step
@@ -175,7 +175,7 @@ func prerequisites(step *record.State) []record.ID {
 
 // sortedSteps returns a plan's own steps in topological order, otherwise in order of creation. It includes archived steps that others
 // wait for.
-func (x *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
+func (e *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
 	placed := map[record.ID]bool{}
 	var visit func(state *record.State, path []*record.State)
 	visit = func(state *record.State, path []*record.State) {
@@ -183,16 +183,16 @@ func (x *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
 			return
 		}
 		if at := slices.IndexFunc(path, func(s *record.State) bool { return s.ID == state.ID }); at >= 0 {
-			x.findings = append(x.findings, stepCycleFinding(path[at:]))
+			e.findings = append(e.findings, stepCycleFinding(path[at:]))
 			return
 		}
 		for _, id := range prerequisites(state) {
-			visit(x.records.Get(id), append(path, state))
+			visit(e.records.Get(id), append(path, state))
 		}
 		placed[state.ID] = true
 		ordered = append(ordered, state)
 	}
-	for _, state := range x.records.Referring(KindStep, FieldPlan, plan) {
+	for _, state := range e.records.Referring(KindStep, FieldPlan, plan) {
 		visit(state, nil)
 	}
 	return ordered

@@ -29,8 +29,8 @@ type Entitlement struct {
 }
 
 // isValidOn reports whether the entitlement is valid on day.
-func (o *Entitlement) isValidOn(day sla.Date) bool {
-	return !day.Before(o.From) && (o.Until.IsZero() || !o.Until.Before(day))
+func (e *Entitlement) isValidOn(day sla.Date) bool {
+	return !day.Before(e.From) && (e.Until.IsZero() || !e.Until.Before(day))
 }
 
 // Use is one device, person or server that needs seats.
@@ -124,18 +124,18 @@ func (m *matching) assignedVariants(i int) []Use {
 }
 
 // covers reports whether the entitlement covers a use's edition and version. An unknown edition or version counts as covered.
-func (o *Entitlement) covers(use Use) bool {
-	if o.Edition != "" && use.Edition != "" && !strings.EqualFold(o.Edition, use.Edition) {
+func (e *Entitlement) covers(use Use) bool {
+	if e.Edition != "" && use.Edition != "" && !strings.EqualFold(e.Edition, use.Edition) {
 		return false
 	}
-	if o.Version == "" || use.Version == "" {
+	if e.Version == "" || use.Version == "" {
 		return true
 	}
-	switch o.Rule {
+	switch e.Rule {
 	case ThisOnly:
-		return compareVersions(use.Version, o.Version) == 0
+		return compareVersions(use.Version, e.Version) == 0
 	case AndOlder:
-		return compareVersions(use.Version, o.Version) <= 0
+		return compareVersions(use.Version, e.Version) <= 0
 	}
 	return true
 }

@@ -38,17 +38,17 @@ func newChargingSite(t *testing.T, options ...apptest.Option) chargingSite {
 	return b
 }
 
-func (b chargingSite) link(from, as, to string) {
-	apptest.Post[any](b.T, b.p, "/records/"+from+"/links", apptest.Fields{"as": as, "to": to})
-	b.p.WaitCommitted(b.T)
+func (s chargingSite) link(from, as, to string) {
+	apptest.Post[any](s.T, s.p, "/records/"+from+"/links", apptest.Fields{"as": as, "to": to})
+	s.p.WaitCommitted(s.T)
 }
 
 // assertMonths checks a report's amounts for January to March, given as three numbers separated by spaces.
-func (b chargingSite) assertMonths(query, want string) {
-	b.Helper()
-	b.p.WaitCommitted(b.T)
-	if got := monthlyAmounts(b.T, b.p, query); got != want {
-		b.Errorf("%s is %s, want %s", query, got, want)
+func (s chargingSite) assertMonths(query, want string) {
+	s.Helper()
+	s.p.WaitCommitted(s.T)
+	if got := monthlyAmounts(s.T, s.p, query); got != want {
+		s.Errorf("%s is %s, want %s", query, got, want)
 	}
 }
 

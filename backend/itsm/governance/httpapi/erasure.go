@@ -76,9 +76,9 @@ func eraseAll(ctx context.Context, r *api.ReadContext, targets []ErasureTarget, 
 type listEntry struct{ record, item record.ID }
 
 // entry parses the target's record id and its item id, which is zero for a whole field.
-func (p ErasureTarget) entry() (entry listEntry, err error) {
-	if entry.record, err = api.ParseID(p.Record); err == nil && p.Item != "" {
-		entry.item, err = api.ParseID(p.Item)
+func (t ErasureTarget) entry() (entry listEntry, err error) {
+	if entry.record, err = api.ParseID(t.Record); err == nil && t.Item != "" {
+		entry.item, err = api.ParseID(t.Item)
 	}
 	return entry, err
 }

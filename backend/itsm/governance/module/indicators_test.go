@@ -19,80 +19,80 @@ type indicatorSite struct {
 	control string
 }
 
-func (a indicatorSite) create(kind string, fields apptest.Fields, states ...string) string {
-	a.Helper()
-	return a.p.Create(a.T, kind, fields, states...)
+func (s indicatorSite) create(kind string, fields apptest.Fields, states ...string) string {
+	s.Helper()
+	return s.p.Create(s.T, kind, fields, states...)
 }
 
-func (a indicatorSite) importTable(kind, table string) {
-	a.p.ImportTable(a.T, kind, table, api.ImportCorrections{})
+func (s indicatorSite) importTable(kind, table string) {
+	s.p.ImportTable(s.T, kind, table, api.ImportCorrections{})
 }
 
-func (a indicatorSite) day(days int) string { return a.p.Clock.Day(days) }
+func (s indicatorSite) day(days int) string { return s.p.Clock.Day(days) }
 
-func (a indicatorSite) advanceDays(days int) { a.p.Clock.AdvanceDays(days) }
+func (s indicatorSite) advanceDays(days int) { s.p.Clock.AdvanceDays(days) }
 
-func (a indicatorSite) me() any { return a.p.Actor().Person }
+func (s indicatorSite) me() any { return s.p.Actor().Person }
 
 // assertLight checks the indicator's traffic light and that its explanation contains the given words.
-func (a indicatorSite) assertLight(light governance.Light, words ...string) {
-	a.Helper()
-	a.p.WaitCommitted(a.T)
-	proof := apptest.Get[governanceapi.ControlView](a.T, a.p, "/controls/"+a.control+"?zone=UTC").Proofs[0]
+func (s indicatorSite) assertLight(light governance.Light, words ...string) {
+	s.Helper()
+	s.p.WaitCommitted(s.T)
+	proof := apptest.Get[governanceapi.ControlView](s.T, s.p, "/controls/"+s.control+"?zone=UTC").Proofs[0]
 	if proof.Light != light {
-		a.Errorf("it is not %s: %+v", light, proof)
+		s.Errorf("it is not %s: %+v", light, proof)
 	}
-	apptest.AssertContains(a.T, fmt.Sprint(proof), words...)
+	apptest.AssertContains(s.T, fmt.Sprint(proof), words...)
 }
 
-func (a indicatorSite) assertGreen() {
-	a.Helper()
-	a.assertLight(governance.Green)
+func (s indicatorSite) assertGreen() {
+	s.Helper()
+	s.assertLight(governance.Green)
 }
 
-func (a indicatorSite) assertRed(words ...string) {
-	a.Helper()
-	a.assertLight(governance.Red, words...)
+func (s indicatorSite) assertRed(words ...string) {
+	s.Helper()
+	s.assertLight(governance.Red, words...)
 }
 
-func (a indicatorSite) createIncident(title string) string {
-	return a.create("incident", apptest.Fields{"title": title, "caller_name": "Eva", "channel": "email", "impact": "2", "urgency": "2"})
+func (s indicatorSite) createIncident(title string) string {
+	return s.create("incident", apptest.Fields{"title": title, "caller_name": "Eva", "channel": "email", "impact": "2", "urgency": "2"})
 }
 
-func (a indicatorSite) createLiveService(title string) string {
-	return a.p.CreateLiveService(a.T, title)
+func (s indicatorSite) createLiveService(title string) string {
+	return s.p.CreateLiveService(s.T, title)
 }
 
-func (a indicatorSite) grantAccess() string {
-	a.create("access_right", apptest.Fields{"title": "Enter"})
-	a.importTable("access", "Person,Right,Status\nEva Lund,Enter,Granted\n")
-	a.p.AwaitLists(a.Context())
-	return a.p.Tables().For("access").Matching(nil)[0].String()
+func (s indicatorSite) grantAccess() string {
+	s.create("access_right", apptest.Fields{"title": "Enter"})
+	s.importTable("access", "Person,Right,Status\nEva Lund,Enter,Granted\n")
+	s.p.AwaitLists(s.Context())
+	return s.p.Tables().For("access").Matching(nil)[0].String()
 }
 
 // importClosedChange imports a standard change that was closed two days ago with the given closure code.
-func (a indicatorSite) importClosedChange(code string) {
-	a.importTable(
+func (s indicatorSite) importClosedChange(code string) {
+	s.importTable(
 		"change",
-		"Number,Title,Type,Status,Opened,Closed,Close code\nCHG-"+code+",Routine,Standard,Closed,"+a.day(-3)+","+a.day(-2)+","+code+"\n",
+		"Number,Title,Type,Status,Opened,Closed,Close code\nCHG-"+code+",Routine,Standard,Closed,"+s.day(-3)+","+s.day(-2)+","+code+"\n",
 	)
 }
 
-func (a indicatorSite) rateTickets(service string, rating, times int) {
+func (s indicatorSite) rateTickets(service string, rating, times int) {
 	for range times {
-		id := a.createIncident("Jams")
-		a.p.Resolve(a.T, id, service)
-		apptest.Post[any](a.T, a.p, "/tickets/"+id+"/survey", apptest.Fields{"mark": rating})
+		id := s.createIncident("Jams")
+		s.p.Resolve(s.T, id, service)
+		apptest.Post[any](s.T, s.p, "/tickets/"+id+"/survey", apptest.Fields{"mark": rating})
 	}
 }
 
-func (a indicatorSite) breachOneSLA() {
-	service := a.create("service", apptest.Fields{"title": "Billing"})
-	a.p.Resolve(a.T, a.createIncident("Quick"), service)
-	a.assertGreen()
-	slow := a.createIncident("Slow")
-	a.advanceDays(20)
-	a.p.Resolve(a.T, slow, service)
+func (s indicatorSite) breachOneSLA() {
+	service := s.create("service", apptest.Fields{"title": "Billing"})
+	s.p.Resolve(s.T, s.createIncident("Quick"), service)
+	s.assertGreen()
+	slow := s.createIncident("Slow")
+	s.advanceDays(20)
+	s.p.Resolve(s.T, slow, service)
 }
 
 // indicatorScenarios turn each indicator from green to red, most of them on the exact day on which its claim stops being true.

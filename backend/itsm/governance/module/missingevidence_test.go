@@ -17,14 +17,14 @@ func newIndicatorSite(t *testing.T) indicatorSite {
 	return indicatorSite{T: t, p: p}
 }
 
-func (a indicatorSite) createTestedControl(fields apptest.Fields) string {
-	id := a.create("control", fields)
-	a.create("evidence", apptest.Fields{"title": "Test", "of_control": id, "test_result": "passed", "tested_on": a.day(-1)})
+func (s indicatorSite) createTestedControl(fields apptest.Fields) string {
+	id := s.create("control", fields)
+	s.create("evidence", apptest.Fields{"title": "Test", "of_control": id, "test_result": "passed", "tested_on": s.day(-1)})
 	return id
 }
 
-func (a indicatorSite) lightOf(control string) governance.Light {
-	return apptest.Get[governanceapi.ControlView](a.T, a.p, "/controls/"+control+"?zone=UTC").Light
+func (s indicatorSite) lightOf(control string) governance.Light {
+	return apptest.Get[governanceapi.ControlView](s.T, s.p, "/controls/"+control+"?zone=UTC").Light
 }
 
 func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {

@@ -85,37 +85,37 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 }
 
 // route returns the outcome to record for the mail, and the edits that carry it out. There is always at least one draft.
-func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
-	t := s.findThread()
-	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
-		return strings.EqualFold(one, s.From.Email)
+func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
+	t := r.findThread()
+	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
+		return strings.EqualFold(one, r.From.Email)
 	})
-	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
+	recorded := t.about != nil && slices.ContainsFunc(r.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
-	case s.isLoop(), recorded, t.about == nil && s.Reaction && !machine:
-		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(s.Site)}}
+	case r.isLoop(), recorded, t.about == nil && r.Reaction && !machine:
+		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(r.Site)}}
 	case t.about == nil:
-		return connection.Opened, s.newTicketDrafts(t.related)
-	case s.Automatic:
-		return connection.Noted, s.automaticMailDrafts(t.about)
-	case s.rating(t) != nil:
-		draft, err := ticketservice.RatingEdit(s.desk, t.about, s.rating(t), s.message(t))
-		s.err = cmp.Or(s.err, err)
+		return connection.Opened, r.newTicketDrafts(t.related)
+	case r.Automatic:
+		return connection.Noted, r.automaticMailDrafts(t.about)
+	case r.rating(t) != nil:
+		draft, err := ticketservice.RatingEdit(r.desk, t.about, r.rating(t), r.message(t))
+		r.err = cmp.Or(r.err, err)
 		return connection.Noted, []record.Draft{draft}
 	}
 	// Anybody can forge a sender. An agent's mail is passed on to the requester only if it answers a mail that was sent to that agent.
-	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.ByAddress(s.From.Email).ID
-	internal := s.isInternal(t, proven)
+	proven := t.answered != nil && r.isAgent(r.From) && t.answered.Ref(connection.FieldRecipient) == r.Book.ByAddress(r.From.Email).ID
+	internal := r.isInternal(t, proven)
 	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
-	if (t.about.Archived || s.isClosed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
-		return connection.Opened, s.newTicketDrafts(t.about)
+	if (t.about.Archived || r.isClosed(t.about)) && (!internal || r.isRequester(t.about, r.author(t))) {
+		return connection.Opened, r.newTicketDrafts(t.about)
 	}
-	m := s.message(t)
+	m := r.message(t)
 	m.Mailed, m.Note = !proven, internal
 	if !internal {
-		m.Audience = s.audience(t, m.From)
+		m.Audience = r.audience(t, m.From)
 	}
-	drafts, assignee := ticketservice.MessageEdits(s.desk, t.about, m), t.about.Ref(trait.FieldAssignee)
+	drafts, assignee := ticketservice.MessageEdits(r.desk, t.about, m), t.about.Ref(trait.FieldAssignee)
 	switch {
 	case !internal:
 		return connection.Replied, drafts
@@ -124,44 +124,44 @@ func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 		assignment.By = m.From
 		drafts = append(drafts, record.Draft{Space: t.about.Space, Action: desk.ActionMail, Mutations: []record.Mutation{assignment}})
 	// a note notifies only whom it mentions, and somebody outside awaits an answer
-	case !s.desk.IsAgent(m.From) && assignee != (record.ID{}):
+	case !r.desk.IsAgent(m.From) && assignee != (record.ID{}):
 		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
 		drafts[0].Mutations = append(drafts[0].Mutations, mention)
 	}
 	return connection.Noted, drafts
 }
 
-func (s *mailRouter) isClosed(state *record.State) bool {
-	return s.desk.PhaseOf(state) == string(workflow.Closed)
+func (r *mailRouter) isClosed(state *record.State) bool {
+	return r.desk.PhaseOf(state) == string(workflow.Closed)
 }
 
 // addPersonEdits queues edits of people, and keeps the first error.
-func (s *mailRouter) addPersonEdits(drafts []record.Draft, err error) {
-	s.personEdits, s.err = append(s.personEdits, drafts...), cmp.Or(s.err, err)
+func (r *mailRouter) addPersonEdits(drafts []record.Draft, err error) {
+	r.personEdits, r.err = append(r.personEdits, drafts...), cmp.Or(r.err, err)
 }
 
 // personID returns the id of the person with an address, and queues their creation if they are unknown.
-func (s *mailRouter) personID(who mail.Address) record.ID {
-	id, drafts, err := ticketservice.PersonByAddress(s.desk, s.Book, who, desk.ActionMail)
-	if !slices.Contains(s.seenPeople, id) {
-		s.seenPeople = append(s.seenPeople, id)
-		s.addPersonEdits(drafts, err)
+func (r *mailRouter) personID(who mail.Address) record.ID {
+	id, drafts, err := ticketservice.PersonByAddress(r.desk, r.Book, who, desk.ActionMail)
+	if !slices.Contains(r.seenPeople, id) {
+		r.seenPeople = append(r.seenPeople, id)
+		r.addPersonEdits(drafts, err)
 	}
-	s.err = cmp.Or(s.err, err)
+	r.err = cmp.Or(r.err, err)
 	return id
 }
 
 // markBounced records on a person the address whose mail bounced. An empty address clears it.
-func (s *mailRouter) markBounced(person *record.State, address string) {
+func (r *mailRouter) markBounced(person *record.State, address string) {
 	if person != nil {
-		s.addPersonEdits(s.desk.UpsertDrafts(desk.Creation{
+		r.addPersonEdits(r.desk.UpsertDrafts(desk.Creation{
 			ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)},
 		}))
 	}
 }
 
-func (s *mailRouter) title() string {
-	return cmp.Or(s.Subject, desk.InLanguage(s.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
+func (r *mailRouter) title() string {
+	return cmp.Or(r.Subject, desk.InLanguage(r.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
 }
 
 // entryID returns the id of the ticket, reply or note that a received mail becomes.
@@ -170,104 +170,104 @@ func entryID(received record.ID) record.ID { return uuid.NewSHA1(received, nil) 
 // message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place. A file that
 // the record has already, such as a logo, is not added again. It also queues the creation of an unknown author, and clears the sender's
 // bounced address.
-func (s *mailRouter) message(t thread) *ticketservice.Message {
-	m := &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: s.personID(s.author(t))}
-	m.Text, m.Quoted = s.SplitReply(t.about != nil)
+func (r *mailRouter) message(t thread) *ticketservice.Message {
+	m := &ticketservice.Message{ID: entryID(r.id), Action: desk.ActionMail, From: r.personID(r.author(t))}
+	m.Text, m.Quoted = r.SplitReply(t.about != nil)
 	on := m.ID
 	var attached []attachment.File
 	if t.about != nil {
 		on, attached = t.about.ID, attachment.Of(t.about)
 	}
-	for i, file := range s.Stored {
+	for i, file := range r.Stored {
 		if at := slices.IndexFunc(attached, func(f attachment.File) bool { return f.Blob == file.Blob && f.Name == file.Name }); at >= 0 {
 			file = attached[at]
 		} else {
 			m.Files = append(m.Files, file)
 		}
-		m.ShowPicture(s.Files[i].Placeholder, attachment.Path(on, file.ID))
+		m.ShowPicture(r.Files[i].Placeholder, attachment.Path(on, file.ID))
 	}
-	s.attachIfPartial(m)
-	if sender := s.Book.ByAddress(s.From.Email); sender != nil && !s.Automatic && sender.Text(identity.FieldBounced) == s.From.Email {
-		s.markBounced(sender, "")
+	r.attachIfPartial(m)
+	if sender := r.Book.ByAddress(r.From.Email); sender != nil && !r.Automatic && sender.Text(identity.FieldBounced) == r.From.Email {
+		r.markBounced(sender, "")
 	}
-	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(s.title()))
+	m.Text = cmp.Or(strings.TrimSpace(m.Text), markdown.Escape(r.title()))
 	return m
 }
 
 // attachIfPartial attaches the original to the message of a mail that could not be parsed completely.
-func (s *mailRouter) attachIfPartial(m *ticketservice.Message) {
-	if s.Partial {
-		m.Files = append(m.Files, s.Original)
-		m.Text += "\n\n" + desk.InLanguage(s.Mailbox,
+func (r *mailRouter) attachIfPartial(m *ticketservice.Message) {
+	if r.Partial {
+		m.Files = append(m.Files, r.Original)
+		m.Text += "\n\n" + desk.InLanguage(r.Mailbox,
 			"This mail could not be read whole. The original is attached.", "Diese Mail war nicht ganz lesbar. Das Original hängt an.")
 	}
 }
 
 // newTicketDrafts returns the edits that create an incident from the mail, linked to related if that is not nil. The other recipients
 // become watchers. If an agent forwards a mail, its original author becomes the requester and the agent's remark a note.
-func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
+func (r *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	var m, remark *ticketservice.Message
-	requester, title := s.requester(), s.title()
-	if forward := s.agentsForward(); forward != nil {
-		m, remark = s.forwardMessages(forward, s.personID(s.From))
-		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !s.isMailboxAddress(forward.From) {
+	requester, title := r.requester(), r.title()
+	if forward := r.agentsForward(); forward != nil {
+		m, remark = r.forwardMessages(forward, r.personID(r.From))
+		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !r.isMailboxAddress(forward.From) {
 			requester = forward.From
 		}
 	} else {
-		m = s.message(thread{})
+		m = r.message(thread{})
 	}
-	c := desk.Creation{Kind: ticket.Incident, Site: s.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
+	c := desk.Creation{Kind: ticket.Incident, Site: r.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
-		trait.FieldCaller: record.Ref(s.personID(requester)), ticket.FieldChannel: record.Text("email"),
-		trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
+		trait.FieldCaller: record.Ref(r.personID(requester)), ticket.FieldChannel: record.Text("email"),
+		trait.FieldTeam: r.Mailbox.Shown(trait.FieldTeam),
 	}}
 	linked := map[record.ID]bool{}
-	for _, one := range append(s.ticketsOfCopies(), related) {
+	for _, one := range append(r.ticketsOfCopies(), related) {
 		if one != nil && !linked[one.ID] {
 			linked[one.ID] = true
 			c.Elements[record.FieldLinks] = append(c.Elements[record.FieldLinks], record.Link{As: link.RelatesTo, To: one.ID}.Value())
 		}
 	}
-	others := slices.DeleteFunc(s.otherRecipients(), func(one mail.Address) bool { return s.Automatic || one.Email == requester.Email })
+	others := slices.DeleteFunc(r.otherRecipients(), func(one mail.Address) bool { return r.Automatic || one.Email == requester.Email })
 	for _, one := range others[:min(len(others), maxMailWatchers)] {
-		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.personID(one)))
+		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(r.personID(one)))
 	}
-	draft, err := ticketservice.CreationFromMessage(s.desk, c, m)
-	if s.err = cmp.Or(s.err, err); len(others) > maxMailWatchers {
+	draft, err := ticketservice.CreationFromMessage(r.desk, c, m)
+	if r.err = cmp.Or(r.err, err); len(others) > maxMailWatchers {
 		format := desk.InLanguage(
-			s.Mailbox, "The mail went to %d others. Only the first %d get replies.",
+			r.Mailbox, "The mail went to %d others. Only the first %d get replies.",
 			"Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.",
 		)
-		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
+		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, r.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
 	}
 	if remark == nil {
 		return []record.Draft{draft}
 	}
-	creditDescription(&draft, s.personID(requester))
+	creditDescription(&draft, r.personID(requester))
 	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
 	note := record.Draft{
-		Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)},
+		Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(r.desk, m.ID, remark)},
 	}
 	return []record.Draft{draft, remark.ApplyTo(note, m.ID)}
 }
 
 // automaticMailDrafts returns the edits that add an out-of-office reply or a bounce as a note, without changing the status. A bounce
 // mentions the assignee, and marks an address that does not exist on its person.
-func (s *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
+func (r *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
-	for _, bounce := range s.Bounces {
-		lines = append(lines, BounceNote(s.Mailbox, bounce))
+	for _, bounce := range r.Bounces {
+		lines = append(lines, BounceNote(r.Mailbox, bounce))
 		if bounce.IsBadAddress() {
-			s.markBounced(s.Book.ByAddress(bounce.Email), bounce.Email)
+			r.markBounced(r.Book.ByAddress(bounce.Email), bounce.Email)
 		}
 	}
 	if len(lines) > 0 {
-		return []record.Draft{AssigneeNote(about, entryID(s.id), strings.Join(lines, "\n"))}
+		return []record.Draft{AssigneeNote(about, entryID(r.id), strings.Join(lines, "\n"))}
 	}
-	body, below := s.SplitReply(true)
-	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + body
-	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{
-		ID: entryID(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored,
+	body, below := r.SplitReply(true)
+	text := desk.InLanguage(r.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(r.From.Email) + ":\n\n" + body
+	return ticketservice.MessageEdits(r.desk, about, &ticketservice.Message{
+		ID: entryID(r.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: r.Stored,
 	})
 }
 
@@ -285,10 +285,10 @@ func AssigneeNote(about *record.State, item record.ID, text string) record.Draft
 }
 
 // rating returns the rating with which the mail answers a satisfaction survey, or nil for other mail.
-func (s *mailRouter) rating(t thread) *ticket.Rating {
-	if t.occasion() != notification.Survey || !ticketservice.IsRateable(s.desk, t.about) {
+func (r *mailRouter) rating(t thread) *ticket.Rating {
+	if t.occasion() != notification.Survey || !ticketservice.IsRateable(r.desk, t.about) {
 		return nil
 	}
-	body, _ := s.SplitReply(true)
+	body, _ := r.SplitReply(true)
 	return ticket.ParseRating(markdown.Unescape(body))
 }

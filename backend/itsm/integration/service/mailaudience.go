@@ -16,21 +16,21 @@ import (
 
 // audience returns the tickets whose people may read a mail that becomes a reply on a merge target. An agent's mail is for the
 // requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its author's tickets.
-func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
-	if len(ticketservice.MergedTickets(s.records, t.about)) == 0 {
+func (r *mailRouter) audience(t thread, author record.ID) []record.ID {
+	if len(ticketservice.MergedTickets(r.records, t.about)) == 0 {
 		return nil
 	}
-	own := ticketservice.MergeAudience(s.records, t.about, func(member *record.State) bool {
+	own := ticketservice.MergeAudience(r.records, t.about, func(member *record.State) bool {
 		return ticketservice.IsParticipant(member, author)
 	})
 	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
-	addressed := ticketservice.MergeAudience(s.records, t.about, func(member *record.State) bool {
-		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
-			person := s.Book.ByAddress(to.Email)
+	addressed := ticketservice.MergeAudience(r.records, t.about, func(member *record.State) bool {
+		return slices.ContainsFunc(r.otherRecipients(), func(to mail.Address) bool {
+			person := r.Book.ByAddress(to.Email)
 			return person != nil && person.ID == member.Ref(trait.FieldCaller)
 		})
 	})
-	byAgent := s.sentByAgent() && !ticketservice.IsRequester(s.records, t.about, author)
+	byAgent := r.sentByAgent() && !ticketservice.IsRequester(r.records, t.about, author)
 	switch {
 	case byAgent && len(addressed) > 0:
 		return addressed
@@ -44,8 +44,8 @@ func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
 
 // audienceOfMailRecord returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
 // it became or announced, or else the record that it is about.
-func (s *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID {
-	about := s.afterMoves(s.records.Get(mailRecord.Ref(connection.FieldAbout)))
+func (r *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID {
+	about := r.afterMoves(r.records.Get(mailRecord.Ref(connection.FieldAbout)))
 	if about == nil {
 		return nil
 	}
@@ -61,11 +61,11 @@ func (s *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID 
 }
 
 // afterMoves follows a ticket to the site to which it was moved, but not into a merge target.
-func (s *mailRouter) afterMoves(state *record.State) *record.State {
+func (r *mailRouter) afterMoves(state *record.State) *record.State {
 	if state == nil || sitemove.MovedTo(state) == "" {
 		return state
 	}
-	_, landed, err := sitemove.Destination(s.records.Reader(), state)
-	s.err = cmp.Or(s.err, err)
+	_, landed, err := sitemove.Destination(r.records.Reader(), state)
+	r.err = cmp.Or(r.err, err)
 	return cmp.Or(landed, state)
 }

@@ -32,14 +32,14 @@ func ReceivedMail(d *desk.Desk, a *IncomingMail) (*record.State, error) {
 }
 
 // copiesOf returns the records of the received mail with a Message-ID.
-func (s *mailRouter) copiesOf(messageID string) []*record.State {
-	first := s.records.Get(connection.MailID(messageID))
+func (r *mailRouter) copiesOf(messageID string) []*record.State {
+	first := r.records.Get(connection.MailID(messageID))
 	if first == nil {
 		return nil
 	}
 	copies := []*record.State{first}
-	for _, mailbox := range s.records.Find(connection.KindMailbox, nil) {
-		if further := s.records.Get(furtherCopyID(messageID, mailbox.ID)); further != nil {
+	for _, mailbox := range r.records.Find(connection.KindMailbox, nil) {
+		if further := r.records.Get(furtherCopyID(messageID, mailbox.ID)); further != nil {
 			copies = append(copies, further)
 		}
 	}
@@ -47,32 +47,32 @@ func (s *mailRouter) copiesOf(messageID string) []*record.State {
 }
 
 // cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or queue.
-func (s *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
-	other := s.records.Get(mailRecord.Ref(connection.FieldConnection))
-	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), s.Mailbox.Text(identity.FieldEmail)) ||
-		other.Ref(trait.FieldTeam) == s.Mailbox.Ref(trait.FieldTeam) &&
-			other.Ref(connection.FieldSite) == s.Mailbox.Ref(connection.FieldSite)
+func (r *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
+	other := r.records.Get(mailRecord.Ref(connection.FieldConnection))
+	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), r.Mailbox.Text(identity.FieldEmail)) ||
+		other.Ref(trait.FieldTeam) == r.Mailbox.Ref(trait.FieldTeam) &&
+			other.Ref(connection.FieldSite) == r.Mailbox.Ref(connection.FieldSite)
 }
 
 // handledByOtherMailbox reports whether the thread is another team's, whose own mailbox the mail is also addressed to.
-func (s *mailRouter) handledByOtherMailbox(t thread) bool {
-	mailRecord, team := cmp.Or(t.answered, t.earlier), s.Mailbox.Ref(trait.FieldTeam)
-	if mailRecord == nil || s.Automatic || s.cameByThisQueue(mailRecord) || team != (record.ID{}) && t.about.Ref(trait.FieldTeam) == team {
+func (r *mailRouter) handledByOtherMailbox(t thread) bool {
+	mailRecord, team := cmp.Or(t.answered, t.earlier), r.Mailbox.Ref(trait.FieldTeam)
+	if mailRecord == nil || r.Automatic || r.cameByThisQueue(mailRecord) || team != (record.ID{}) && t.about.Ref(trait.FieldTeam) == team {
 		return false
 	}
 	addressed := func(mailbox *record.State) bool {
-		return slices.ContainsFunc(s.Others, func(one mail.Address) bool {
+		return slices.ContainsFunc(r.Others, func(one mail.Address) bool {
 			return strings.EqualFold(one.Email, mailbox.Text(identity.FieldEmail))
 		})
 	}
-	other := s.records.Get(mailRecord.Ref(connection.FieldConnection))
-	return !other.Archived && connection.IsActive(other) && addressed(other) && addressed(s.Mailbox)
+	other := r.records.Get(mailRecord.Ref(connection.FieldConnection))
+	return !other.Archived && connection.IsActive(other) && addressed(other) && addressed(r.Mailbox)
 }
 
 // ticketsOfCopies returns the records on which other mailboxes have put this mail.
-func (s *mailRouter) ticketsOfCopies() (tickets []*record.State) {
-	for _, one := range s.copiesOf(s.ID) {
-		if about := ticketservice.CurrentTicket(s.records, s.records.Get(one.Ref(connection.FieldAbout))); about != nil {
+func (r *mailRouter) ticketsOfCopies() (tickets []*record.State) {
+	for _, one := range r.copiesOf(r.ID) {
+		if about := ticketservice.CurrentTicket(r.records, r.records.Get(one.Ref(connection.FieldAbout))); about != nil {
 			tickets = append(tickets, about)
 		}
 	}

@@ -19,13 +19,13 @@ import (
 func forwardNoteID(received record.ID) record.ID { return uuid.NewSHA1(received, []byte("remark")) }
 
 // agentsForward returns the original mail that an agent forwards, even through several agents. It returns nil for other mail.
-func (s *mailRouter) agentsForward() *mail.Forward {
+func (r *mailRouter) agentsForward() *mail.Forward {
 	const forwardsMax = 5
-	if !s.isAgent(s.From) {
+	if !r.isAgent(r.From) {
 		return nil
 	}
-	forward := s.Forwarded()
-	for i := 0; forward != nil && s.isAgent(forward.From) && i < forwardsMax; i++ {
+	forward := r.Forwarded()
+	for i := 0; forward != nil && r.isAgent(forward.From) && i < forwardsMax; i++ {
 		forward = cmp.Or(forward.Inner(), forward)
 	}
 	return forward
@@ -33,29 +33,29 @@ func (s *mailRouter) agentsForward() *mail.Forward {
 
 // forwardMessages returns the description and the internal note that a forward becomes.
 // The note takes every file that is not known to come from the author of the original, including an attached original itself.
-func (s *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (description, note *ticketservice.Message) {
-	description = &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: from, Text: forward.Original}
+func (r *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (description, note *ticketservice.Message) {
+	description = &ticketservice.Message{ID: entryID(r.id), Action: desk.ActionMail, From: from, Text: forward.Original}
 	note = &ticketservice.Message{
-		ID: forwardNoteID(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
+		ID: forwardNoteID(r.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
 	}
-	note.Text = cmp.Or(note.Text, desk.InLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
-	for i, file := range s.Files {
+	note.Text = cmp.Or(note.Text, desk.InLanguage(r.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
+	for i, file := range r.Files {
 		same := func(one mail.File) bool {
 			return one.Placeholder == file.Placeholder && bytes.Equal(one.Content, file.Content)
 		}
 		if file.Placeholder == "" || !slices.ContainsFunc(forward.Files, same) {
-			note.Files = append(note.Files, s.Stored[i])
-			note.ShowPicture(file.Placeholder, attachment.Path(description.ID, s.Stored[i].ID))
+			note.Files = append(note.Files, r.Stored[i])
+			note.ShowPicture(file.Placeholder, attachment.Path(description.ID, r.Stored[i].ID))
 		}
 	}
 	for _, file := range forward.Files {
-		stored, err := s.Store(file)
-		s.err = cmp.Or(s.err, err)
+		stored, err := r.Store(file)
+		r.err = cmp.Or(r.err, err)
 		description.Files = append(description.Files, stored)
 		description.ShowPicture(file.Placeholder, attachment.Path(description.ID, stored.ID))
 		note.ShowPicture(file.Placeholder, attachment.Path(description.ID, stored.ID))
 	}
-	s.attachIfPartial(note)
+	r.attachIfPartial(note)
 	return description, note
 }
 

@@ -12,58 +12,58 @@ import (
 // and never give access to an existing ticket or an agent's rights.
 
 // isAgent reports whether an address belongs to a person who may edit tickets.
-func (s *mailRouter) isAgent(address mail.Address) bool {
-	person := s.Book.ByAddress(address.Email)
-	return person != nil && s.desk.IsAgent(person.ID)
+func (r *mailRouter) isAgent(address mail.Address) bool {
+	person := r.Book.ByAddress(address.Email)
+	return person != nil && r.desk.IsAgent(person.ID)
 }
 
 // sentByAgent reports whether an agent sent the mail, directly or through a mailing list. It restricts who reads a mail and grants
 // nothing.
-func (s *mailRouter) sentByAgent() bool {
-	return s.isAgent(s.From) || s.Relayed && s.isAgent(s.OnBehalfOf)
+func (r *mailRouter) sentByAgent() bool {
+	return r.isAgent(r.From) || r.Relayed && r.isAgent(r.OnBehalfOf)
 }
 
-func (s *mailRouter) isMailboxAddress(address mail.Address) bool {
-	return slices.Contains(s.Own, address.Email)
+func (r *mailRouter) isMailboxAddress(address mail.Address) bool {
+	return slices.Contains(r.Own, address.Email)
 }
 
 // isLoop reports whether one of the mailboxes sent the mail. A web form that sends from a mailbox's address names its user in Reply-To.
-func (s *mailRouter) isLoop() bool {
-	return s.isMailboxAddress(s.requester()) || s.Relayed && s.isMailboxAddress(s.OnBehalfOf)
+func (r *mailRouter) isLoop() bool {
+	return r.isMailboxAddress(r.requester()) || r.Relayed && r.isMailboxAddress(r.OnBehalfOf)
 }
 
 // requester returns for whom the mail would open a ticket.
-func (s *mailRouter) requester() mail.Address {
-	if s.isMailboxAddress(s.OnBehalfOf) {
-		return s.From
+func (r *mailRouter) requester() mail.Address {
+	if r.isMailboxAddress(r.OnBehalfOf) {
+		return r.From
 	}
-	return cmp.Or(s.OnBehalfOf, s.From)
+	return cmp.Or(r.OnBehalfOf, r.From)
 }
 
 // sender returns whose access the mail has: that of From, or of the original author if a group in a mailbox's own domain relayed it.
-func (s *mailRouter) sender() mail.Address {
-	ownDomain := slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(s.From.Email) })
-	if s.Relayed && ownDomain && !s.isAgent(s.OnBehalfOf) {
-		return s.OnBehalfOf
+func (r *mailRouter) sender() mail.Address {
+	ownDomain := slices.ContainsFunc(r.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(r.From.Email) })
+	if r.Relayed && ownDomain && !r.isAgent(r.OnBehalfOf) {
+		return r.OnBehalfOf
 	}
-	return s.From
+	return r.From
 }
 
 // author returns in whose name the mail is recorded on a thread; the zero thread stands for a new ticket. Only its recipient knows the
 // Message-ID of a delivery, so an answer to one confirms the address that the mail claims.
-func (s *mailRouter) author(t thread) mail.Address {
-	claimed := s.requester()
-	person := s.Book.ByAddress(claimed.Email)
+func (r *mailRouter) author(t thread) mail.Address {
+	claimed := r.requester()
+	person := r.Book.ByAddress(claimed.Email)
 	confirmed := t.answered != nil && person != nil && t.answered.Ref(connection.FieldRecipient) == person.ID
-	if (t.about == nil || confirmed) && !s.isAgent(claimed) && !s.isAgent(s.From) {
+	if (t.about == nil || confirmed) && !r.isAgent(claimed) && !r.isAgent(r.From) {
 		return claimed
 	}
-	return s.sender()
+	return r.sender()
 }
 
 // otherRecipients returns the people in To and Cc, without the sender and the mailboxes.
-func (s *mailRouter) otherRecipients() []mail.Address {
-	return slices.DeleteFunc(slices.Clone(s.Others), func(recipient mail.Address) bool {
-		return recipient.Email == s.From.Email || recipient.Email == s.sender().Email || s.isMailboxAddress(recipient)
+func (r *mailRouter) otherRecipients() []mail.Address {
+	return slices.DeleteFunc(slices.Clone(r.Others), func(recipient mail.Address) bool {
+		return recipient.Email == r.From.Email || recipient.Email == r.sender().Email || r.isMailboxAddress(recipient)
 	})
 }

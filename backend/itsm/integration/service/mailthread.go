@@ -34,56 +34,56 @@ func (t thread) occasion() string {
 
 // findThread returns the conversation that the mail continues. It follows the references, nearest first, and then the ticket number in
 // the subject, which counts only if the sender may write on that ticket. Otherwise a ticket that it finds is only related.
-func (s *mailRouter) findThread() thread {
+func (r *mailRouter) findThread() thread {
 	var nearest thread
-	for _, reference := range s.References {
-		found := s.threadByMessageID(reference)
-		if found.about == nil || found.about.Space == record.Organisation || !s.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
+	for _, reference := range r.References {
+		found := r.threadByMessageID(reference)
+		if found.about == nil || found.about.Space == record.Organisation || !r.desk.Kinds().Has(found.about.Kind, trait.HasComments) {
 			continue
 		}
 		if nearest.about == nil {
 			nearest = found
 		}
 		// An internal thread never opens a ticket for another mailbox, whose description would be public.
-		if !s.handledByOtherMailbox(found) || s.inInternalThread(nearest) {
+		if !r.handledByOtherMailbox(found) || r.inInternalThread(nearest) {
 			return found
 		}
 	}
 	if nearest.about != nil {
 		return thread{related: nearest.about}
 	}
-	named := s.threadByNumber(s.Subject)
-	if sender := s.Book.ByAddress(s.sender().Email); named.about != nil && sender != nil && s.mayWriteOn(named.about, sender.ID) {
+	named := r.threadByNumber(r.Subject)
+	if sender := r.Book.ByAddress(r.sender().Email); named.about != nil && sender != nil && r.mayWriteOn(named.about, sender.ID) {
 		return named
 	}
 	return thread{related: named.about}
 }
 
 // mayWriteOn reports whether a person is an agent, or the requester or a watcher of a ticket or of one that was merged into it.
-func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
-	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool {
+func (r *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
+	return r.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(r.records, state), func(one *record.State) bool {
 		return ticketservice.IsParticipant(one, person)
 	})
 }
 
 // threadByMessageID returns the thread of the delivery or received mail with a Message-ID. For an unknown id in a mailbox's own domain,
 // it looks for a ticket number in the id.
-func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
-	if found.answered = s.records.Get(mail.DeliveryIn(messageID)); found.answered == nil {
-		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool {
+func (r *mailRouter) threadByMessageID(messageID string) (found thread) {
+	if found.answered = r.records.Get(mail.DeliveryIn(messageID)); found.answered == nil {
+		copies := slices.DeleteFunc(r.copiesOf(messageID), func(one *record.State) bool {
 			return one.Ref(connection.FieldAbout) == record.ID{}
 		})
 		if len(copies) > 0 {
-			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
+			found.earlier = copies[max(slices.IndexFunc(copies, r.cameByThisQueue), 0)]
 		}
 	}
 	if known := cmp.Or(found.answered, found.earlier); known != nil {
 		// After a merge is undone, the conversation with its requester returns to their own ticket.
-		found.audience = s.audienceOfMailRecord(known)
-		found.about = ticketservice.CurrentTicket(s.records, s.records.Get(cmp.Or(found.audience...)))
-	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
-		found = s.threadByNumber(messageID)
-		if found.about != nil && s.Automatic && s.isClosed(found.about) { // the number may be that of another tool
+		found.audience = r.audienceOfMailRecord(known)
+		found.about = ticketservice.CurrentTicket(r.records, r.records.Get(cmp.Or(found.audience...)))
+	} else if slices.ContainsFunc(r.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
+		found = r.threadByNumber(messageID)
+		if found.about != nil && r.Automatic && r.isClosed(found.about) { // the number may be that of another tool
 			found.about = nil
 		}
 	}
@@ -91,21 +91,21 @@ func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
 }
 
 // threadByNumber returns the thread of the ticket whose number occurs in a text, following merges and moves, or the zero thread.
-func (s *mailRouter) threadByNumber(text string) thread {
+func (r *mailRouter) threadByNumber(text string) thread {
 	number := mail.NumberIn(text)
 	if number == "" {
 		return thread{}
 	}
 	for _, prefix := range []string{"", "INC-", "REQ-"} {
-		if found := s.Numbered(prefix + number); found != nil && ticket.IsTicket(found.Kind) {
-			return thread{about: ticketservice.CurrentTicket(s.records, found), audience: []record.ID{s.afterMoves(found).ID}}
+		if found := r.Numbered(prefix + number); found != nil && ticket.IsTicket(found.Kind) {
+			return thread{about: ticketservice.CurrentTicket(r.records, found), audience: []record.ID{r.afterMoves(found).ID}}
 		}
 	}
 	return thread{}
 }
 
 // inInternalThread reports whether the mail answers an internal notification, a mail that became a note, or an agent's forward.
-func (s *mailRouter) inInternalThread(t thread) bool {
+func (r *mailRouter) inInternalThread(t thread) bool {
 	if t.answered != nil {
 		return t.occasion() != notification.Reply && !notification.IsForRequester(t.occasion())
 	}
@@ -113,41 +113,41 @@ func (s *mailRouter) inInternalThread(t thread) bool {
 		return false
 	}
 	return slices.ContainsFunc(
-		s.records.Get(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items,
+		r.records.Get(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items,
 		func(note record.Item) bool {
 			byPerson := note.ID == entryID(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
-			return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !s.isRequester(t.about, s.sender())
+			return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !r.isRequester(t.about, r.sender())
 		},
 	)
 }
 
 // isInternal reports whether a mail on an existing record is an internal note. proven is true if an agent answers a mail sent to them.
-func (s *mailRouter) isInternal(t thread, proven bool) bool {
+func (r *mailRouter) isInternal(t thread, proven bool) bool {
 	switch {
-	case s.inInternalThread(t):
+	case r.inInternalThread(t):
 		return true
-	case s.isRequester(t.about, s.sender()):
+	case r.isRequester(t.about, r.sender()):
 		return false
-	case s.quotesNote(t.about):
+	case r.quotesNote(t.about):
 		return true
-	case !s.sentByAgent():
+	case !r.sentByAgent():
 		return false
 	}
 	// An agent's mail is public only if it reaches the requester: directly, or because Holdfast passes a proven answer on.
-	informed := slices.ContainsFunc(s.otherRecipients(), func(one mail.Address) bool { return s.isRequester(t.about, one) })
-	return !informed && (s.Forwarded() != nil || !proven)
+	informed := slices.ContainsFunc(r.otherRecipients(), func(one mail.Address) bool { return r.isRequester(t.about, one) })
+	return !informed && (r.Forwarded() != nil || !proven)
 }
 
 // quotesNote reports whether the mail contains the start of an internal note that appears in no public text of the ticket. That catches
 // answers to internal mail that lack its references, such as answers to a digest.
-func (s *mailRouter) quotesNote(about *record.State) bool {
+func (r *mailRouter) quotesNote(about *record.State) bool {
 	const lettersMin, lettersCompared = 20, 80
 	var public strings.Builder
 	public.WriteString(letters(about.Text(trait.FieldTitle) + about.Text(trait.FieldDescription) + about.Text(trait.FieldResolutionText)))
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
 		public.WriteString(letters(reply.Value.AsNamed()[trait.ItemText].AsText()))
 	}
-	text := letters(s.Text)
+	text := letters(r.Text)
 	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
 		body, _ := trait.SplitComment(note.Value)
 		start := letters(body)
@@ -161,7 +161,7 @@ func letters(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }), "")
 }
 
-func (s *mailRouter) isRequester(state *record.State, address mail.Address) bool {
-	person := s.Book.ByAddress(address.Email)
-	return person != nil && ticketservice.IsRequester(s.records, state, person.ID)
+func (r *mailRouter) isRequester(state *record.State, address mail.Address) bool {
+	person := r.Book.ByAddress(address.Email)
+	return person != nil && ticketservice.IsRequester(r.records, state, person.ID)
 }

@@ -41,10 +41,10 @@ func ClassificationOf(state *record.State) Classification {
 }
 
 // Or returns the classification with its empty attributes filled from other.
-func (m Classification) Or(other Classification) Classification {
+func (c Classification) Or(other Classification) Classification {
 	return Classification{
-		Severity: cmp.Or(m.Severity, other.Severity), Service: cmp.Or(m.Service, other.Service), Asset: cmp.Or(m.Asset, other.Asset),
-		Team: cmp.Or(m.Team, other.Team),
+		Severity: cmp.Or(c.Severity, other.Severity), Service: cmp.Or(c.Service, other.Service), Asset: cmp.Or(c.Asset, other.Asset),
+		Team: cmp.Or(c.Team, other.Team),
 	}
 }
 

@@ -46,47 +46,47 @@ type signalRecorder struct {
 
 // add collects the edits for one signal: it finds or creates the alert that the signal is about, and counts or clears it. A new
 // occurrence also clears the earlier ones of its series.
-func (h *signalRecorder) add(s *alert.Signal) error {
-	start, end := s.Times(h.now)
-	series := []string{s.SeriesID(h.origin).String()}
-	firing := h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
-	id := s.AlertID(h.origin, h.now)
-	target := cmp.Or(h.created[id], h.records.Get(id))
+func (r *signalRecorder) add(s *alert.Signal) error {
+	start, end := s.Times(r.now)
+	series := []string{s.SeriesID(r.origin).String()}
+	firing := r.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
+	id := s.AlertID(r.origin, r.now)
+	target := cmp.Or(r.created[id], r.records.Get(id))
 	switch {
 	case s.Occurrence != "":
 		// the end of earlier occurrences was lost
-		h.clearAll(slices.DeleteFunc(firing, func(state *record.State) bool { return state.ID == id }), start)
+		r.clearAll(slices.DeleteFunc(firing, func(state *record.State) bool { return state.ID == id }), start)
 	case s.Clear:
-		h.clearAll(firing, end)
-		if s.End.IsZero() || len(h.desk.Having(alert.Kind, map[string][]string{alert.FieldSeries: series})) > 0 {
+		r.clearAll(firing, end)
+		if s.End.IsZero() || len(r.desk.Having(alert.Kind, map[string][]string{alert.FieldSeries: series})) > 0 {
 			return nil // a script may report every minute that all is well
 		}
 	case target == nil:
-		target = cmp.Or(cmp.Or(firing...), h.alertEndedAfter(series, s.Start))
+		target = cmp.Or(cmp.Or(firing...), r.alertEndedAfter(series, s.Start))
 	}
 	if target == nil {
-		if err := h.createAlert(id, s); err != nil {
+		if err := r.createAlert(id, s); err != nil {
 			return err
 		}
-		target = h.created[id]
+		target = r.created[id]
 	}
 	switch {
 	case target.Archived:
 	case !s.Clear:
-		h.write(target, record.Mutation{Op: record.OpCount, Record: target.ID, Field: alert.FieldCount, Delta: 1})
-	case h.created[id] != nil || alert.IsFiring(target):
-		h.write(target, clearMutation(target, end))
+		r.write(target, record.Mutation{Op: record.OpCount, Record: target.ID, Field: alert.FieldCount, Delta: 1})
+	case r.created[id] != nil || alert.IsFiring(target):
+		r.write(target, clearMutation(target, end))
 	}
 	return nil
 }
 
 // alertEndedAfter returns an alert of a series that ended after an instant, or nil. A signal from before that end is late and creates
 // no alert.
-func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.State {
+func (r *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.State {
 	if at.IsZero() {
 		return nil
 	}
-	for _, state := range h.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
+	for _, state := range r.records.Find(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
 		if state.Time(trait.FieldEnd).After(at) {
 			return state
 		}
@@ -95,17 +95,17 @@ func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.
 }
 
 // clearAll clears the firing alerts that started no later than at.
-func (h *signalRecorder) clearAll(firing []*record.State, at time.Time) {
+func (r *signalRecorder) clearAll(firing []*record.State, at time.Time) {
 	for _, state := range firing {
 		if !state.Time(trait.FieldStart).Truncate(time.Second).After(at) {
-			h.write(state, clearMutation(state, at))
+			r.write(state, clearMutation(state, at))
 		}
 	}
 }
 
 // write collects a system edit of an alert with one mutation. Nothing is saved yet.
-func (h *signalRecorder) write(to *record.State, m record.Mutation) {
-	h.drafts = append(h.drafts, record.Draft{Space: to.Space, Action: actionAlert, Mutations: []record.Mutation{m}})
+func (r *signalRecorder) write(to *record.State, m record.Mutation) {
+	r.drafts = append(r.drafts, record.Draft{Space: to.Space, Action: actionAlert, Mutations: []record.Mutation{m}})
 }
 
 // clearMutation returns the transition that clears a firing alert and sets its end time.
@@ -120,29 +120,29 @@ func clearMutation(state *record.State, at time.Time) record.Mutation {
 
 // createAlert collects the edit that creates an alert from a signal, at the site that its "site" label names or else at the recorder's.
 // A clearing signal creates the alert already cleared.
-func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
+func (r *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 	site := strings.ToUpper(s.Labels["site"])
-	if !slices.Contains(h.sites, site) {
-		site = h.site
+	if !slices.Contains(r.sites, site) {
+		site = r.site
 	}
-	start, end := s.Times(h.now)
-	draft, _, err := h.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{
+	start, end := s.Times(r.now)
+	draft, _, err := r.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{
 		ID: id, Kind: alert.Kind, Action: actionAlert,
 		Fields: map[string]record.Value{
 			trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text),
-			trait.FieldStart: record.Instant(clock.At(start)), alert.FieldOrigin: record.Ref(h.origin),
+			trait.FieldStart: record.Instant(clock.At(start)), alert.FieldOrigin: record.Ref(r.origin),
 			alert.FieldHost: record.Text(s.Host), alert.FieldOmitted: record.Integer(int64(s.Omitted)),
-			alert.FieldSeries:   record.Text(s.SeriesID(h.origin).String()),
-			alert.FieldGroup:    record.Text(site + " " + s.GroupID(h.origin).String()),
+			alert.FieldSeries:   record.Text(s.SeriesID(r.origin).String()),
+			alert.FieldGroup:    record.Text(site + " " + s.GroupID(r.origin).String()),
 			alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unprocessed),
 			alert.FieldService: record.Ref(s.Service), alert.FieldAsset: record.Ref(s.Asset), trait.FieldTeam: record.Ref(s.Team),
 		},
 	})
-	h.created[id] = &record.State{ID: id, Space: draft.Space}
+	r.created[id] = &record.State{ID: id, Space: draft.Space}
 	if s.Clear { // the leader must never see it firing
-		draft.Mutations = append(draft.Mutations, clearMutation(h.created[id], end))
+		draft.Mutations = append(draft.Mutations, clearMutation(r.created[id], end))
 	}
-	h.drafts = append(h.drafts, draft)
+	r.drafts = append(r.drafts, draft)
 	return err
 }
 

@@ -20,10 +20,10 @@ import (
 
 // Notifications holds the user's recent notifications and their preferences.
 type Notifications struct {
-	Wishes notification.Wishes `json:"wishes"`
-	Quiet  bool                `json:"quiet" doc:"the user's quiet hours are in effect"`
-	Email  string              `json:"email" doc:"the user's email address; empty if there is none"`
-	News   []Notification      `json:"news" doc:"notifications of the last day, newest first, one per record; SLA notices are at /clock-notices"`
+	Wishes notification.Preferences `json:"wishes"`
+	Quiet  bool                     `json:"quiet" doc:"the user's quiet hours are in effect"`
+	Email  string                   `json:"email" doc:"the user's email address; empty if there is none"`
+	News   []Notification           `json:"news" doc:"notifications of the last day, newest first, one per record; SLA notices are at /clock-notices"`
 }
 
 // Notification is the newest notification about one record.
@@ -96,7 +96,7 @@ func recentRowsForActor(r *api.ReadContext) (rows []query.Row) {
 }
 
 // putPreferences checks the time zone and saves the notification preferences on the user's person record.
-func putPreferences(ctx context.Context, r *api.ReadContext, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
+func putPreferences(ctx context.Context, r *api.ReadContext, in *api.Body[notification.Preferences]) (notification.Preferences, error) {
 	me, findErr := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	_, err := r.ZoneByName(in.Body.Zone)
 	if err = cmp.Or(findErr, err); err == nil {

@@ -28,7 +28,7 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		"title": "Ben", "email": "ben@northlake.example", "language": "de", "roles": []string{"technician"},
 	})
 	p.Set(t, me, "email", "ana@northlake.example")
-	apptest.Call[notification.Wishes](t, p, "PUT", "/notifications/wishes", notification.Wishes{
+	apptest.Call[notification.Preferences](t, p, "PUT", "/notifications/wishes", notification.Preferences{
 		QuietFrom: now.Format("15:04"), QuietUntil: now.Add(time.Hour).Format("15:04"),
 	})
 	p.Create(t, "rota", apptest.Fields{

@@ -17,8 +17,8 @@ const (
 	InWindow = "window"
 )
 
-// Wishes are a person's notification preferences. The zero value delivers everything immediately.
-type Wishes struct {
+// Preferences are a person's notification preferences. The zero value delivers everything immediately.
+type Preferences struct {
 	Off        []string `json:"off" doc:"such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts"`
 	QuietFrom  string   `json:"quietFrom" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
 	QuietUntil string   `json:"quietUntil" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
@@ -26,39 +26,39 @@ type Wishes struct {
 }
 
 // PreferencesOf returns the preferences of a person, who may be nil.
-func PreferencesOf(person *record.State) Wishes {
+func PreferencesOf(person *record.State) Preferences {
 	var named map[string]record.Value
 	if person != nil {
 		named = person.Shown(identity.FieldNotificationPreferences).AsNamed()
 	}
-	return Wishes{strings.Fields(named["off"].AsText()), named["from"].AsText(), named["until"].AsText(), named["zone"].AsText()}
+	return Preferences{strings.Fields(named["off"].AsText()), named["from"].AsText(), named["until"].AsText(), named["zone"].AsText()}
 }
 
 // Value encodes the preferences for the person's record.
-func (w Wishes) Value() record.Value {
+func (p Preferences) Value() record.Value {
 	return record.Named(map[string]record.Value{
-		"off": record.Text(strings.Join(w.Off, " ")), "from": record.Text(w.QuietFrom), "until": record.Text(w.QuietUntil),
-		"zone": record.Text(cmp.Or(w.Zone, "UTC")),
+		"off": record.Text(strings.Join(p.Off, " ")), "from": record.Text(p.QuietFrom), "until": record.Text(p.QuietUntil),
+		"zone": record.Text(cmp.Or(p.Zone, "UTC")),
 	})
 }
 
 // IsEnabled reports whether an occasion is delivered on a channel. A page is always delivered.
-func (w Wishes) IsEnabled(channel, occasion string) bool {
-	return occasion == Page || !slices.Contains(w.Off, channel+":"+occasion)
+func (p Preferences) IsEnabled(channel, occasion string) bool {
+	return occasion == Page || !slices.Contains(p.Off, channel+":"+occasion)
 }
 
 // IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight. Pages and messages
 // to requesters are never delayed.
-func (w Wishes) IsHeldBack(occasion string, now time.Time) bool {
-	if w.QuietFrom == "" || w.QuietUntil == "" || occasion == Page || IsForRequester(occasion) {
+func (p Preferences) IsHeldBack(occasion string, now time.Time) bool {
+	if p.QuietFrom == "" || p.QuietUntil == "" || occasion == Page || IsForRequester(occasion) {
 		return false
 	}
-	if zone, err := time.LoadLocation(w.Zone); err == nil {
+	if zone, err := time.LoadLocation(p.Zone); err == nil {
 		now = now.In(zone)
 	}
 	wall := now.Format("15:04")
-	if w.QuietFrom <= w.QuietUntil {
-		return w.QuietFrom <= wall && wall < w.QuietUntil
+	if p.QuietFrom <= p.QuietUntil {
+		return p.QuietFrom <= wall && wall < p.QuietUntil
 	}
-	return w.QuietFrom <= wall || wall < w.QuietUntil
+	return p.QuietFrom <= wall || wall < p.QuietUntil
 }

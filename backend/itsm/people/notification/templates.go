@@ -65,10 +65,10 @@ func CustomizableTemplates() []string {
 type Placeholders struct{ Name, Number, Title, By, Text string }
 
 // Render returns the custom or default text for an occasion with its placeholders filled in.
-func (w Templates) Render(language, occasion string, f Placeholders) string {
-	text := cmp.Or(w["en"][occasion], defaultTemplates[occasion].english)
+func (t Templates) Render(language, occasion string, f Placeholders) string {
+	text := cmp.Or(t["en"][occasion], defaultTemplates[occasion].english)
 	if language == identity.German {
-		text = cmp.Or(w[language][occasion], defaultTemplates[occasion].german)
+		text = cmp.Or(t[language][occasion], defaultTemplates[occasion].german)
 	}
 	return strings.TrimSpace(
 		strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text),

@@ -11,22 +11,22 @@ import (
 )
 
 // availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
-func (k *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string) {
-	if k.q.Event != metrics.Uptime || k.report.From.IsZero() {
+func (b *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string) {
+	if b.q.Event != metrics.Uptime || b.report.From.IsZero() {
 		return nil
 	}
 	names, seen := map[int64][]string{}, map[record.ID]bool{}
-	for _, trace := range k.q.Details(facts, "") {
-		if since := k.recordedSince[trace.ID]; !seen[trace.ID] && since.After(k.report.From) {
-			names[since.Unix()] = append(names[since.Unix()], k.Ref(trace.ID).TitleOrEmpty())
+	for _, trace := range b.q.Details(facts, "") {
+		if since := b.recordedSince[trace.ID]; !seen[trace.ID] && since.After(b.report.From) {
+			names[since.Unix()] = append(names[since.Unix()], b.Ref(trace.ID).TitleOrEmpty())
 		}
 		seen[trace.ID] = true
 	}
 	for _, since := range slices.Sorted(maps.Keys(names)) {
-		covered := k.localizer.Period(metrics.Period{From: time.Unix(since, 0), To: k.q.To})
+		covered := b.localizer.Period(metrics.Period{From: time.Unix(since, 0), To: b.q.To})
 		slices.Sort(names[since])
 		notes = append(
-			notes, k.localizer.Translatef("Covers only %s for %s: there is no earlier data.", covered, api.Enumerate(names[since])),
+			notes, b.localizer.Translatef("Covers only %s for %s: there is no earlier data.", covered, api.Enumerate(names[since])),
 		)
 	}
 	return notes

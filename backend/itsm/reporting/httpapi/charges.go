@@ -26,14 +26,14 @@ type billKey struct {
 }
 
 // chargeFacts splits each service's monthly cost among the customers that it had in that month.
-func (k *reportBuilder) chargeFacts(q *metrics.Query, cached *metrics.Facts) (facts []metrics.Fact) {
+func (b *reportBuilder) chargeFacts(q *metrics.Query, cached *metrics.Facts) (facts []metrics.Fact) {
 	bills := map[billKey]finance.Entry{}
-	for _, e := range k.ledgerEntries(q) {
+	for _, e := range b.ledgerEntries(q) {
 		of := billKey{api.IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
 		e.Cost += bills[of].Cost
 		bills[of] = e
 	}
-	budgets, shares := financeapi.CostModels(k.ReadContext, k.localizer.Location), k.newCostAllocator(cached)
+	budgets, shares := financeapi.CostModels(b.ReadContext, b.localizer.Location), b.newCostAllocator(cached)
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
@@ -50,7 +50,7 @@ func (k *reportBuilder) chargeFacts(q *metrics.Query, cached *metrics.Facts) (fa
 		for i, cents := range parts {
 			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Record.ID)}
 			fact.Keys[metrics.Service], fact.Keys[metrics.Requester] = of.service, api.IDOrEmpty(customers[i])
-			fact.AddValue(metrics.Charged, sum.Day.Midnight(k.localizer.Location), cents)
+			fact.AddValue(metrics.Charged, sum.Day.Midnight(b.localizer.Location), cents)
 			facts = append(facts, fact)
 		}
 	}
@@ -75,14 +75,14 @@ type billingMonth struct {
 
 // newCostAllocator loads all customers, including archived ones, with their shares over time. People and ticket counts are loaded on
 // first use.
-func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
-	s := &costAllocator{reportBuilder: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
+func (b *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
+	s := &costAllocator{reportBuilder: b, customers: b.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
-		s.timelines[customer.ID] = financeservice.Timeline(k.Cache, customer, finance.CustomerShare, k.AsOf)
+		s.timelines[customer.ID] = financeservice.Timeline(b.Cache, customer, finance.CustomerShare, b.AsOf)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
-		return append(k.Cache.Find(identity.Person, nil), k.ArchivedAmong(cached, metrics.PersonArchived)...)
+		return append(b.Cache.Find(identity.Person, nil), b.ArchivedAmong(cached, metrics.PersonArchived)...)
 	})
 	s.tickets = sync.OnceValue(func() map[billKey]map[string]int64 { return s.countTickets(cached) })
 	return s
@@ -90,27 +90,27 @@ func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
 
 // weight returns a customer's weight in a bill under an allocation method: its number of tickets, its head count, or 1 for equal
 // shares.
-func (s *costAllocator) weight(allocation string, of billKey, customer string) int64 {
+func (c *costAllocator) weight(allocation string, of billKey, customer string) int64 {
 	switch allocation {
 	case finance.ByTickets:
-		return s.tickets()[of][customer]
+		return c.tickets()[of][customer]
 	case finance.ByPeople:
-		_, heads := s.forMonth(of.month).people()
+		_, heads := c.forMonth(of.month).people()
 		return heads[customer]
 	}
 	return 1
 }
 
 // forMonth returns the customers that had a share in a month, with their people at that time. The result is cached.
-func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
-	if known := s.months[month]; known != nil {
+func (c *costAllocator) forMonth(month sla.Date) *billingMonth {
+	if known := c.months[month]; known != nil {
 		return known
 	}
 	// People count as they were at the end of the month. A share that was backdated later counts those known when it was entered.
-	asOf := month.AddMonths(1).Midnight(s.localizer.Location).Add(-time.Millisecond)
+	asOf := month.AddMonths(1).Midnight(c.localizer.Location).Add(-time.Millisecond)
 	var members []customer.Membership
-	for _, payer := range s.customers {
-		if v, applies := s.timelines[payer.ID].InMonth(month); applies {
+	for _, payer := range c.customers {
+		if v, applies := c.timelines[payer.ID].InMonth(month); applies {
 			members = append(members, customer.Membership{
 				ID: payer.ID, Name: payer.Text(trait.FieldTitle), Services: v.Refs(customer.FieldServices),
 				Groups: v.Texts(customer.FieldGroups), People: append(v.Refs(identity.FieldMembers), v.Refs(customer.FieldContacts)...),
@@ -119,27 +119,27 @@ func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 		}
 	}
 	byName := func(a, b customer.Membership) int { return cmp.Compare(a.Name, b.Name) }
-	s.months[month] = &billingMonth{
+	c.months[month] = &billingMonth{
 		customers: slices.SortedStableFunc(slices.Values(members), byName),
-		people:    sync.OnceValues(func() (map[string]string, map[string]int64) { return s.peopleOf(members, asOf) }),
+		people:    sync.OnceValues(func() (map[string]string, map[string]int64) { return c.peopleOf(members, asOf) }),
 	}
-	return s.months[month]
+	return c.months[month]
 }
 
 // peopleOf assigns people to customers as of a time, and returns each person's customer and each customer's head count. People created
 // later count only if a customer names them.
-func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
+func (c *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
 	var persons []customer.Affiliation
 	absent := map[string]bool{}
 	if slices.ContainsFunc(customers, func(member customer.Membership) bool { return len(member.Groups) > 0 }) {
-		for _, person := range s.persons() {
+		for _, person := range c.persons() {
 			if person.Archived && !person.Origin(record.FieldArchived).When().Time().After(asOf) {
 				continue
 			}
 			absent[person.ID.String()] = person.Created.When().Time().After(asOf)
 			persons = append(persons, customer.Affiliation{
-				ID: person.ID, Department: s.textAsOf(person, identity.FieldDepartment, asOf),
-				Email: s.textAsOf(person, identity.FieldEmail, asOf),
+				ID: person.ID, Department: c.textAsOf(person, identity.FieldDepartment, asOf),
+				Email: c.textAsOf(person, identity.FieldEmail, asOf),
 			})
 		}
 	}
@@ -157,12 +157,12 @@ func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time
 }
 
 // textAsOf returns a field's value at a time, or at the record's creation if that was later.
-func (s *costAllocator) textAsOf(state *record.State, field string, asOf time.Time) string {
+func (c *costAllocator) textAsOf(state *record.State, field string, asOf time.Time) string {
 	if origin := state.Origin(field); origin.Edit == state.Created.Edit || !origin.When().Time().After(asOf) {
 		return state.Text(field)
 	}
-	rows, err := s.Store.History(context.Background(), state.ID)
-	s.historyErr = cmp.Or(s.historyErr, err)
+	rows, err := c.Store.History(context.Background(), state.ID)
+	c.historyErr = cmp.Or(c.historyErr, err)
 	for _, row := range rows {
 		if row.Field == field && row.Edit != state.Created.Edit && row.At.Time().After(asOf) {
 			return row.From.AsText()
@@ -172,15 +172,15 @@ func (s *costAllocator) textAsOf(state *record.State, field string, asOf time.Ti
 }
 
 // countTickets counts the tickets created for each service and month, by the requester's customer.
-func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[string]int64 {
+func (c *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[string]int64 {
 	counts := map[billKey]map[string]int64{}
 	for i := range cached.Packed {
 		f := &cached.Packed[i]
 		for created := range cached.Points(f, metrics.Created) {
 			of := billKey{
-				cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.localizer.Location))),
+				cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(c.localizer.Location))),
 			}
-			customerOf, _ := s.forMonth(of.month).people()
+			customerOf, _ := c.forMonth(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}
 			}

@@ -35,12 +35,12 @@ func checkReportOptions(known metrics.Catalogue, name string, params ReportParam
 }
 
 // checkRow rejects an unknown row key. A valid key may have no row at the moment, as when a team has resolved its last ticket.
-func (k *reportBuilder) checkRow(facts *metrics.Facts, rows []metrics.Row, key string) error {
+func (b *reportBuilder) checkRow(facts *metrics.Facts, rows []metrics.Row, key string) error {
 	if key == "" || slices.ContainsFunc(rows, func(row metrics.Row) bool { return row.Key == key }) {
 		return nil
 	}
-	if k.q.By != nil {
-		if keys, err := k.resolveKeys(facts, *k.q.By, key); err == nil && slices.Contains(keys, key) {
+	if b.q.By != nil {
+		if keys, err := b.resolveKeys(facts, *b.q.By, key); err == nil && slices.Contains(keys, key) {
 			return nil
 		}
 	}

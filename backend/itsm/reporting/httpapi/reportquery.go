@@ -25,91 +25,91 @@ const opReport = "api.report"
 
 // applyPeriod sets the period of the query and the report from a named period or explicit bounds. A forecast always covers today. It
 // fails with fault.Invalid unless the period begins before it ends.
-func (k *reportBuilder) applyPeriod(params ReportParams) (err error) {
-	zone := k.localizer.Location
-	if k.q.IsForecast() {
+func (b *reportBuilder) applyPeriod(params ReportParams) (err error) {
+	zone := b.localizer.Location
+	if b.q.IsForecast() {
 		params = ReportParams{Period: "today"}
 	}
-	if k.q.Period, err = metrics.NamedPeriod(cmp.Or(params.Period, "all"), k.AsOf.In(zone)); err != nil {
+	if b.q.Period, err = metrics.NamedPeriod(cmp.Or(params.Period, "all"), b.AsOf.In(zone)); err != nil {
 		return err
 	}
-	for end, word := range map[*time.Time]string{&k.q.From: params.From, &k.q.To: params.To} {
+	for end, word := range map[*time.Time]string{&b.q.From: params.From, &b.q.To: params.To} {
 		if word == "" {
 			continue
 		}
-		if *end, err = api.ParsePeriodBound(word, k.AsOf, zone); err != nil {
+		if *end, err = api.ParsePeriodBound(word, b.AsOf, zone); err != nil {
 			return err
 		}
 	}
-	if !k.q.From.Before(k.q.To) {
+	if !b.q.From.Before(b.q.To) {
 		return fault.New(fault.Invalid, opReport, "The period ends before it begins. Its end is not included: for one day, name the next.")
 	}
-	k.report.From, k.report.To, k.report.Period = k.q.From, k.q.To, k.localizer.Period(k.q.Period)
+	b.report.From, b.report.To, b.report.Period = b.q.From, b.q.To, b.localizer.Period(b.q.Period)
 	return nil
 }
 
 // applyGrouping groups the query by a time interval or a dimension, if by is set. An open-ended period then starts at the earliest
 // event. A per-service metric cannot be grouped by customer.
-func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err error) {
+func (b *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err error) {
 	switch {
 	case by == "":
 	case metrics.IsInterval(by):
-		if k.q.From.IsZero() {
-			k.q.From = metrics.EarliestEvent(k.factsFor(&k.q, cached), k.q.Event, k.q.To)
+		if b.q.From.IsZero() {
+			b.q.From = metrics.EarliestEvent(b.factsFor(&b.q, cached), b.q.Event, b.q.To)
 		}
-		k.report.By, k.report.Ordered = k.localizer.Translate("Period"), true
-		k.q.Buckets, err = k.q.Period.Buckets(by)
+		b.report.By, b.report.Ordered = b.localizer.Translate("Period"), true
+		b.q.Buckets, err = b.q.Period.Buckets(by)
 	default:
-		d, err := k.q.Dimension(by)
+		d, err := b.q.Dimension(by)
 		if err != nil {
 			return err
 		}
-		if d == metrics.Customer && k.isPerService() {
+		if d == metrics.Customer && b.isPerService() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		k.q.By, k.report.By, k.report.Ordered = &d, k.localizer.Translate(d.Label()), d == metrics.Rating
+		b.q.By, b.report.By, b.report.Ordered = &d, b.localizer.Translate(d.Label()), d == metrics.Rating
 		if d == metrics.Customer {
-			k.q.Customers = k.customerKeys()
+			b.q.Customers = b.customerKeys()
 		}
 	}
 	return err
 }
 
 // isPerService reports whether the metric relates to customers only through the services that they use.
-func (k *reportBuilder) isPerService() bool {
-	return slices.Contains([]metrics.Event{metrics.Uptime, metrics.Measured, metrics.ChangeClosed}, k.q.Event)
+func (b *reportBuilder) isPerService() bool {
+	return slices.Contains([]metrics.Event{metrics.Uptime, metrics.Measured, metrics.ChangeClosed}, b.q.Event)
 }
 
 // applyFilters parses FIELD=VALUE conditions into query filters and their labels, and restricts the query to k.Sites if that is set.
 // For a per-service metric, a customer stands for its services.
-func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
+func (b *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
 	wanted := map[metrics.Dimension][]string{}
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
 		if at < 0 {
 			return fault.Newf(fault.Invalid, opReport, "%q filters nothing. Write it like priority=1.", condition)
 		}
-		d, err := k.q.Dimension(strings.TrimSpace(condition[:at]))
+		d, err := b.q.Dimension(strings.TrimSpace(condition[:at]))
 		if err != nil {
 			return err
 		}
-		keys, err := k.resolveKeys(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
+		keys, err := b.resolveKeys(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
 		if err != nil {
 			return err
 		}
 		wanted[d] = append(wanted[d], keys...)
-		k.report.Where = append(k.report.Where, k.filterLabel(d, keys))
+		b.report.Where = append(b.report.Where, b.filterLabel(d, keys))
 	}
 	for d, keys := range wanted {
-		if d == metrics.Customer && k.isPerService() {
-			d, keys = metrics.Service, servicesOfCustomers(k.ReadContext, keys)
+		if d == metrics.Customer && b.isPerService() {
+			d, keys = metrics.Service, servicesOfCustomers(b.ReadContext, keys)
 		} else if d == metrics.Customer {
-			k.q.Customers = k.customerKeys()
+			b.q.Customers = b.customerKeys()
 		}
-		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: d, Keys: keys})
+		b.q.Where = append(b.q.Where, metrics.Filter{Dimension: d, Keys: keys})
 	}
-	if len(k.Sites) > 0 {
-		k.q.Where = append(k.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, k.Sites...)})
+	if len(b.Sites) > 0 {
+		b.q.Where = append(b.q.Where, metrics.Filter{Dimension: metrics.Site, Keys: append([]string{metrics.None}, b.Sites...)})
 	}
 	return nil
 }
@@ -122,31 +122,31 @@ var kindByDimension = map[metrics.Dimension]string{
 
 // resolveKeys returns the keys that a filter value matches, by key or label. It rejects an unknown value, so that a typo does not look
 // like a result of 0.
-func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
+func (b *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
 	switch kind := kindByDimension[d]; {
-	case word == metrics.None || k.HasRecord(word):
+	case word == metrics.None || b.HasRecord(word):
 		return []string{word}, nil
 	case word == "me" && kind == identity.Person:
-		return []string{k.Actor.Person.String()}, nil
+		return []string{b.Actor.Person.String()}, nil
 	case word == "me" && kind == identity.Team:
-		return k.MyTeams(), nil
+		return b.MyTeams(), nil
 	case kind != "":
-		if keys = uuid.UUIDs(k.Tables.For(kind).FindByTitle(word)).Strings(); len(keys) > 0 {
+		if keys = uuid.UUIDs(b.Tables.For(kind).FindByTitle(word)).Strings(); len(keys) > 0 {
 			return keys, nil
 		}
 	}
-	for _, former := range k.Archived {
+	for _, former := range b.Archived {
 		if former.Kind == kindByDimension[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
 			return []string{former.ID.String()}, nil
 		}
 	}
-	known := slices.Concat(k.Choices(ticket.Incident, d.Name()), k.Choices(ticket.Request, d.Name()))
+	known := slices.Concat(b.Choices(ticket.Incident, d.Name()), b.Choices(ticket.Request, d.Name()))
 	if slices.ContainsFunc(known, func(c api.Choice) bool { return c.Key == word }) || d == metrics.Kind && ticket.IsTicket(word) ||
 		d == metrics.Clock && ticketapi.ClockLabels[word] != "" {
 		return []string{word}, nil
 	}
-	for _, key := range k.q.Keys(facts, d) {
-		known = append(known, api.Choice{Key: key, Label: k.keyLabel(d, key)})
+	for _, key := range b.q.Keys(facts, d) {
+		known = append(known, api.Choice{Key: key, Label: b.keyLabel(d, key)})
 	}
 	var labels []string
 	for _, choice := range known {
@@ -175,11 +175,11 @@ func servicesOfCustomers(r *api.ReadContext, customers []string) (services []str
 }
 
 // customerKeys maps the requester of a fact to its customer. A charge names the customer itself, which may be archived by now.
-func (k *reportBuilder) customerKeys() map[string]string {
-	if k.q.Event == metrics.Charged {
-		return customer.CustomersOf(k.AllWithArchived(customer.Customer), nil)
+func (b *reportBuilder) customerKeys() map[string]string {
+	if b.q.Event == metrics.Charged {
+		return customer.CustomersOf(b.AllWithArchived(customer.Customer), nil)
 	}
-	return customersByPerson(k.ReadContext)
+	return customersByPerson(b.ReadContext)
 }
 
 // customersByPerson returns each person's customer. It loads people only if a customer is defined by department or domain.

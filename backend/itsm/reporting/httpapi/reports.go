@@ -171,47 +171,47 @@ func ComputeReport(
 
 // compute applies the grouping and filters, runs the query, and fills k.report with the total, the rows and the previous period's
 // total. With drillDown.Explain, it adds the definition and the contributing records.
-func (k *reportBuilder) compute(cached *metrics.Facts, params ReportParams, drillDown DrillDown) error {
-	if k.q.Unit == metrics.Money {
-		k.Archived = k.ArchivedAmong(cached, metrics.InputArchived)
+func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, drillDown DrillDown) error {
+	if b.q.Unit == metrics.Money {
+		b.Archived = b.ArchivedAmong(cached, metrics.InputArchived)
 	}
-	if err := k.applyGrouping(cached, strings.ToLower(strings.TrimSpace(params.By))); err != nil {
+	if err := b.applyGrouping(cached, strings.ToLower(strings.TrimSpace(params.By))); err != nil {
 		return err
 	}
-	facts := k.factsFor(&k.q, cached)
-	if err := k.applyFilters(facts, params.Where); err != nil {
+	facts := b.factsFor(&b.q, cached)
+	if err := b.applyFilters(facts, params.Where); err != nil {
 		return err
 	}
-	total, rows := k.q.Run(facts)
-	r := &k.report
-	r.Total, r.Text, r.Count = total.Value, k.formatValue(total.Value, k.q.Unit), total.Count
-	r.Notes = append(r.Notes, k.availabilityNotes(facts)...)
+	total, rows := b.q.Run(facts)
+	r := &b.report
+	r.Total, r.Text, r.Count = total.Value, b.formatValue(total.Value, b.q.Unit), total.Count
+	r.Notes = append(r.Notes, b.availabilityNotes(facts)...)
 	r.Statistics, r.Spread = total.Statistics, total.Distribution
-	r.Detail, r.RowUnit = k.describeDetail(total, facts), k.q.RowUnit()
+	r.Detail, r.RowUnit = b.describeDetail(total, facts), b.q.RowUnit()
 	for _, row := range rows {
-		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.formatValue(row.Value, r.RowUnit), row.Count})
+		r.Rows = append(r.Rows, ReportRow{row.Key, b.rowLabel(row.Key), row.Value, b.formatValue(row.Value, r.RowUnit), row.Count})
 	}
-	if err := k.checkRow(facts, rows, drillDown.Row); err != nil {
+	if err := b.checkRow(facts, rows, drillDown.Row); err != nil {
 		return err
 	}
-	if k.q.IsRanked() {
+	if b.q.IsRanked() {
 		sortTiesByLabel(r.Rows)
 	}
-	if !r.From.IsZero() && !k.q.IsForecast() {
-		earlier := k.q
-		earlier.Period, earlier.By, earlier.Buckets = k.q.Previous(), nil, nil
-		before, _ := earlier.Run(k.factsFor(&earlier, cached))
+	if !r.From.IsZero() && !b.q.IsForecast() {
+		earlier := b.q
+		earlier.Period, earlier.By, earlier.Buckets = b.q.Previous(), nil, nil
+		before, _ := earlier.Run(b.factsFor(&earlier, cached))
 		r.Before = &ReportRow{
-			"before", k.localizer.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count,
+			"before", b.localizer.Period(earlier.Period), before.Value, b.formatValue(before.Value, b.q.Unit), before.Count,
 		}
 	}
 	if drillDown.Explain {
-		r.Definition = k.localizer.Translate(k.q.Definition) + " " + k.localizer.Translate(lateEditsNote)
-		traces := k.q.Details(facts, drillDown.Row)
+		r.Definition = b.localizer.Translate(b.q.Definition) + " " + b.localizer.Translate(lateEditsNote)
+		traces := b.q.Details(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
 		for _, trace := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
 			r.Records = append(r.Records, ReportRecord{
-				k.RecordSummary(trace.ID), time.UnixMilli(trace.At).UTC(), k.describeContribution(trace),
+				b.RecordSummary(trace.ID), time.UnixMilli(trace.At).UTC(), b.describeContribution(trace),
 			})
 		}
 	}

@@ -98,8 +98,8 @@ func taskID(request, round record.ID, index int) record.ID {
 }
 
 // roundID returns the id of the request's current approval round, or zero if it has none.
-func (w *fulfilment) roundID() record.ID {
-	if round := approval.CurrentRound(w.request); round != nil {
+func (f *fulfilment) roundID() record.ID {
+	if round := approval.CurrentRound(f.request); round != nil {
 		return round.ID
 	}
 	return record.ID{}
@@ -107,94 +107,94 @@ func (w *fulfilment) roundID() record.ID {
 
 // loadTasks fills generated with the tasks that the system created in any approval round, and all with those and the ones that people
 // added, without archived ones.
-func (w *fulfilment) loadTasks() error {
+func (f *fulfilment) loadTasks() error {
 	rounds := []record.ID{{}}
-	for _, item := range w.request.Fields[trait.FieldApprovals].Items {
+	for _, item := range f.request.Fields[trait.FieldApprovals].Items {
 		rounds = append(rounds, item.ID)
 	}
 	for _, round := range rounds {
 		for index := 0; ; index++ {
-			requestTask, err := generatedTask(w.reader, w.request, round, index)
+			requestTask, err := generatedTask(f.reader, f.request, round, index)
 			if err != nil {
 				return err
 			}
 			if requestTask == nil {
 				break
 			}
-			w.generated = append(w.generated, requestTask)
+			f.generated = append(f.generated, requestTask)
 		}
 	}
-	w.all = slices.Clone(w.generated)
-	for _, id := range w.desk.Having(task.Task, map[string][]string{task.FieldFor: {w.request.ID.String()}}) {
-		requestTask, err := w.reader.Committed(id)
+	f.all = slices.Clone(f.generated)
+	for _, id := range f.desk.Having(task.Task, map[string][]string{task.FieldFor: {f.request.ID.String()}}) {
+		requestTask, err := f.reader.Committed(id)
 		if err != nil {
 			return err
 		}
-		if requestTask != nil && requestTask.Shown(task.FieldFor).AsRef() == w.request.ID &&
-			!slices.ContainsFunc(w.generated, func(m *record.State) bool { return m.ID == id }) {
-			w.all = append(w.all, requestTask)
+		if requestTask != nil && requestTask.Shown(task.FieldFor).AsRef() == f.request.ID &&
+			!slices.ContainsFunc(f.generated, func(m *record.State) bool { return m.ID == id }) {
+			f.all = append(f.all, requestTask)
 		}
 	}
-	w.all = slices.DeleteFunc(w.all, func(requestTask *record.State) bool { return requestTask.Archived })
+	f.all = slices.DeleteFunc(f.all, func(requestTask *record.State) bool { return requestTask.Archived })
 	return nil
 }
 
 // nextMutations returns the next thing to do: drop the tasks, create them, open those that are ready, or advance the request.
-func (w *fulfilment) nextMutations() ([]record.Mutation, error) {
-	if slices.ContainsFunc(w.generated, func(requestTask *record.State) bool {
-		return !requestTask.Archived && requestTask.Space != w.request.Space
+func (f *fulfilment) nextMutations() ([]record.Mutation, error) {
+	if slices.ContainsFunc(f.generated, func(requestTask *record.State) bool {
+		return !requestTask.Archived && requestTask.Space != f.request.Space
 	}) {
 		return nil, nil // they are still being moved from another site
 	}
-	status := w.request.Shown(trait.FieldStatus).AsText()
-	phase := w.machine.Phase(status)
-	withdrawn := phase == workflow.Closed && len(w.request.Shown(trait.FieldResolvedAt)) == 0
-	if withdrawn || !w.machine.IsPastApproval(status) {
-		return w.dropTasks(), nil
+	status := f.request.Shown(trait.FieldStatus).AsText()
+	phase := f.machine.Phase(status)
+	withdrawn := phase == workflow.Closed && len(f.request.Shown(trait.FieldResolvedAt)) == 0
+	if withdrawn || !f.machine.IsPastApproval(status) {
+		return f.dropTasks(), nil
 	}
 	if phase == workflow.Resolved || phase == workflow.Closed {
 		return nil, nil
 	}
-	first, err := generatedTask(w.reader, w.request, w.roundID(), 0)
+	first, err := generatedTask(f.reader, f.request, f.roundID(), 0)
 	if err != nil {
 		return nil, err
 	}
 	if first == nil {
-		return w.createTasks()
+		return f.createTasks()
 	}
-	if opened := w.openReadyTasks(); len(opened) > 0 {
+	if opened := f.openReadyTasks(); len(opened) > 0 {
 		return opened, nil
 	}
-	return w.advanceRequest(status), nil
+	return f.advanceRequest(status), nil
 }
 
 // createTasks returns the mutations that create all tasks of the form. Those without predecessors start open.
-func (w *fulfilment) createTasks() ([]record.Mutation, error) {
-	submission := w.desk.Approvals().FormOf(w.request)
+func (f *fulfilment) createTasks() ([]record.Mutation, error) {
+	submission := f.desk.Approvals().FormOf(f.request)
 	if submission == nil {
 		return nil, nil
 	}
-	round, indexes := w.roundID(), map[string]int{}
-	begun := w.request.Fields[trait.FieldStatus].Values[0].When().Time().UnixMicro()
+	round, indexes := f.roundID(), map[string]int{}
+	begun := f.request.Fields[trait.FieldStatus].Values[0].When().Time().UnixMicro()
 	var all []record.Mutation
 	for index, requestTask := range submission.FulfilmentTasks() {
 		indexes[requestTask.Key] = index
 		c := desk.Creation{
-			Kind: task.Task, ID: taskID(w.request.ID, round, index), Site: w.request.Space.Site(), Elements: map[string][]record.Value{},
+			Kind: task.Task, ID: taskID(f.request.ID, round, index), Site: f.request.Space.Site(), Elements: map[string][]record.Value{},
 		}
 		c.Fields = map[string]record.Value{
-			task.FieldFor:      record.Ref(w.request.ID),
+			task.FieldFor:      record.Ref(f.request.ID),
 			task.FieldPosition: record.Integer(begun + int64(index)*int64(time.Second/time.Microsecond)),
 			trait.FieldTitle:   record.Text(requestTask.Label), trait.FieldDescription: record.Text(requestTask.Description),
-			trait.FieldTeam: w.teamNamed(requestTask.File, requestTask.Team),
+			trait.FieldTeam: f.teamNamed(requestTask.File, requestTask.Team),
 		}
 		for _, before := range requestTask.After {
-			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, indexes[before])))
+			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(f.request.ID, round, indexes[before])))
 		}
-		if len(requestTask.After) > 0 && hasState(w.desk, task.Task, task.Waiting) {
+		if len(requestTask.After) > 0 && hasState(f.desk, task.Task, task.Waiting) {
 			c.Fields[trait.FieldStatus] = record.Text(task.Waiting)
 		}
-		draft, _, err := w.desk.CreationDraft(desk.Actor{}, c)
+		draft, _, err := f.desk.CreationDraft(desk.Actor{}, c)
 		if err != nil {
 			return nil, err
 		}
@@ -210,23 +210,23 @@ func hasState(d *desk.Desk, kind, state string) bool {
 }
 
 // teamNamed returns the team that a name in a configuration file refers to, or else the request's team.
-func (w *fulfilment) teamNamed(file, name string) record.Value {
-	for _, id := range w.desk.Having(identity.Team, nil) {
-		team, err := w.reader.Committed(id)
-		if err == nil && name != "" && team != nil && !team.Archived && w.desk.Refers(team, file, name) {
+func (f *fulfilment) teamNamed(file, name string) record.Value {
+	for _, id := range f.desk.Having(identity.Team, nil) {
+		team, err := f.reader.Committed(id)
+		if err == nil && name != "" && team != nil && !team.Archived && f.desk.Refers(team, file, name) {
 			return record.Ref(id)
 		}
 	}
-	return w.request.Shown(trait.FieldTeam)
+	return f.request.Shown(trait.FieldTeam)
 }
 
 // openReadyTasks returns the transitions that open the tasks whose predecessors are finished. Tasks that a person set to waiting stay
 // so.
-func (w *fulfilment) openReadyTasks() []record.Mutation {
+func (f *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
-	for _, requestTask := range w.all {
+	for _, requestTask := range f.all {
 		if values := requestTask.Fields[trait.FieldStatus].Values; len(values) == 1 && values[0].Author == (record.ID{}) &&
-			w.desk.Checklists().IsTaskReady(requestTask, w.all) {
+			f.desk.Checklists().IsTaskReady(requestTask, f.all) {
 			steps = append(steps, desk.TransitionTo(requestTask, task.Open))
 		}
 	}
@@ -235,11 +235,11 @@ func (w *fulfilment) openReadyTasks() []record.Mutation {
 
 // dropTasks returns the transitions that drop the unfinished tasks, because the request was cancelled or rejected, or needs approval
 // again.
-func (w *fulfilment) dropTasks() []record.Mutation {
-	machine, hasWorkflow := w.desk.Workflow(task.Task)
+func (f *fulfilment) dropTasks() []record.Mutation {
+	machine, hasWorkflow := f.desk.Workflow(task.Task)
 	var steps []record.Mutation
-	for _, requestTask := range w.generated {
-		if hasWorkflow && !requestTask.Archived && !w.desk.IsFinished(requestTask) &&
+	for _, requestTask := range f.generated {
+		if hasWorkflow && !requestTask.Archived && !f.desk.IsFinished(requestTask) &&
 			machine.Allowed(requestTask.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
 			steps = append(steps, desk.TransitionTo(requestTask, task.Dropped))
 		}
@@ -249,13 +249,13 @@ func (w *fulfilment) dropTasks() []record.Mutation {
 
 // advanceRequest returns the transitions that move the request into fulfilment once the first task is done, and resolve it after the
 // last one. A request that was reopened after all its tasks were done stays open.
-func (w *fulfilment) advanceRequest(status string) []record.Mutation {
+func (f *fulfilment) advanceRequest(status string) []record.Mutation {
 	var done, last int64 // how many are done, and when the last one was finished
 	open := 0
-	for _, requestTask := range w.all {
+	for _, requestTask := range f.all {
 		values := requestTask.Fields[trait.FieldStatus].Values
 		switch {
-		case !w.desk.IsFinished(requestTask):
+		case !f.desk.IsFinished(requestTask):
 			open++
 		case requestTask.Shown(trait.FieldStatus).AsText() != task.Dropped:
 			done++
@@ -264,28 +264,28 @@ func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 			last = max(last, int64(values[0].When()))
 		}
 	}
-	if done == 0 || w.machine.Phase(status) != workflow.Open {
+	if done == 0 || f.machine.Phase(status) != workflow.Open {
 		return nil
 	}
 	if open > 0 {
-		if _, decided := w.machine.ApprovalStateBefore(status); !decided {
+		if _, decided := f.machine.ApprovalStateBefore(status); !decided {
 			return nil
 		}
-		for _, step := range w.machine.Next(status) {
-			if len(step.Roles) == 0 && w.machine.Phase(step.To) == workflow.Open {
-				return w.transitionsAlong([]workflow.Transition{step})
+		for _, step := range f.machine.Next(status) {
+			if len(step.Roles) == 0 && f.machine.Phase(step.To) == workflow.Open {
+				return f.transitionsAlong([]workflow.Transition{step})
 			}
 		}
 		return nil
 	}
-	reopened := w.request.Fields[trait.FieldReopenCount].Sum > 0
-	if reopened && int64(w.request.Fields[trait.FieldStatus].Values[0].When()) > last {
+	reopened := f.request.Fields[trait.FieldReopenCount].Sum > 0
+	if reopened && int64(f.request.Fields[trait.FieldStatus].Values[0].When()) > last {
 		return nil // somebody reopened it after all tasks were done
 	}
-	for _, state := range w.machine.States() {
+	for _, state := range f.machine.States() {
 		if state.Phase == workflow.Resolved {
-			if path := w.machine.ShortestPath(status, state.Key, nil); path != nil {
-				return w.transitionsAlong(path)
+			if path := f.machine.ShortestPath(status, state.Key, nil); path != nil {
+				return f.transitionsAlong(path)
 			}
 		}
 	}
@@ -294,15 +294,15 @@ func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 
 // transitionsAlong returns the transitions of a path, with a resolution text if one is required. It returns none if the request lacks a
 // field that only a person can fill in.
-func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutation {
-	m := desk.TransitionTo(w.request, path[len(path)-1].To)
-	if len(w.request.Shown(trait.FieldResolutionText)) == 0 &&
-		slices.Contains(w.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
-		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(w.resolutionText())}}
+func (f *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutation {
+	m := desk.TransitionTo(f.request, path[len(path)-1].To)
+	if len(f.request.Shown(trait.FieldResolutionText)) == 0 &&
+		slices.Contains(f.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
+		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(f.resolutionText())}}
 	}
-	steps := desk.SplitTransition(w.machine, m, path)
+	steps := desk.SplitTransition(f.machine, m, path)
 	for i := range steps {
-		if w.desk.Transitions().MissingFields(w.machine, w.request, &steps[i], steps[i].From, false) != "" {
+		if f.desk.Transitions().MissingFields(f.machine, f.request, &steps[i], steps[i].From, false) != "" {
 			return nil
 		}
 	}
@@ -310,12 +310,12 @@ func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 }
 
 // resolutionText returns the form's completion text, or else the titles of the tasks that were not dropped.
-func (w *fulfilment) resolutionText() string {
-	if submission := w.desk.Approvals().FormOf(w.request); submission != nil && submission.CompletionMessage() != "" {
+func (f *fulfilment) resolutionText() string {
+	if submission := f.desk.Approvals().FormOf(f.request); submission != nil && submission.CompletionMessage() != "" {
 		return submission.CompletionMessage()
 	}
 	var titles []string
-	for _, requestTask := range w.all {
+	for _, requestTask := range f.all {
 		if requestTask.Shown(trait.FieldStatus).AsText() != task.Dropped {
 			titles = append(titles, requestTask.Shown(trait.FieldTitle).AsText())
 		}

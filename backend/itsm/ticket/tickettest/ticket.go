@@ -46,19 +46,19 @@ type generator struct {
 	words []any // the arguments of the sentence templates
 }
 
-func (m *generator) pick(of []string) string { return of[m.IntN(len(of))] }
+func (g *generator) pick(of []string) string { return of[g.IntN(len(of))] }
 
-func (m *generator) fillTemplate(sentence string) string {
-	text := fmt.Sprintf(sentence, m.words...)
+func (g *generator) fillTemplate(sentence string) string {
+	text := fmt.Sprintf(sentence, g.words...)
 	filled, _, _ := strings.Cut(text, "%!(EXTRA") // drops fmt's complaint about unused arguments
 	return filled
 }
 
 // id returns a UUIDv7 for the given time, so that ids sort by creation time as real ones do.
-func (m *generator) id(at time.Time) record.ID {
+func (g *generator) id(at time.Time) record.ID {
 	var id record.ID
-	binary.BigEndian.PutUint64(id[:8], uint64(at.UnixMilli())<<16|uint64(m.IntN(1<<12)))
-	binary.BigEndian.PutUint64(id[8:], m.Uint64())
+	binary.BigEndian.PutUint64(id[:8], uint64(at.UnixMilli())<<16|uint64(g.IntN(1<<12)))
+	binary.BigEndian.PutUint64(id[8:], g.Uint64())
 	id[6] = id[6]&0x0f | 0x70
 	id[8] = id[8]&0x3f | 0x80
 	return id
