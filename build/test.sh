@@ -53,17 +53,19 @@ go_files() {
 stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
 # With cgo disabled, these checks share their compiled packages with the static build.
-stage_vet() { CGO_ENABLED=0 go vet ./... && CGO_ENABLED=0 go vet -tags specimen ./backend/itsm/loan && go vet -tags "$desktop_tags" . ./app/desktop; }
+stage_vet() {
+  CGO_ENABLED=0 go vet ./... && CGO_ENABLED=0 go vet -tags specimen ./backend/itsm/loan && go vet -tags "$desktop_tags" . ./app/desktop
+}
 
 # The output is never run, so optimisation is disabled. When go build is given several packages, it links nothing.
 stage_cross() {
   local target
   for target in windows/amd64 darwin/arm64; do
     echo "static, $target"
-    CGO_ENABLED=0 GOOS=${target%/*} GOARCH=${target#*/} go build -gcflags="all=-N -l" ./... || return 1
+    CGO_ENABLED=0 GOOS=${target%/*} GOARCH=${target#*/} go build -gcflags="all=-N -l -dwarf=false" ./... || return 1
   done
   echo "window, windows/amd64"
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l" -tags desktop,production -o /dev/null . || return 1
+  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l -dwarf=false" -tags desktop,production -o /dev/null . || return 1
   echo "static, linux/amd64"
   CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go build -o /dev/null .
 }
@@ -111,6 +113,9 @@ testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 # At the default GOGC, the tests and the compiler spend a sixth of their time collecting garbage. go vet runs in its own stage.
 go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 go test -vet=off -timeout 24m "$@"; }
 
+# Test binaries are linked without debugging information, so the compiler need not produce it.
+race_flags=(-race -gcflags=holdfast/...=-dwarf=false)
+
 race_packages() {
   local all without
   all=$(go list -f '{{.Dir}}' ./...) && without=$(testplan without-race) || return 1
@@ -121,13 +126,14 @@ race_packages() {
 stage_compile() {
   local packages
   packages=$(race_packages) || return 1
-  GOGC=300 CGO_ENABLED=0 go list -export -test -f '' ./... && GOGC=300 CGO_ENABLED=1 go list -race -export -test -f '' $packages
+  CGO_ENABLED=1 go list "${race_flags[@]}" -export -test -f '' $packages || return 1
+  packages=$(testplan without-race && testplan with-slow-tests) && CGO_ENABLED=0 go list -export -test -f '' . $packages
 }
 
 stage_go() {
   local packages slow
   packages=$(race_packages) && slow=$(testplan slow-tests) || return 1
-  CGO_ENABLED=1 go_test -count=1 -race -skip "$slow" $packages
+  CGO_ENABLED=1 go_test -count=1 "${race_flags[@]}" -skip "$slow" $packages
 }
 
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
@@ -296,6 +302,20 @@ run_in_pairs() {
 # table_column NAME NUMBER: prints one column of a stage's row in the table.
 table_column() { { stages; quick_stages; } | awk -v name="$1" -v at="$2" '$1 == name {print $at}'; }
 
+# run_inside NAME: the stage itself. It leaves the processor time that it used beside its log.
+run_inside() {
+  local status
+  # With their small heaps, the Go tools would spend a sixth of their time collecting garbage.
+  [ "$(table_column "$1" 3)" != compute ] || export GOGC=300
+  "stage_${1//-/_}"
+  status=$?
+  times >"$out/logs/$1.times"
+  return $status
+}
+
+# processor_seconds NAME: the user and system time of a finished stage's processes.
+processor_seconds() { awk -F'[ms ]+' '{ sum += ($1 + $3) * 60 + $2 + $4 } END { printf "%d", sum }' "$out/logs/$1.times"; }
+
 # run_stage NAME: runs a stage in its own process group, enforces its time limit and prints the result.
 run_stage() {
   local name=$1 minutes log=$out/logs/$1.log notes=$out/logs/$1.notes began=$SECONDS status
@@ -312,7 +332,7 @@ run_stage() {
   check_leftover_processes "$mark" "$log" || [ $status -ne 0 ] || status=1
   mark=
   if [ $status -eq 0 ]; then
-    printf 'ok    %-14s %4d s\n' "$name" $((SECONDS - began))
+    printf 'ok    %-14s %4d s, processor %4d s\n' "$name" $((SECONDS - began)) "$(processor_seconds "$name")"
     [ ! -e "$notes" ] || sed 's/^/      NOT CHECKED: /' "$notes"
     return 0
   fi
@@ -329,7 +349,7 @@ main() {
   case ${1:-} in
     --list) stages; return 0 ;;
     --help | -h) sed -n '2,5s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
-    --inside) "stage_${2//-/_}"; return ;;
+    --inside) run_inside "$2"; return ;;
     quick)
       HOLDFAST_TEST_SINCE=$(git rev-parse --verify --quiet "${2:-HEAD}^{commit}") || die "There is no commit “${2:-HEAD}”."
       export HOLDFAST_TEST_SINCE

@@ -5607,11 +5607,11 @@ export interface components {
         };
         DirectoryRun: {
             applied: boolean;
-            changed: components["schemas"]["Some"];
+            changed: components["schemas"]["NameSample"];
             /** @description accounts that share an address or a login with another account or person */
-            conflicts?: components["schemas"]["Some"];
-            leavers: components["schemas"]["Some"];
-            new: components["schemas"]["Some"];
+            conflicts?: components["schemas"]["NameSample"];
+            leavers: components["schemas"]["NameSample"];
+            new: components["schemas"]["NameSample"];
             /** Format: int64 */
             read: number;
         };
@@ -6930,6 +6930,12 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        NameSample: {
+            /** Format: int64 */
+            count: number;
+            /** @description the first 20 */
+            names?: string[];
+        };
         NamedID: {
             id: string;
             name: string;
@@ -6956,7 +6962,7 @@ export interface components {
             news: components["schemas"]["Notification"][];
             /** @description the user's quiet hours are in effect */
             quiet: boolean;
-            wishes: components["schemas"]["Wishes"];
+            wishes: components["schemas"]["Preferences"];
         };
         NumberLookup: {
             /** @description absent if this device has no such record */
@@ -7294,6 +7300,14 @@ export interface components {
             label: string;
             /** @description the most valuable first */
             services: components["schemas"]["PortfolioService"][];
+        };
+        Preferences: {
+            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts */
+            off: string[] | null;
+            quietFrom: string;
+            quietUntil: string;
+            /** @description of the quiet hours, such as Europe/Berlin */
+            zone: string;
         };
         PresenceInputBody: {
             /**
@@ -8437,12 +8451,6 @@ export interface components {
             /** @description the site's IANA time zone, given by /setup; left out if the site has none */
             zone?: string;
         };
-        Some: {
-            /** Format: int64 */
-            count: number;
-            /** @description the first 20 */
-            names?: string[];
-        };
         SourceToken: {
             /** @description the path to post to, on the gateway of any node */
             path: string;
@@ -9061,14 +9069,6 @@ export interface components {
             /** @enum {string} */
             vote?: "yes" | "no";
         };
-        Wishes: {
-            /** @description such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts */
-            off: string[] | null;
-            quietFrom: string;
-            quietUntil: string;
-            /** @description of the quiet hours, such as Europe/Berlin */
-            zone: string;
-        };
         WorkaroundInputBody: {
             /** @description the ids of the incidents to notify; defaults to all open ones */
             incidents?: string[];
@@ -9360,6 +9360,7 @@ export type MoveTarget = components['schemas']['MoveTarget'];
 export type MoveTargets = components['schemas']['MoveTargets'];
 export type MoveTaskInputBody = components['schemas']['MoveTaskInputBody'];
 export type MutationRequest = components['schemas']['MutationRequest'];
+export type NameSample = components['schemas']['NameSample'];
 export type NamedID = components['schemas']['NamedID'];
 export type NodeAddressRequest = components['schemas']['NodeAddressRequest'];
 export type None = components['schemas']['None'];
@@ -9396,6 +9397,7 @@ export type PolicyView = components['schemas']['PolicyView'];
 export type Portfolio = components['schemas']['Portfolio'];
 export type PortfolioService = components['schemas']['PortfolioService'];
 export type PortfolioStage = components['schemas']['PortfolioStage'];
+export type Preferences = components['schemas']['Preferences'];
 export type PresenceInputBody = components['schemas']['PresenceInputBody'];
 export type PresentPeople = components['schemas']['PresentPeople'];
 export type PresentPerson = components['schemas']['PresentPerson'];
@@ -9493,7 +9495,6 @@ export type ShownWhen = components['schemas']['ShownWhen'];
 export type Signature = components['schemas']['Signature'];
 export type SiteCheckResult = components['schemas']['SiteCheckResult'];
 export type SiteName = components['schemas']['SiteName'];
-export type Some = components['schemas']['Some'];
 export type SourceToken = components['schemas']['SourceToken'];
 export type SpaceStatus = components['schemas']['SpaceStatus'];
 export type StartEventInputBody = components['schemas']['StartEventInputBody'];
@@ -9540,7 +9541,6 @@ export type VersionInputBody = components['schemas']['VersionInputBody'];
 export type VisitView = components['schemas']['VisitView'];
 export type VoteInputBody = components['schemas']['VoteInputBody'];
 export type Voter = components['schemas']['Voter'];
-export type Wishes = components['schemas']['Wishes'];
 export type WorkaroundInputBody = components['schemas']['WorkaroundInputBody'];
 export type WorkaroundSent = components['schemas']['WorkaroundSent'];
 export type WorkaroundView = components['schemas']['WorkaroundView'];
@@ -13912,7 +13912,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Wishes"];
+                "application/json": components["schemas"]["Preferences"];
             };
         };
         responses: {
@@ -13922,7 +13922,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Wishes"];
+                    "application/json": components["schemas"]["Preferences"];
                 };
             };
             /** @description What went wrong, with a sentence for people */

@@ -32,9 +32,9 @@ export function Html({ html, className = 'prose' }: { html: string; className?: 
     event.preventDefault();
     openLink(link.href).catch(toastError);
   };
-  // The links inside take the mouse and keyboard input; their click events only bubble up to here.
-  // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
   return (
+    // The links inside take the mouse and keyboard input; their click events only bubble up to here.
+    // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <div
       dir="auto"
       className={className}

@@ -1,4 +1,4 @@
-package api_test
+package recordtests_test
 
 import (
 	"encoding/json"
