@@ -50,7 +50,9 @@ func (s *Store) load() error {
 	s.pending = newPendingSet()
 	s.views = map[record.ID]*record.State{}
 	s.recent = recentCache{}
+	s.spaceHintsMu.Lock() // readers set hints without holding mu
 	s.spaceHints = map[record.ID]record.Space{}
+	s.spaceHintsMu.Unlock()
 	s.previews = map[record.ID]*record.State{}
 	s.imports, s.shown = map[record.Space]bool{}, map[record.Space]bool{}
 	s.raft = RaftPosition{}
