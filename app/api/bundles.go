@@ -17,8 +17,8 @@ type Bundles interface {
 	Write(ctx context.Context, request WriteBundleRequest) (BundleJob, error)
 	// Part opens a part that was written. The caller closes it.
 	Part(id string, number int) (content io.ReadCloser, size int64, err error)
-	// Announce reserves space for a file to upload, and Chunk receives its next chunk.
-	Announce(ctx context.Context, file BundleFile) (BundleFile, error)
+	// RegisterUpload reserves space for a file to upload, and Chunk receives its next chunk.
+	RegisterUpload(ctx context.Context, file BundleFile) (BundleFile, error)
 	Chunk(ctx context.Context, id string, number int, data []byte) error
 	// Read starts importing the uploaded files, or only inspecting them.
 	Read(ctx context.Context, request ReadBundleRequest) (BundleJob, error)
@@ -231,7 +231,7 @@ func (s syncRoutes) announceBundleFile(ctx context.Context, in *bundleFileInput)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.Bundles.Announce(ctx, in.Body))
+	return Respond(v.Bundles.RegisterUpload(ctx, in.Body))
 }
 
 // uploadBundleChunk stores the next chunk of an announced bundle file. Chunks must arrive in order.

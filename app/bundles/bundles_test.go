@@ -154,7 +154,7 @@ const chunkBytes = 256 << 10
 // uploadFile uploads a file in chunks, sending each one twice as a client does after a lost response.
 func (d *device) uploadFile(name string, raw []byte) string {
 	d.t.Helper()
-	file, err := d.Announce(d.t.Context(), api.BundleFile{Name: name, Size: int64(len(raw))})
+	file, err := d.RegisterUpload(d.t.Context(), api.BundleFile{Name: name, Size: int64(len(raw))})
 	if err != nil {
 		d.t.Fatal(err)
 	}
@@ -245,7 +245,7 @@ func TestBadUploadsAreRefused(t *testing.T) {
 	a.write("one")
 	_, parts := a.exportParts(api.WriteBundleRequest{})
 	raw := parts[0]
-	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
+	file, err := b.RegisterUpload(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -281,7 +281,7 @@ func TestPartialChunkIsOverwritten(t *testing.T) {
 	a.write("one")
 	_, parts := a.exportParts(api.WriteBundleRequest{})
 	raw := parts[0]
-	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
+	file, err := b.RegisterUpload(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
 		t.Fatal(err)
 	}

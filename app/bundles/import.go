@@ -13,8 +13,8 @@ import (
 	"holdfast/sync/bundle"
 )
 
-// Announce registers an upload and returns the file with its new id.
-func (b *Bundles) Announce(_ context.Context, file api.BundleFile) (api.BundleFile, error) {
+// RegisterUpload returns the file with a new id, under which its chunks can be uploaded. It fails if filesMax files are registered.
+func (b *Bundles) RegisterUpload(_ context.Context, file api.BundleFile) (api.BundleFile, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {
 		return file, err

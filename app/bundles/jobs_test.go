@@ -20,7 +20,7 @@ func TestRunningJobsAreLimited(t *testing.T) {
 		}
 		ids = append(ids, one.ID)
 	}
-	file, err := a.Announce(t.Context(), api.BundleFile{Name: "monday", Size: 3})
+	file, err := a.RegisterUpload(t.Context(), api.BundleFile{Name: "monday", Size: 3})
 	if err != nil {
 		t.Fatal(err)
 	}

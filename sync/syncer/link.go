@@ -70,7 +70,8 @@ func (s *Syncer) deprioritise(device record.DeviceID) {
 	}
 }
 
-// initialBackoff returns the wait after the first attempt to dial a peer. It grows with each turn that the peer has failed.
+// initialBackoff returns the wait after the first attempt to dial a peer. A turn is attemptsPerTurn attempts. The wait doubles
+// with every failed attempt, carries over from one turn to the next, and is capped at backoffMax.
 func (s *Syncer) initialBackoff(device record.DeviceID) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()

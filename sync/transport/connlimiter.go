@@ -70,8 +70,8 @@ func hostOf(address net.Addr) string {
 	return tcp.IP.String()
 }
 
-// identify records the connection's device after the handshake. A zero device marks it as anonymous, which fails if there are too many
-// of those.
+// identify ends the handshake and records the connection's device. A zero device means a browser. It fails if the connection is closed, or
+// if it is a browser's and browsers already hold half of the allowed connections.
 func (t *trackedConn) identify(device record.DeviceID) error {
 	c := t.limiter
 	c.mu.Lock()

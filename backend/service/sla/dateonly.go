@@ -36,7 +36,8 @@ func DateFromStored(t time.Time, zone *time.Location) Date {
 	return DateOf(t.UTC().Add(windowLead(t, zone)))
 }
 
-// WindowStart returns the earliest stored value that stands for the date. Filters on date-only fields compare with it.
+// WindowStart returns the earliest stored value that stands for the date. Releases have stored a date as different instants,
+// so each date is read from a 24-hour window. It begins windowLead before midnight UTC. Filters on date-only fields compare with it.
 func (d Date) WindowStart(zone *time.Location) time.Time {
 	return d.utcMidnight().Add(-windowLead(d.utcMidnight(), zone))
 }

@@ -2,7 +2,7 @@ import { Checkbox, Group, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { connectionApi, connectionQueries } from '@/bridge/connections';
-import type { Wishes } from '@/bridge/api.gen';
+import type { Preferences } from '@/bridge/api.gen';
 import { siteZone } from '@/lib/zone';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
@@ -16,7 +16,7 @@ const eventTypes = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts
 export function Notifications() {
   const messages = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());
-  const [chosen, setChosen] = useState<Wishes>();
+  const [chosen, setChosen] = useState<Preferences>();
   const saving = useMutation({
     mutationFn: connectionApi.saveNotificationSettings,
     onError: toastError,
