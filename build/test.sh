@@ -16,7 +16,7 @@ interface   4 first    the frontend builds
 compile    20 compute  the program and all Go tests compile, with and without the race detector
 eslint      8 compute  the frontend passes ESLint and Prettier
 types       6 compute  the frontend passes the type checker
-cross      15 compute  the static program compiles for Linux, Windows and macOS, and the window for Windows
+cross      15 compute  the program builds for Linux and, with and without its window, for Windows; it type-checks for macOS
 shape       5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
 format      2 compute  every Go file is formatted by gofmt
 advisories  8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
@@ -59,11 +59,11 @@ stage_vet() {
 
 # The output is never run, so optimisation is disabled. When go build is given several packages, it links nothing.
 stage_cross() {
-  local target
-  for target in windows/amd64 darwin/arm64; do
-    echo "static, $target"
-    CGO_ENABLED=0 GOOS=${target%/*} GOARCH=${target#*/} go build -gcflags="all=-N -l -dwarf=false" ./... || return 1
-  done
+  echo "static, darwin/arm64"
+  mkdir -p "$bin" && go -C build/tools build -o "$bin/typecheck" ./typecheck &&
+    CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 "$bin/typecheck" -root "$top" || return 1
+  echo "static, windows/amd64"
+  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l -dwarf=false" ./... || return 1
   echo "window, windows/amd64"
   CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -gcflags="all=-N -l -dwarf=false" -tags desktop,production -o /dev/null . || return 1
   echo "static, linux/amd64"

@@ -71,8 +71,8 @@ type Program struct {
 	prefs            *prefs.Prefs
 	drafts           *drafts.Drafts
 	folder           *datafolder.Folder
-	handler          http.Handler
-	handlersByPerson sync.Map // person id -> the API handler that acts as that person
+	handler          func() http.Handler // builds the API at its first use
+	handlersByPerson sync.Map            // person id -> the API handler that acts as that person
 	changes          *broadcast.Hub
 
 	mu       sync.Mutex // held while the site is opened or closed
@@ -183,7 +183,9 @@ func (p *Program) openFolder(ctx context.Context) error {
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	isFirstRun := fault.Is(err, fault.NotFound)
-	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
+	p.handler = sync.OnceValue(func() http.Handler {
+		return api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
+	})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
 		if p.config.Ask && canUnlockInInterface(err) {
@@ -294,7 +296,7 @@ func (p *Program) closeSite() error {
 }
 
 // Handler returns the HTTP API.
-func (p *Program) Handler() http.Handler { return p.handler }
+func (p *Program) Handler() http.Handler { return p.handler() }
 
 // Services returns the services of this device's site, or nil before the first run is done.
 func (p *Program) Services() *api.Services {
