@@ -38,7 +38,8 @@ stage_quick_go() {
   local packages slow
   packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
   [ -n "$packages" ] || return 0
-  CGO_ENABLED=0 go_test -skip "$slow" $packages
+  # Recompiling takes longer than these tests run, so it is not optimised. Some tests mostly wait, so three packages run at once.
+  CGO_ENABLED=0 go_test -gcflags='holdfast/...=-N -l -dwarf=false' -p 3 -skip "$slow" $packages
 }
 
 stage_quick_vitest() {
