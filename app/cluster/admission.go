@@ -40,6 +40,11 @@ func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if r.Desk.IsInactive(device.Person) {
 		return errInactiveInvitee("program.admitted")
 	}
+	// The first person becomes an administrator, so the list of people must not be empty merely because it lags behind the store.
+	r.CatchUp(ctx)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	edit, err := r.Desk.Cluster().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))

@@ -40,9 +40,11 @@ type Replica struct {
 	Roster      *Roster
 	Generations *generation.History // the cluster's recoveries; set by OpenGenerations
 
-	// Desk and Tables are built on the replica. The program sets them before it calls Start.
+	// Desk, Tables and CatchUp are built on the replica. The program sets them before it calls Start.
 	Desk   *desk.Desk
 	Tables *query.Tables
+	// CatchUp waits until Tables shows everything that Store holds now, or until its context ends.
+	CatchUp func(context.Context)
 
 	clock      *correctedClock
 	rebuild    rebuildState

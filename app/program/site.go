@@ -206,7 +206,7 @@ func (s *site) startProjection(ctx context.Context) error {
 		Pending: s.pending, Overdue: &s.overdue,
 		SnapshotDir: p.folder.Path(projection.SnapshotFolder), Key: p.folder.Key, Version: p.config.Version, Log: p.config.Log,
 	})
-	s.tables, s.replica.Tables = s.feed.Tables(), s.feed.Tables()
+	s.tables, s.replica.Tables, s.replica.CatchUp = s.feed.Tables(), s.feed.Tables(), s.feed.CatchUp
 	var err error
 	if s.index, err = projection.OpenIndex(ctx, s.store, search.Config{
 		Dir: p.folder.Path("search"), Key: p.folder.Key, Log: p.config.Log,
