@@ -42,14 +42,14 @@ type Header struct {
 
 const format = 1
 
-// A backup's plaintext is a sequence of pieces, each a kind (1 byte), the body's length (4 bytes, big-endian) and the body.
+// A backup's plaintext is a sequence of blocks, each a kind (1 byte), the body's length (4 bytes, big-endian) and the body.
 const (
-	pieceHead     = 'H' // Header; always first
-	pieceSnapshot = 'S' // part of the store's snapshot stream
-	pieceBlob     = 'B' // a file begins; the body is its hash
-	pieceContent  = 'C' // part of that file
-	pieceEnd      = 'E' // the last; what follows was not written by Holdfast
-	pieceBytesMax = 4 << 20
+	blockHead     = 'H' // Header; always first
+	blockSnapshot = 'S' // part of the store's snapshot stream
+	blockBlob     = 'B' // a file begins; the body is its hash
+	blockContent  = 'C' // part of that file
+	blockEnd      = 'E' // the last; what follows was not written by Holdfast
+	blockBytesMax = 4 << 20
 	chunkBytes    = 256 << 10
 )
 
@@ -146,7 +146,7 @@ func (r *Request) writeFile(ctx context.Context, part string, trial age.Recipien
 	if err != nil {
 		return result, err
 	}
-	if err := r.writeContent(ctx, &pieceWriter{w: sealed}, &result); err != nil {
+	if err := r.writeContent(ctx, &blockWriter{w: sealed}, &result); err != nil {
 		return result, err
 	}
 	if err := errors.Join(sealed.Close(), buffered.Flush(), file.Sync()); err != nil {
@@ -161,7 +161,7 @@ func (r *Request) writeFile(ctx context.Context, part string, trial age.Recipien
 
 // writeContent writes the header, the store's snapshot, the attached files and the end marker, and fills in result. Damaged attachments
 // are counted and left out.
-func (r *Request) writeContent(ctx context.Context, out *pieceWriter, result *Result) error {
+func (r *Request) writeContent(ctx context.Context, out *blockWriter, result *Result) error {
 	snapshot, err := r.Store.FullSnapshot(ctx)
 	if err != nil {
 		return err
@@ -176,10 +176,10 @@ func (r *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 	if err != nil {
 		return err
 	}
-	if err := out.writePiece(pieceHead, raw); err != nil {
+	if err := out.writeBlock(blockHead, raw); err != nil {
 		return err
 	}
-	if _, err := snapshot.WriteTo(&pieceStreamWriter{out, pieceSnapshot}); err != nil {
+	if _, err := snapshot.WriteTo(&blockStreamWriter{out, blockSnapshot}); err != nil {
 		return err
 	}
 	err = r.Store.Blobs().Each(ctx, func(hash record.Hash) error {
@@ -196,31 +196,31 @@ func (r *Request) writeContent(ctx context.Context, out *pieceWriter, result *Re
 	if err != nil {
 		return err
 	}
-	return out.writePiece(pieceEnd, nil)
+	return out.writeBlock(blockEnd, nil)
 }
 
-// writeBlob writes an attached file to the backup as a hash piece followed by content pieces.
-func (r *Request) writeBlob(hash record.Hash, out *pieceWriter) error {
+// writeBlob writes an attached file to the backup as a hash block followed by content blocks.
+func (r *Request) writeBlob(hash record.Hash, out *blockWriter) error {
 	file, err := r.Store.Blobs().Open(hash)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	if err := out.writePiece(pieceBlob, hash[:]); err != nil {
+	if err := out.writeBlock(blockBlob, hash[:]); err != nil {
 		return err
 	}
-	_, err = io.CopyBuffer(&pieceStreamWriter{out, pieceContent}, onlyReader{file}, make([]byte, chunkBytes))
+	_, err = io.CopyBuffer(&blockStreamWriter{out, blockContent}, onlyReader{file}, make([]byte, chunkBytes))
 	return err
 }
 
 // onlyReader hides a file's other methods, so that copying goes chunk by chunk.
 type onlyReader struct{ io.Reader }
 
-// pieceWriter writes pieces.
-type pieceWriter struct{ w io.Writer }
+// blockWriter writes blocks.
+type blockWriter struct{ w io.Writer }
 
-// writePiece writes the piece's kind, the body's length and the body.
-func (p *pieceWriter) writePiece(kind byte, body []byte) error {
+// writeBlock writes the block's kind, the body's length and the body.
+func (p *blockWriter) writeBlock(kind byte, body []byte) error {
 	head := binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body)))
 	if _, err := p.w.Write(head); err != nil {
 		return err
@@ -229,16 +229,16 @@ func (p *pieceWriter) writePiece(kind byte, body []byte) error {
 	return err
 }
 
-// pieceStreamWriter writes a byte stream as pieces of one kind.
-type pieceStreamWriter struct {
-	to   *pieceWriter
+// blockStreamWriter writes a byte stream as blocks of one kind.
+type blockStreamWriter struct {
+	to   *blockWriter
 	kind byte
 }
 
-// Write splits data into pieces of at most chunkBytes and writes them.
-func (s *pieceStreamWriter) Write(data []byte) (int, error) {
+// Write splits data into blocks of at most chunkBytes and writes them.
+func (s *blockStreamWriter) Write(data []byte) (int, error) {
 	for chunk := range slices.Chunk(data, chunkBytes) {
-		if err := s.to.writePiece(s.kind, chunk); err != nil {
+		if err := s.to.writeBlock(s.kind, chunk); err != nil {
 			return 0, err
 		}
 	}
@@ -255,6 +255,7 @@ func damagedError(err error) error {
 	}
 }
 
+// frontierMismatchError returns the error for a damaged backup whose restored space is not at the frontier that its header states.
 func frontierMismatchError(got, want record.Frontier) error {
 	return damagedError(fmt.Errorf("%s stands at %d %s, want %d %s", want.Space, got.Commit, got.Digest, want.Commit, want.Digest))
 }

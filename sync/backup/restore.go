@@ -61,14 +61,14 @@ type restorer struct {
 	body []byte
 }
 
-// next reads the next piece into r.kind and r.body.
+// next reads the next block into r.kind and r.body.
 func (r *restorer) next() error {
 	var head [5]byte
 	if _, err := io.ReadFull(r.in, head[:]); err != nil {
 		return damagedError(err)
 	}
 	length := binary.BigEndian.Uint32(head[1:])
-	if length > pieceBytesMax {
+	if length > blockBytesMax {
 		return damagedError(errors.New("a piece is too long"))
 	}
 	r.kind, r.body = head[0], make([]byte, length)
@@ -84,7 +84,7 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
-	if r.kind != pieceHead || record.Decode(r.body, &head) != nil {
+	if r.kind != blockHead || record.Decode(r.body, &head) != nil {
 		return head, damagedError(errors.New("it does not begin as a backup does"))
 	}
 	if head.Format > format {
@@ -95,15 +95,15 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	if err := r.next(); err != nil {
 		return head, err
 	}
-	if err := r.into.Restore(ctx, &pieceStreamReader{r, pieceSnapshot}); err != nil {
+	if err := r.into.Restore(ctx, &blockStreamReader{r, blockSnapshot}); err != nil {
 		return head, err
 	}
-	for r.kind == pieceSnapshot { // skip the pieces after the snapshot's own end marker
+	for r.kind == blockSnapshot { // skip the blocks after the snapshot's own end marker
 		if err := r.next(); err != nil {
 			return head, err
 		}
 	}
-	for r.kind != pieceEnd {
+	for r.kind != blockEnd {
 		if err := r.restoreBlob(ctx); err != nil {
 			return head, err
 		}
@@ -114,16 +114,16 @@ func (r *restorer) run(ctx context.Context) (head Header, err error) {
 	return head, verifyFrontiers(&head, r.into)
 }
 
-// restoreBlob stores the attached file that begins at the current piece and checks its hash. A file that has been erased is skipped.
+// restoreBlob stores the attached file that begins at the current block and checks its hash. A file that has been erased is skipped.
 func (r *restorer) restoreBlob(ctx context.Context) error {
-	if r.kind != pieceBlob || len(r.body) != len(record.Hash{}) {
+	if r.kind != blockBlob || len(r.body) != len(record.Hash{}) {
 		return damagedError(errors.New("a piece is in the wrong place"))
 	}
 	want := record.Hash(r.body)
 	if err := r.next(); err != nil {
 		return err
 	}
-	got, _, err := r.into.Blobs().Put(ctx, &pieceStreamReader{r, pieceContent})
+	got, _, err := r.into.Blobs().Put(ctx, &blockStreamReader{r, blockContent})
 	if fault.Is(err, fault.Forbidden) {
 		return nil // it had been erased, but was still on disk when the backup was made
 	}
@@ -133,13 +133,14 @@ func (r *restorer) restoreBlob(ctx context.Context) error {
 	return err
 }
 
-// pieceStreamReader reads consecutive pieces of one kind as a byte stream, and leaves the restorer at the first piece of another kind.
-type pieceStreamReader struct {
+// blockStreamReader reads consecutive blocks of one kind as a byte stream, and leaves the restorer at the first block of another kind.
+type blockStreamReader struct {
 	restorer *restorer
 	kind     byte
 }
 
-func (p *pieceStreamReader) Read(into []byte) (int, error) {
+// Read returns the bodies of consecutive blocks of the reader's kind, and io.EOF at the first block of another kind.
+func (p *blockStreamReader) Read(into []byte) (int, error) {
 	for len(p.restorer.body) == 0 || p.restorer.kind != p.kind {
 		if p.restorer.kind != p.kind {
 			return 0, io.EOF

@@ -80,8 +80,10 @@ type Config struct {
 	Log         *slog.Logger
 }
 
+// cluster returns the ID of this device's cluster.
 func (c *Config) cluster() string { return c.Credentials.Identity().Cluster.String() }
 
+// self returns this device's ID.
 func (c *Config) self() record.DeviceID { return c.Credentials.Identity().Device }
 
 // Part is the unencrypted metadata of one file of a bundle. Its signature is valid, but only the certificate inside proves who the
@@ -141,6 +143,7 @@ type contextReader struct {
 	r   io.Reader
 }
 
+// Read reads from the underlying reader, or returns the context's error once that has ended.
 func (c contextReader) Read(p []byte) (int, error) {
 	if err := c.ctx.Err(); err != nil {
 		return 0, err

@@ -424,4 +424,5 @@ func (e *exporter) beginSection() error {
 	return nil
 }
 
+// endSection flushes and closes the current space's section.
 func (e *exporter) endSection() error { return e.parts.wrapError(e.section.close()) }

@@ -19,7 +19,8 @@ type sectionBlobs struct {
 	next   []record.Hash
 }
 
-// Wanted returns the next file in the section, unless it is already stored.
+// Wanted returns the hash of the attached file that the importer is about to read, so that the session requests only that one. It
+// returns nothing if the file is already stored.
 func (b *sectionBlobs) Wanted(int) []record.Hash {
 	return slices.DeleteFunc(slices.Clone(b.next), b.Has)
 }

@@ -22,7 +22,10 @@ const (
 // change the replica.
 type readOnlyGenerations struct{ session.Generations }
 
+// NextGeneration always returns 0, so that an export never advances a space's generation.
 func (readOnlyGenerations) NextGeneration(record.Frontier) uint64 { return 0 }
+
+// Learn ignores the statements, so that an export stores nothing.
 func (readOnlyGenerations) Learn(context.Context, [][]byte) error { return nil }
 
 // generationsForExport returns the read-only view of recoveries for an exporting session, or nil.
@@ -49,6 +52,7 @@ func (c *Config) learnRecoveries(ctx context.Context, statements [][]byte) error
 	return err
 }
 
+// isAbandoned reports whether a frontier lies on a branch that a known recovery abandoned.
 func (c *Config) isAbandoned(frontier record.Frontier) bool {
 	return c.Generations != nil && c.Generations.IsAbandoned(frontier)
 }

@@ -348,7 +348,8 @@ func (im *importer) step(ctx context.Context, m session.Message) error {
 	return err
 }
 
-// inspectReplies derives from the session's requests, which a file cannot answer, what was skipped and where transfers continue.
+// inspectReplies examines the session's requests, which a bundle cannot answer. A request for edits, commits or devices is recorded as
+// a reason for skipped data. A request for a snapshot or a file sets the position from which the importer continues it.
 func (im *importer) inspectReplies(replies []session.Message) {
 	for _, m := range replies {
 		switch m := m.(type) {

@@ -66,6 +66,7 @@ type manifest struct {
 	Made    int64  `cbor:"4,keyasint"`
 }
 
+// encodeManifest encodes what all parts of a bundle have in common: the number of parts, the cluster, the device and the creation time.
 func encodeManifest(p *Part) ([]byte, error) {
 	return record.Encode(manifest{uint64(p.Parts), p.Cluster, p.Device[:], p.Made.UnixMilli()})
 }
@@ -132,7 +133,9 @@ func (i *Inbox) storePart(path string, part *Part) (bool, error) {
 	return true, diskfile.SyncFolder(folder)
 }
 
-func partFileName(number int) string   { return strconv.Itoa(number) + ".part" }
+func partFileName(number int) string { return strconv.Itoa(number) + ".part" }
+
+// readMarkerName returns the name of the file that marks a part as imported.
 func readMarkerName(number int) string { return strconv.Itoa(number) + ".read" }
 
 // createBundleFolder creates a bundle's folder, dropping the bundle that has waited longest if there are too many. Its parts can be

@@ -129,6 +129,7 @@ type partReader struct {
 	buf  []byte
 }
 
+// alteredError returns the error for a part that was modified or damaged. why is the technical cause.
 func alteredError(why string) error {
 	return &fault.Fault{Code: Altered, Op: "bundle.part", Err: errors.New(why),
 		Sentence: "This part was changed or damaged after it was written. It was refused as a whole; copy it again from where it was made."}
@@ -173,6 +174,7 @@ func openPart(from io.Reader) (*partReader, error) {
 	return r, nil
 }
 
+// addToHash adds bytes that were read to the part's hash and size.
 func (r *partReader) addToHash(p []byte) {
 	r.sum.Write(p)
 	r.size += int64(len(p))

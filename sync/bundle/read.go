@@ -56,15 +56,15 @@ func Inspect(ctx context.Context, cfg Config, from io.ReadSeeker) (Part, Inspect
 	if _, err := from.Seek(0, io.SeekStart); err != nil {
 		return part, inspection, err
 	}
-	v := &sectionVisitor{cfg: &cfg, each: func(ctx context.Context, o *openSection, author Author) error {
+	v := &sectionVisitor{cfg: &cfg, visit: func(ctx context.Context, o *openSection, author Author) error {
 		inspection.Author = author
 		return countSection(ctx, o, &inspection.Content)
 	}}
 	if err := v.visitPart(ctx, from, part.Made); err != nil {
 		return part, inspection, err
 	}
-	inspection.Closed = v.closed
-	if v.opened == 0 {
+	inspection.Closed = v.unreadable
+	if v.readable == 0 {
 		return part, inspection, notForThisDeviceError()
 	}
 	return part, inspection, nil
@@ -78,12 +78,12 @@ func notForThisDeviceError() error {
 	)
 }
 
-// sectionVisitor decrypts the sections of a part and calls each for those that this device can read.
+// sectionVisitor decrypts the sections of a part and calls visit for those that this device can read.
 type sectionVisitor struct {
-	cfg    *Config
-	each   func(ctx context.Context, o *openSection, author Author) error
-	opened int
-	closed int
+	cfg        *Config
+	visit      func(ctx context.Context, o *openSection, author Author) error
+	readable   int
+	unreadable int
 }
 
 // visitPart calls visitSection for every section of a part, stopping at the first error. made is when the bundle was written.
@@ -114,14 +114,14 @@ func (v *sectionVisitor) visitPart(ctx context.Context, from io.Reader, made tim
 	}
 }
 
-// visitSection decrypts a section, verifies its author and calls each. A section that is encrypted only for other devices is just
-// counted as closed.
+// visitSection decrypts a section, verifies its author and passes both to v.visit. A section that is encrypted only for other devices
+// is counted as unreadable and skipped.
 func (v *sectionVisitor) visitSection(
 	ctx context.Context, framing *framing, s *sectionReader, identity age.Identity, made time.Time,
 ) error {
 	o, err := framing.open(s, identity)
 	if errors.Is(err, errNotReadable) {
-		v.closed++
+		v.unreadable++
 		return nil
 	}
 	if err != nil {
@@ -131,8 +131,8 @@ func (v *sectionVisitor) visitSection(
 	if err != nil {
 		return err
 	}
-	v.opened++
-	return v.each(ctx, o, author)
+	v.readable++
+	return v.visit(ctx, o, author)
 }
 
 // verifyAuthor identifies who wrote a section, and whether that device is trusted, revoked or had an expired certificate. It fails
@@ -218,28 +218,28 @@ func readPart(ctx context.Context, cfg *Config, inbox *Inbox, result *ImportResu
 	if err != nil {
 		return 0, err
 	}
-	v := &sectionVisitor{cfg: cfg, each: func(ctx context.Context, o *openSection, author Author) error {
+	v := &sectionVisitor{cfg: cfg, visit: func(ctx context.Context, o *openSection, author Author) error {
 		result.Author = author
 		return importSection(ctx, cfg, o, author, result)
 	}}
 	err = v.visitPart(ctx, file, result.Made)
 	// The file was only read, so a close error does not matter.
 	_ = file.Close()
-	result.Closed += v.closed
+	result.Closed += v.unreadable
 	if err != nil {
 		if isPermanent(err) {
 			err = errors.Join(err, inbox.dropPart(result.Bundle, number))
 		}
-		return v.opened, err
+		return v.readable, err
 	}
 	if err := inbox.markRead(result.Bundle, number); err != nil {
-		return v.opened, err
+		return v.readable, err
 	}
 	result.ReadNow = append(result.ReadNow, number)
 	result.Read = append(result.Read, number)
 	result.Here = slices.DeleteFunc(slices.Clone(result.Here), func(n int) bool { return n == number })
 	slices.Sort(result.Read)
-	return v.opened, nil
+	return v.readable, nil
 }
 
 // isPermanent reports whether a part that failed with err would fail again.

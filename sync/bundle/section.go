@@ -79,6 +79,7 @@ func newSectionWriter(part *partWriter, to recipients) (*sectionWriter, error) {
 	return &sectionWriter{part: part, age: out, begun: part.size}, nil
 }
 
+// write encrypts a frame into the section and counts its unencrypted size.
 func (w *sectionWriter) write(frame []byte) error {
 	w.plain += int64(len(frame))
 	_, err := w.age.Write(frame)
@@ -101,6 +102,7 @@ func (w *sectionWriter) close() error {
 // framing writes and reads frames in the format used between devices.
 type framing struct{ codec *transport.Codec }
 
+// newFraming returns the encoder and decoder of the transport frames inside sections.
 func newFraming() (*framing, error) {
 	codec, err := transport.NewCodec(1)
 	return &framing{codec}, err

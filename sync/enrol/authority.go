@@ -93,6 +93,7 @@ func (a *Authority) Certificate() []byte { return a.certificate.Raw }
 // Fingerprint returns the fingerprint that an invite pins.
 func (a *Authority) Fingerprint() Fingerprint { return fingerprintOf(a.certificate) }
 
+// fingerprintOf returns the SHA-256 hash of a certificate's public key.
 func fingerprintOf(certificate *x509.Certificate) Fingerprint {
 	return sha256.Sum256(certificate.RawSubjectPublicKeyInfo)
 }
@@ -147,7 +148,7 @@ type sealedAuthority struct {
 
 const authorityPurpose = "holdfast authority 1"
 
-// Seal encrypts the authority, its key included, to a device's box key.
+// Seal encrypts the authority, including its private key, to boxKey, the X25519 public key of a device or of a recovery key.
 func (a *Authority) Seal(boxKey []byte) ([]byte, error) {
 	plain, err := record.Encode(sealedAuthority{Seed: a.key.Seed(), Certificate: a.certificate.Raw})
 	if err != nil {

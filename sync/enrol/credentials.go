@@ -144,7 +144,7 @@ func (c *Credentials) Pool() *x509.CertPool {
 // Verify calls Trust.Verify with the cluster's authority.
 func (c *Credentials) Verify(der []byte) (Identity, error) { return c.current.Load().trust.Verify(der) }
 
-// StatusOf returns the access that the cluster grants a device.
+// StatusOf returns whether a device is active, revoked or to be wiped, or belongs to an inactive person.
 func (c *Credentials) StatusOf(device record.DeviceID) DeviceStatus { return c.statusOf(device) }
 
 // Revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.

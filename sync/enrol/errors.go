@@ -27,6 +27,7 @@ const (
 
 const displayTimeLayout = "2 January 2006, 15:04 UTC"
 
+// formatTime formats a time in UTC for an error message.
 func formatTime(t time.Time) string { return t.UTC().Format(displayTimeLayout) }
 
 // CompareClocks returns fault.ClockSkewed if two clocks differ by more than limit.ClockSkewMax. Only a person can tell which is wrong,

@@ -65,8 +65,10 @@ func (s Secret) key() ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(seed[:])
 }
 
+// verifier returns the public key with which the issuer checks that a device knows the secret.
 func (s Secret) verifier() ed25519.PublicKey { return s.key().Public().(ed25519.PublicKey) }
 
+// inviteIDOf derives an invite's ID from the public key of its secret.
 func inviteIDOf(verifier ed25519.PublicKey) InviteID {
 	sum := sha256.Sum256(verifier)
 	return InviteID(sum[:16])
@@ -212,6 +214,7 @@ func inviteEncoding() *base32.Encoding {
 	return base32.NewEncoding(inviteAlphabet).WithPadding(base32.NoPadding)
 }
 
+// inviteChecksum returns the checksum that detects typing errors in an invite's text.
 func inviteChecksum(payload []byte) []byte {
 	sum := sha256.Sum256(append([]byte("holdfast invite check\x00"), payload...))
 	return sum[:inviteCheckBytes]

@@ -56,6 +56,7 @@ type request struct {
 	CheckSimilarNames bool `cbor:"11,keyasint,omitempty"`
 }
 
+// isRenewal reports whether the request presents an existing certificate instead of an invite.
 func (r *request) isRenewal() bool { return len(r.Certificate) > 0 }
 
 type response struct {
@@ -75,11 +76,14 @@ func channelBinding(state tls.ConnectionState) ([]byte, error) {
 	return state.ExportKeyingMaterial(exporterLabel, nil, exporterBytes)
 }
 
+// proofText returns the bytes that a device signs to prove that it holds a key: the label, the TLS channel binding and the request's
+// body.
 func proofText(label string, binding, body []byte) []byte {
 	text := append([]byte(label), binding...)
 	return append(text, body...)
 }
 
+// verifyProof reports whether signature is key's signature of proofText.
 func verifyProof(key ed25519.PublicKey, label string, binding, body, signature []byte) bool {
 	return len(key) == ed25519.PublicKeySize && ed25519.Verify(key, proofText(label, binding, body), signature)
 }

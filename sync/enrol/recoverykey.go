@@ -54,6 +54,7 @@ func (k RecoveryKey) Text() string {
 	return text.String()
 }
 
+// checksum returns the checksum that detects typing errors in the key's text.
 func (k RecoveryKey) checksum() []byte {
 	sum := sha256.Sum256(append([]byte("holdfast recovery key check\x00"), k.secret[:]...))
 	return sum[:recoveryCheckBytes]

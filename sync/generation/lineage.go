@@ -23,6 +23,7 @@ func (l Lineage) With(s *Statement) (Lineage, bool) {
 	return extended[max(0, len(extended)-StatementsMax):], true
 }
 
+// byGeneration compares a statement's generation with a number, for binary search.
 func byGeneration(s *Statement, generation uint64) int { return cmp.Compare(s.Generation, generation) }
 
 // Latest returns the newest statement, or nil while the cluster was never recovered.

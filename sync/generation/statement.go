@@ -38,7 +38,8 @@ type Base struct {
 	Tail []record.Hash `cbor:"5,keyasint,omitempty"`
 }
 
-// lastUndisputedCommit returns the last commit before the tail, up to which there is only one history.
+// lastUndisputedCommit returns the number of the last commit before those in b.Tail. The previous Raft cluster may have committed
+// others in their place, but not up to this one.
 func (b *Base) lastUndisputedCommit() uint64 { return b.Commit - uint64(len(b.Tail)) }
 
 // chainAt returns the chain hash at Commit or at a commit in the tail.
@@ -70,8 +71,8 @@ type signedStatement struct {
 // saltBits is how many low bits of a generation number distinguish two recoveries that were started independently.
 const saltBits = 32
 
-// After returns the number of the generation that follows one. salt is random; of two recoveries from the same generation, the higher
-// number wins.
+// After returns the number of the generation that follows the given one: the next ordinal in the high bits and the random salt in the
+// low bits. Of two recoveries from the same generation, the higher number wins.
 func After(generation uint64, salt uint32) uint64 {
 	return (ordinal(generation)+1)<<saltBits | uint64(salt)
 }

@@ -47,7 +47,8 @@ func (e *evidence) isExpired(now time.Time, limit time.Duration) bool {
 	return e.Confirmed != 0 && now.Sub(time.Unix(e.Confirmed, 0)).Abs() >= limit
 }
 
-// mustStop reports whether the leader has to stop deciding: while any evidence is fresh, and without a limit when two witnesses agree.
+// mustStop reports whether the leader has to stop deciding edits: while any evidence is unconfirmed or was confirmed less than limit
+// ago, and indefinitely while two desktops have evidence that no new generation has superseded.
 func mustStop(all []*evidence, now time.Time, limit time.Duration) bool {
 	var witnesses []record.DeviceID
 	for _, e := range all {

@@ -76,6 +76,7 @@ func (t *Tracker) Run(ctx context.Context, host Host) {
 	}
 }
 
+// copyOfEvidence returns a shallow copy of all evidence that can be read without holding mu.
 func (t *Tracker) copyOfEvidence() []evidence {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -95,9 +96,9 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 	}
 	// Only the leader, once it has applied its whole log, knows that the commits it lacks are not still in transit.
 	isLeader := host.Raft.Leader().Self
-	certain := isLeader && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Raft.Barrier(ctx) == nil
+	caughtUp := isLeader && slices.ContainsFunc(all, func(e evidence) bool { return e.Confirmed == 0 }) && host.Raft.Barrier(ctx) == nil
 	if host.Raft.Err() != nil { // it applies nothing, and is about to copy everything from the others
-		isLeader, certain = false, false
+		isLeader, caughtUp = false, false
 	}
 	members, err := host.Raft.Members()
 	if err != nil {
@@ -107,7 +108,7 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 	t.severalNodes = len(members) > 1
 	t.mu.Unlock()
 	for i := range all {
-		t.reviewEvidence(&all[i], host.Peers, certain)
+		t.reviewEvidence(&all[i], host.Peers, caughtUp)
 	}
 	if !isLeader {
 		return nil
@@ -122,8 +123,10 @@ func (t *Tracker) step(ctx context.Context, host Host) error {
 	return t.beginGenerationIfDiverged(ctx, host)
 }
 
-// reviewEvidence compares one piece of evidence with the store, and drops it, confirms it or marks it as diverged.
-func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, certain bool) {
+// reviewEvidence compares one desktop's evidence of lost commits with the store. It drops the evidence if the commits are recovered,
+// the desktop is excluded, or it is superseded and unconfirmed or expired. Otherwise it notes whether the histories have diverged, and
+// confirms the loss if caughtUp says that this node leads and has applied its whole log.
+func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, caughtUp bool) {
 	excluded, superseded := t.cfg.IsExcluded(seen.Witness), t.cfg.Generations.IsAbandoned(seen.Frontier)
 	handedOver := superseded && hasHandedOver(peers.Spaces(seen.Witness), seen.Frontier)
 	relation := session.Diverged
@@ -146,7 +149,7 @@ func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, certain bool) {
 		return
 	}
 	e.Superseded, e.Diverged = superseded, e.Diverged || relation == session.Diverged
-	if certain && e.Confirmed == 0 {
+	if caughtUp && e.Confirmed == 0 {
 		if now.Sub(t.confirmed[e.Witness]) > repeatAfter {
 			t.confirmed[e.Witness] = now
 		}
@@ -156,7 +159,8 @@ func (t *Tracker) reviewEvidence(seen *evidence, peers Peers, certain bool) {
 	}
 }
 
-// hasHandedOver reports whether a witness has left its old history, and this node holds the edits that became tentative with that.
+// hasHandedOver reports whether this node has received all that a witness (a desktop that held lost commits) has in the abandoned
+// frontier's space, including the abandoned commits, which became tentative edits again.
 func hasHandedOver(spaces []session.SpaceStatus, abandoned record.Frontier) bool {
 	return slices.ContainsFunc(spaces, func(s session.SpaceStatus) bool { return s.Space == abandoned.Space && s.Received })
 }
@@ -229,7 +233,7 @@ func (t *Tracker) replayDownloaded(ctx context.Context, host Host) error {
 		e.download = nil
 	}
 	t.source = record.DeviceID{}
-	t.signal()
+	t.wakeUp()
 	return nil
 }
 

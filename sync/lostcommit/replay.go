@@ -48,6 +48,7 @@ func (t *Tracker) replay(ctx context.Context, cluster RaftCluster, queues []*rep
 	return nil
 }
 
+// isPermanent reports whether retrying cannot help: err is anything but unavailability, a full disk or lost leadership.
 func isPermanent(err error) bool {
 	return !slices.Contains([]fault.Code{fault.Unavailable, fault.DiskFull, node.NotLeader}, fault.CodeOf(err))
 }

@@ -70,6 +70,7 @@ func (t *Tracker) Stopped() bool {
 	return t.stoppedLocked()
 }
 
+// stoppedLocked reports whether a replay or the evidence stops the leader from deciding edits. The caller holds mu.
 func (t *Tracker) stoppedLocked() bool {
 	return t.replaying || mustStop(t.evidence, t.cfg.Wall(), t.stopLimit())
 }
@@ -107,7 +108,8 @@ func (t *Tracker) Status() Status {
 	return s
 }
 
-func (t *Tracker) signal() {
+// wakeUp wakes Run without blocking.
+func (t *Tracker) wakeUp() {
 	select {
 	case t.wake <- struct{}{}:
 	default:

@@ -17,13 +17,16 @@ type download struct {
 	bytes int
 }
 
+// next returns the number of the first commit that is not downloaded yet.
 func (d *download) next() uint64 { return d.from + uint64(len(d.rows)) }
 
+// isDownloaded reports whether the witness's commits have been downloaded up to its frontier.
 func (e *evidence) isDownloaded() bool {
 	return e.download != nil && e.download.next() > e.Frontier.Commit
 }
 
-// Witness returns the session.Witness for a session with a desktop.
+// Witness returns the session.Witness through which a session with a desktop reports and downloads commits that the desktop holds and
+// this node has lost.
 func (t *Tracker) Witness(device record.DeviceID) session.Witness { return witness{t, device} }
 
 type witness struct {
@@ -59,7 +62,7 @@ func (w witness) Report(found session.Finding) {
 	}
 	e.Frontier, e.Superseded = found.Frontier, false
 	e.Diverged, e.Trimmed = e.Diverged || found.Diverged, e.Trimmed || found.Trimmed
-	w.signal()
+	w.wakeUp()
 }
 
 // Wanted returns a space whose commits still have to be downloaded from this desktop. It returns false if there is none or another
@@ -96,7 +99,7 @@ func (w witness) AddCommits(m *session.Commits) {
 		e.download, e.Diverged = nil, true
 	}
 	w.progress[w.device] = w.cfg.Wall()
-	w.signal()
+	w.wakeUp()
 }
 
 // Unavailable records that the desktop cannot supply a space's commits: it drops the download, marks the evidence as diverged (and
@@ -106,6 +109,6 @@ func (w witness) Unavailable(space record.Space, trimmed bool) {
 	defer w.mu.Unlock()
 	if e := w.find(space); e != nil {
 		e.download, e.Diverged, e.Trimmed = nil, true, e.Trimmed || trimmed
-		w.signal()
+		w.wakeUp()
 	}
 }

@@ -43,7 +43,7 @@ type leaderTerm struct {
 	generation uint64
 	pipelines  map[record.Space]*pipeline
 	results    chan *proposal
-	turn       int
+	firstSpace int    // rotates the space that proposeAll starts with
 	failed     bool   // something must be retried at the next tick
 	lastFormat uint64 // the format of the last entry written
 }
@@ -94,8 +94,9 @@ func (l *leaderTerm) retryTimer() <-chan time.Time {
 	return time.After(leaderRetryInterval)
 }
 
-// catchUp waits until everything that earlier leaders committed is in the store. If ready is false the term is over, and again tells
-// whether this node was re-elected.
+// catchUp waits until everything that earlier leaders committed is in the store, then sets the term's generation and updates this
+// node's Raft address. A node whose state machine has halted hands over leadership instead. If ready is false the term is over, and
+// reelected tells whether this node leads again.
 func (l *leaderTerm) catchUp() (reelected, ready bool) {
 	n := l.node
 	for {
@@ -133,8 +134,8 @@ func (n *Node) handOver() (reelected bool) {
 	if n.Embedded() {
 		return false
 	}
-	for turn := 1; ; turn++ {
-		n.transferToVoter(turn)
+	for places := 1; ; places++ {
+		n.transferToVoter(places)
 		select {
 		case <-n.lifetime.Done():
 			return false
@@ -186,12 +187,12 @@ func (n *Node) updateOwnAddress() {
 	}
 }
 
-// proposeAll proposes every entry that can be proposed now. The spaces take turns to go first.
+// proposeAll proposes every entry that can be proposed now. Each call starts with the next space, so that none is favoured.
 func (l *leaderTerm) proposeAll() {
 	spaces := l.node.cfg.Store.Spaces()
-	l.turn++
+	l.firstSpace++
 	for i := range spaces {
-		space := spaces[(l.turn+i)%len(spaces)]
+		space := spaces[(l.firstSpace+i)%len(spaces)]
 		if l.pipelines[space] == nil {
 			l.pipelines[space] = &pipeline{node: l.node, space: space, generation: l.generation}
 		}

@@ -60,6 +60,7 @@ func AskToLeave(ctx context.Context, dialer *transport.Dialer, address string, s
 	return "", fault.New(response.Code, op, response.Sentence)
 }
 
+// writeAndCloseWrite writes raw and closes the sending half of the connection, which marks the end of the message.
 func writeAndCloseWrite(conn *transport.Conn, raw []byte) error {
 	_, err := conn.Write(raw)
 	return errors.Join(err, conn.CloseWrite())

@@ -39,6 +39,7 @@ func (n *Node) checkLog(snapshots *snapshotStore) error {
 	return err
 }
 
+// isOnlyVoter reports whether the device is the only member of the configuration and has a vote.
 func isOnlyVoter(members raft.Configuration, device record.DeviceID) bool {
 	return len(members.Servers) == 1 && members.Servers[0].Suffrage == raft.Voter && string(members.Servers[0].ID) == device.String()
 }
@@ -49,8 +50,8 @@ func damagedLogError(dir string, cause error) error {
 	)
 }
 
-// tolerateDamageIfSole turns a corruption error into errDamaged, which starts a new log, if no other node relies on this one's votes.
-// Other errors are returned unchanged.
+// tolerateDamageIfSole turns a corruption error into errDamaged, which starts a new log, if this is the cluster's only node, so that no
+// other relies on its votes. It then logs a warning and sets n.soleMember. Other errors are returned unchanged.
 func (n *Node) tolerateDamageIfSole(err error) error {
 	if !fault.Is(err, fault.Corrupt) || !n.Embedded() && (n.cfg.IsSoleNode == nil || !n.cfg.IsSoleNode()) {
 		return err

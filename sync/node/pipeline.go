@@ -136,8 +136,8 @@ func (p *pipeline) isCreationRefused(id record.ID) bool {
 	return err == nil && refused
 }
 
-// complete records a proposal's result and removes finished proposals in order. Until then a later proposal's states hide an earlier
-// one's.
+// complete records a proposal's result and removes the finished proposals at the front of the pipeline. After an entry that was not
+// applied, nothing is proposed until the pipeline is empty. An invalid entry starts isolateInvalidEdit.
 func (p *pipeline) complete(proposed *proposal) {
 	if !slices.Contains(p.proposals, proposed) {
 		return // it timed out earlier
@@ -158,8 +158,8 @@ func (p *pipeline) complete(proposed *proposal) {
 	}
 }
 
-// isolateInvalidEdit narrows down the edit that made an entry invalid. It first switches to one edit per entry, then marks the edit as
-// poison, and finally blocks its incarnation.
+// isolateInvalidEdit narrows down the edit that made an entry invalid, one step with each failure. It first switches to one edit per
+// entry, then marks the edit as poison (to be committed without effect), and finally blocks its incarnation.
 func (p *pipeline) isolateInvalidEdit(proposed *proposal) {
 	log := p.node.cfg.Log
 	edits := proposed.plan.Entry.Edits

@@ -237,7 +237,8 @@ func (b *entryBuilder) consider(ctx context.Context, e *record.Edit) (added, ful
 	return added, full || outcome.Redacts != nil
 }
 
-// completeRedaction completes a redaction's outcome. It returns nil if the redaction must wait, as while entries are in flight.
+// completeRedaction adds to the outcome of an erasure the history steps that held the erased data, and returns it with the states. An
+// invalid redaction gets a poison outcome. It returns nil if the redaction must wait, as while entries are in flight.
 func (b *entryBuilder) completeRedaction(
 	ctx context.Context,
 	e *record.Edit,
@@ -281,8 +282,8 @@ func (b *entryBuilder) add(e *record.Edit, outcome *record.Outcome, states map[r
 	return true, len(b.entry.Outcomes) >= b.input.EditsMax
 }
 
-// decide returns an edit's outcome and the new record states, or nil if the edit has to wait. An invalid edit becomes poison; any other
-// error of the decider is kept in w.failed and leaves the edit waiting.
+// decide returns an edit's outcome and the new record states, or nil if the edit has to wait. An invalid edit gets a poison outcome,
+// which commits it without effect. Any other error of the decider is kept in b.failed and leaves the edit waiting.
 func (b *entryBuilder) decide(ctx context.Context, e *record.Edit) (*record.Outcome, map[record.ID]*record.State) {
 	if b.input.PoisonReason != nil {
 		if reason := b.input.PoisonReason(e.ID); reason != "" {
@@ -361,7 +362,8 @@ func (b *entryBuilder) isGivenUp(e *record.Edit) bool {
 // sentenceBytesMax bounds the error message in an outcome.
 const sentenceBytesMax = 500
 
-// poisonOutcome returns the outcome that marks an edit as poison, with the reason cut to sentenceBytesMax.
+// poisonOutcome returns the outcome that commits an edit without effect because it cannot be evaluated. The reason is cut to
+// sentenceBytesMax.
 func (b *entryBuilder) poisonOutcome(e *record.Edit, why string) *record.Outcome {
 	why = strings.ToValidUTF8(why[:min(len(why), sentenceBytesMax)], "")
 	return &record.Outcome{

@@ -37,6 +37,7 @@ type repeatFilter struct {
 	last map[string]time.Time
 }
 
+// newRaftLogger returns the adapter through which the Raft library logs to slog.
 func newRaftLogger(lifetime context.Context, to *slog.Logger, wall clock.Wall) raftLogger {
 	return raftLogger{lifetime: lifetime, target: to, repeats: &repeatFilter{wall: wall, last: map[string]time.Time{}}}
 }

@@ -15,7 +15,7 @@ func (n *Node) isStopped() bool { return n.cfg.Stopped != nil && n.cfg.Stopped()
 // IsDeciding reports whether this node leads and is not stopped. Only then may automatic actions rely on its state.
 func (n *Node) IsDeciding() bool { return n.Leader().Self && !n.isStopped() }
 
-// Resume makes the leader ask Config.Stopped again.
+// Resume wakes the leader loop without blocking, so that it checks Config.Stopped again and continues deciding edits if it may.
 func (n *Node) Resume() {
 	select {
 	case n.resume <- struct{}{}:

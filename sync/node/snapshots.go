@@ -57,7 +57,8 @@ type markFile struct {
 
 const markFormat = 1
 
-// openSnapshots loads the snapshot mark in dir and removes files that a crash left behind. With a key, snapshot files are encrypted.
+// openSnapshots loads the mark in dir, a file with the newest snapshot's metadata, and removes files that a crash left behind. With a
+// key, snapshot files are encrypted.
 func openSnapshots(lifetime context.Context, dir string, key []byte, s *store.Store) (*snapshotStore, error) {
 	contents, err := newSnapshotDir(dir, key)
 	if err != nil {
@@ -86,6 +87,7 @@ func openSnapshots(lifetime context.Context, dir string, key []byte, s *store.St
 	return n, n.removeStale(true)
 }
 
+// folderError gives a disk error in the node's folder a code and a user-facing message.
 func folderError(err error, dir string) error {
 	return fault.Wrap(
 		err,

@@ -137,6 +137,7 @@ func (m *stateMachine) detectDivergence(entry *record.Entry) bool {
 	return true
 }
 
+// divergedError returns the error for a node whose store lacks something that the other nodes committed.
 func divergedError() error {
 	return fault.New(
 		Diverged,
@@ -163,6 +164,7 @@ func (m *stateMachine) haltReason() error {
 	return m.halted
 }
 
+// setHalted records why entries are no longer applied. Nil resumes applying.
 func (m *stateMachine) setHalted(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -231,4 +231,5 @@ func (t blobTransfer) releaseBlobs() {
 	clear(t.downloads)
 }
 
+// blobClaimKey returns the key in Claims that lets only one session at a time download a blob.
 func blobClaimKey(hash record.Hash) string { return "blob/" + string(hash[:]) }

@@ -99,6 +99,7 @@ func (h *Hello) validate() string {
 	return validatePositions(h.Positions)
 }
 
+// validate returns a description if the positions are invalid, and otherwise "".
 func (p *Progress) validate() string { return validatePositions(p.Positions) }
 
 // validatePositions describes why positions are invalid (too many spaces or tails, a bad space name, spaces out of order), or returns
@@ -169,8 +170,10 @@ func (c *Commits) validate() string {
 	return validateRun(c.Space, c.From, len(c.Rows))
 }
 
+// validate returns a description if the space's name is invalid, and otherwise "".
 func (r *OutOfReach) validate() string { return validateSpace(r.Space) }
 
+// validate returns a description if the space's name or the first commit number is invalid, and otherwise "".
 func (c *WantCommits) validate() string { return validateRun(c.Space, c.From, 1) }
 
 // validate describes what is wrong with the sizes or numbers of the edits or the space's name, or returns "". The last edit must carry
@@ -187,6 +190,7 @@ func (e *Edits) validate() string {
 	return validateRun(e.Space, e.From, len(e.Run))
 }
 
+// validate returns a description if the space's name or the first sequence is invalid, and otherwise "".
 func (e *WantEdits) validate() string { return validateRun(e.Space, e.From, 1) }
 
 // validate returns a description if the number of devices or the size of a key or certificate is out of bounds, and otherwise "".
@@ -210,6 +214,7 @@ func (d *WantDevices) validate() string {
 	return ""
 }
 
+// validate returns a description if the space's name is invalid, and otherwise "".
 func (o *SnapshotOffer) validate() string { return validateSpace(o.Frontier.Space) }
 
 // validate returns a description if the resume key is too long or the space's name is invalid, and otherwise "".
@@ -242,6 +247,7 @@ func (p *Preview) validate() string {
 	return validateSpace(p.Space)
 }
 
+// validate always returns "", because every hash is valid.
 func (h *BlobHave) validate() string { return "" }
 
 // validate returns a description if the offset exceeds the largest allowed blob, and otherwise "".

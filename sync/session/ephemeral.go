@@ -22,6 +22,7 @@ type EphemeralQueue interface {
 // Kind names the message's kind.
 func (*Ephemeral) Kind() Kind { return KindEphemeral }
 
+// validate returns a description if the space's name is invalid, and otherwise "".
 func (e *Ephemeral) validate() string { return validateSpace(e.Space) }
 
 // nextEphemeralMessages drains the queue and returns its messages for shared spaces. A peer of an older release gets none, because it

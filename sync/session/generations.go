@@ -94,7 +94,8 @@ func (s *Session) isOnAbandonedBranch(state *spaceState) bool {
 	return s.cfg.Generations.IsAbandoned(s.replica.Frontier(state.space))
 }
 
-// notePeerPosition records the peer's frontier. Commits on an abandoned branch do not count.
+// notePeerPosition records whether the peer's frontier is on a branch that a recovery abandoned and, only if it is not, the frontier
+// itself.
 func (s *Session) notePeerPosition(state *spaceState, theirs record.Frontier) {
 	state.peerAbandoned = s.cfg.Generations.IsAbandoned(theirs)
 	if !state.peerAbandoned {

@@ -88,26 +88,33 @@ func SnapshotsOf(st *store.Store) Snapshots { return storeSnapshots{st} }
 
 type storeSnapshots struct{ store *store.Store }
 
+// AbandonImport discards the remains of a space's interrupted snapshot import.
 func (s storeSnapshots) AbandonImport(ctx context.Context, space record.Space) error {
 	return s.store.AbandonImport(ctx, space)
 }
 
+// Open opens a snapshot of a space's committed state that includes its newest snapshotLogCommits commits.
 func (s storeSnapshots) Open(ctx context.Context, space record.Space) (Source, error) {
 	return s.store.SnapshotSpace(ctx, space, snapshotLogCommits)
 }
 
+// Replace begins importing a later generation's snapshot in place of the commits that a recovery abandoned. common is the last commit
+// that both histories share.
 func (s storeSnapshots) Replace(ctx context.Context, frontier record.Frontier, common uint64) (Sink, error) {
 	return s.store.ReplaceSpace(ctx, frontier, common)
 }
 
+// Withdraw makes a space's abandoned commits tentative edits again.
 func (s storeSnapshots) Withdraw(ctx context.Context, space record.Space) error {
 	return s.store.WithdrawSpace(ctx, space)
 }
 
+// Import begins or resumes importing the snapshot at a frontier.
 func (s storeSnapshots) Import(ctx context.Context, frontier record.Frontier) (Sink, error) {
 	return s.store.ImportSpace(ctx, frontier)
 }
 
+// ImportRecordsFirst is like Import, for a source that sends the records first.
 func (s storeSnapshots) ImportRecordsFirst(ctx context.Context, frontier record.Frontier) (Sink, error) {
 	return s.store.ImportRecordsFirst(ctx, frontier)
 }
@@ -140,6 +147,7 @@ func (c *Claims) tryAcquire(key string) bool {
 	return true
 }
 
+// release gives up the claim on a key, so that another session may take it.
 func (c *Claims) release(key string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

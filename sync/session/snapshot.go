@@ -192,6 +192,7 @@ func (s snapshotTransfer) handleSnapshot(ctx context.Context, m *Snapshot) error
 	return s.asViolation(err)
 }
 
+// spaceClaimKey returns the key in Claims that lets only one session at a time import a snapshot of the space.
 func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
 // dropSnapshot ends a space's outgoing and incoming snapshot transfers.

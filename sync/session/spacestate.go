@@ -85,13 +85,14 @@ func (st *spaceState) notePeerHeld(incarnation record.Incarnation, held uint64) 
 	return true
 }
 
-// lowerPeerHeld records that the peer holds less of an incarnation than before, because it set edits aside.
+// lowerPeerHeld records that the peer now holds an incarnation only up to the sequence held, because it discarded edits of a fork. It
+// forgets what was sent, so that sending restarts from there.
 func (st *spaceState) lowerPeerHeld(incarnation record.Incarnation, held uint64) {
 	st.peerHeld[incarnation] = held
 	delete(st.sent, incarnation)
 }
 
-// markForked suspends the exchange of an incarnation of which the peer holds a different continuation.
+// markForked suspends the exchange of an incarnation that has forked: the peer holds different edits under the same sequences.
 func (st *spaceState) markForked(
 	incarnation record.Incarnation, tails []store.Tail, heldSequence func(record.Space, record.Incarnation) uint64,
 ) {

@@ -68,7 +68,8 @@ const (
 	Diverged                  // the history has other commits there
 )
 
-// Compare relates a frontier to a replica's history. It hashes the commits that follow the frontier.
+// Compare reports whether a frontier is Ahead of a replica's history, Contained in it or Diverged from it. It extends the frontier's
+// chain hash over the replica's later commits; if those cannot be read, it assumes Contained.
 func Compare(replica Replica, theirs record.Frontier) Relation {
 	mine := replica.Frontier(theirs.Space)
 	if theirs.Commit > mine.Commit {
@@ -90,7 +91,7 @@ func Compare(replica Replica, theirs record.Frontier) Relation {
 	return Contained
 }
 
-// beginDownload limits a new session to the space whose commits are wanted from the peer, if there is one.
+// beginDownload limits a new session to the space whose lost commits this node wants to download from the peer, if there is one.
 func (s *Session) beginDownload() {
 	if s.cfg.Witness == nil {
 		return
@@ -100,7 +101,8 @@ func (s *Session) beginDownload() {
 	}
 }
 
-// isDownloadOver reports whether a download session has served its purpose and must make way for an ordinary one.
+// isDownloadOver reports whether this session was limited to downloading a space's lost commits and those are no longer wanted, so that
+// it must make way for an ordinary session.
 func (s *Session) isDownloadOver() bool {
 	if s.downloading == "" {
 		return false

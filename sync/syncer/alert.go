@@ -45,8 +45,8 @@ func (v *alertView) displayed() session.Alert {
 	return highestAlert(v.recent)
 }
 
-// sentTo returns the alert for a peer. A follower tells other nodes only its own, so that no alert circles among them after its cause has
-// ended.
+// sentTo returns the alert to send to a peer of the role. A follower sends other nodes only its own, so that no alert circles among
+// them after its cause has ended.
 func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	if v.isLeader || v.isMember && role != enrol.Node {
 		return v.displayed()
@@ -54,6 +54,7 @@ func (v *alertView) sentTo(role enrol.Role) session.Alert {
 	return v.own
 }
 
+// highestAlert returns the highest-numbered alert, or AlertNone if there is none.
 func highestAlert(alerts map[record.DeviceID]session.Alert) (highest session.Alert) {
 	for _, alert := range alerts {
 		highest = max(highest, alert)
@@ -61,7 +62,7 @@ func highestAlert(alerts map[record.DeviceID]session.Alert) (highest session.Ale
 	return highest
 }
 
-// SetAlert sets the alert that this node raises from its own evidence.
+// SetAlert sets the warning about lost commits that this node raises from its own evidence.
 func (s *Syncer) SetAlert(alert session.Alert) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -172,7 +172,7 @@ func (pr prober) recordProbe(address string, c *candidate, conn *transport.Conn,
 	}
 	p.Addresses = append([]string{address}, slices.DeleteFunc(slices.Clone(p.Addresses), func(a string) bool { return a == address })...)
 	p.Addresses = p.Addresses[:min(len(p.Addresses), limit.AddressesMax)]
-	p.Role, p.Name, p.Site, p.failedTurns, p.Reached = remote.Role, remote.Name, remote.Site(), 0, pr.cfg.Wall().UTC()
+	p.Role, p.Name, p.Site, p.failedRounds, p.Reached = remote.Role, remote.Name, remote.Site(), 0, pr.cfg.Wall().UTC()
 	if l := pr.links[remote.Device]; l != nil {
 		l.cancel()
 	}

@@ -26,8 +26,8 @@ const (
 	// connection is still used whenever it is up.
 	longSession        = 5 * time.Second
 	productiveMessages = 4
-	// attemptsPerTurn is how many failed dials a peer gets before another has its turn.
-	attemptsPerTurn = 3
+	// attemptsPerRound is how many dials in a row must fail before a peer moves back in the dialling order.
+	attemptsPerRound = 3
 )
 
 // runLink dials a peer, runs a session and redials with jittered back-off, until ctx ends.
@@ -45,7 +45,7 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 		}
 		if misses++; connected {
 			misses = 0
-		} else if misses%attemptsPerTurn == 0 {
+		} else if misses%attemptsPerRound == 0 {
 			s.deprioritise(l.device)
 		}
 		pause := time.NewTimer(time.Duration(float64(wait) * (0.5 + s.cfg.Random())))
@@ -60,25 +60,26 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 	}
 }
 
-// deprioritise moves an unreachable peer behind the others in the dialling order.
+// deprioritise counts a failed round of attemptsPerRound dials against a peer and wakes the supervisor. Desktops with more failed
+// rounds are dialled last.
 func (s *Syncer) deprioritise(device record.DeviceID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.peers[device]; p != nil {
-		p.failedTurns++
+		p.failedRounds++
 		s.wakeSupervisor()
 	}
 }
 
-// initialBackoff returns the wait after the first attempt to dial a peer. A turn is attemptsPerTurn attempts. The wait doubles
-// with every failed attempt, carries over from one turn to the next, and is capped at backoffMax.
+// initialBackoff returns the wait after a new link's first attempt to dial a peer: backoffMin, doubled for every dial of the peer's
+// earlier failed rounds (see attemptsPerRound), and at most backoffMax.
 func (s *Syncer) initialBackoff(device record.DeviceID) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	wait := backoffMin
 	if p := s.peers[device]; p != nil {
-		for turn := 0; turn < p.failedTurns && wait < backoffMax; turn++ {
-			wait *= 1 << attemptsPerTurn
+		for round := 0; round < p.failedRounds && wait < backoffMax; round++ {
+			wait *= 1 << attemptsPerRound
 		}
 	}
 	return min(wait, backoffMax)

@@ -63,8 +63,8 @@ type cardExchange struct{ *Syncer }
 // cardExchange returns the syncer's exchange of peer cards.
 func (s *Syncer) cardExchange() cardExchange { return cardExchange{s} }
 
-// buildCard builds the complete card for a peer, halving the list of other devices until it fits. Only between two nodes does it list
-// spaces.
+// buildCard builds the complete peer card, the first frame of a connection, for a peer: this device's addresses and version and the
+// other devices that it knows, halving that list until it fits. Only between two nodes does it list spaces.
 func (e cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 	c := peerCard{Addresses: e.cfg.Addresses(), Complete: true, Version: e.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
@@ -128,7 +128,7 @@ func (e cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 	return others
 }
 
-// abbreviateCard returns c without Others if the peer supports digests, and c unchanged otherwise.
+// abbreviateCard returns c without its list of other devices if the peer understands that list's digest, and c unchanged otherwise.
 func (e cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -138,7 +138,8 @@ func (e cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
 	return c
 }
 
-// needsSecondCard reports whether a second card follows c, given the digest that the receiver says it has.
+// needsSecondCard reports whether the list of other devices must follow in a second card: c has only its digest, and that differs from
+// knownDigest, the digest of the list that the receiver already has.
 func (c *peerCard) needsSecondCard(knownDigest []byte) bool {
 	return len(c.Digest) > 0 && !c.Complete && !bytes.Equal(c.Digest, knownDigest)
 }

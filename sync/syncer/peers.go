@@ -36,7 +36,7 @@ type peer struct {
 	received     uint64
 	transferred  uint64    // data messages of the last session, in both directions
 	tried        bool      // at least once in this run
-	failedTurns  int       // how often it was unreachable and lost its turn
+	failedRounds int       // how often attemptsPerRound dials in a row have failed
 	ownAddresses []string  // the addresses in its own last card
 	stalledAt    time.Time // when edits last waited too long for a decision through it
 }
@@ -152,7 +152,7 @@ func (p *peer) displayAddress() string {
 }
 
 // addPeerAddresses adds a device to the peers, unless it is this one or the list is full, and appends its new, well-formed addresses. A
-// new address resets the peer's failed turns. The caller holds mu or has exclusive access.
+// new address resets the peer's count of failed dials. The caller holds mu or has exclusive access.
 func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addresses ...string) {
 	if device == s.cfg.Credentials.Identity().Device || device.IsZero() {
 		return
@@ -174,7 +174,7 @@ func (s *Syncer) addPeerAddresses(device record.DeviceID, role enrol.Role, addre
 			p.Addresses = p.Addresses[:limit.AddressesMax-1]
 		}
 		p.Addresses = append(p.Addresses, address)
-		p.failedTurns = 0
+		p.failedRounds = 0
 		s.unsaved = true
 	}
 }
@@ -189,7 +189,7 @@ func (s *Syncer) recordVerifiedPeer(remote transport.Peer, address string) *peer
 		return &peer{Device: remote.Device}
 	}
 	p.Role, p.Name, p.Site, p.Person = remote.Role, remote.Name, remote.Site(), remote.Person
-	p.lastError, p.HasOldAddress, p.failedTurns = nil, false, 0
+	p.lastError, p.HasOldAddress, p.failedRounds = nil, false, 0
 	s.unsaved = true
 	if address != "" {
 		p.Addresses = slices.Insert(slices.DeleteFunc(p.Addresses, func(a string) bool { return a == address }), 0, address)
@@ -198,8 +198,8 @@ func (s *Syncer) recordVerifiedPeer(remote transport.Peer, address string) *peer
 	return p
 }
 
-// evictUnverifiedPeer makes room in a full list for a device that presented its certificate, by dropping one known only by hearsay,
-// which anybody can invent.
+// evictUnverifiedPeer makes room in a full list for a new device that presented its certificate. It drops one peer that this device has
+// never met and knows only from other devices' lists, which anybody can invent.
 func (s *Syncer) evictUnverifiedPeer(newcomer record.DeviceID) {
 	if len(s.peers) < peersMax || s.peers[newcomer] != nil {
 		return

@@ -282,6 +282,7 @@ func (f *frameConn) ReadFrame() ([]byte, error) {
 // WriteFrame implements drive.FrameConn.
 func (f *frameConn) WriteFrame(frame []byte) error { return f.writer.WriteFrame(frame) }
 
+// writeCard sends a peer card (this device's addresses and known peers) as one frame.
 func (f *frameConn) writeCard(c peerCard) error {
 	raw, err := record.Encode(c)
 	if err != nil {
@@ -290,6 +291,7 @@ func (f *frameConn) writeCard(c peerCard) error {
 	return f.WriteFrame(raw)
 }
 
+// readCard reads the next frame as the other side's peer card.
 func (f *frameConn) readCard() (peerCard, error) {
 	raw, err := f.ReadFrame()
 	if err != nil {

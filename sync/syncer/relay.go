@@ -33,7 +33,8 @@ type relay struct {
 	waiting   map[writer]writerProgress
 }
 
-// update records the writers with tentative edits, and reports whether more edits are to be relayed than before.
+// update records which incarnations have tentative edits, and marks those as overdue of which nothing was committed for relayAfter. It
+// reports whether more edits are to be relayed to desktops than before: one became overdue, or the leader was lost.
 func (r *relay) update(hasLeader bool, tails map[record.Space][]store.Tail, now time.Time) (more bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -56,7 +57,7 @@ func (r *relay) update(hasLeader bool, tails map[record.Space][]store.Tail, now 
 	return more
 }
 
-// shouldRelay reports whether a writer's tentative edits go to desktops: there is no leader, or they are overdue.
+// shouldRelay reports whether an incarnation's tentative edits go to desktops: there is no leader, or they are overdue.
 func (r *relay) shouldRelay(key writer) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()

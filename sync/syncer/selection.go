@@ -31,10 +31,10 @@ type topology struct {
 // choosePeers returns the peers to dial, best first.
 //
 // A desktop stays with one node, of its own site if possible, and also dials the others if that node is stalled. Without any node it
-// dials other desktops; if there are too many to dial at once, unreachable ones yield their turn. A Raft member stays with the leader,
-// so that tentative edits flow to it, or dials the other nodes if there is no leader. The leader of a recovered cluster dials the
-// abandoned nodes. A node that has moved dials its desktops, most recently synced first, until each knows its new address; they also
-// tell each other.
+// dials other desktops; if there are too many to dial at once, unreachable ones make way for the rest. A Raft member stays with the
+// leader, so that tentative edits flow to it, or dials the other nodes if there is no leader. The leader of a recovered cluster dials
+// the abandoned nodes. A node that has moved dials its desktops, most recently synced first, until each knows its new address; they
+// also tell each other.
 func choosePeers(v topology) []record.DeviceID {
 	nodes, desktops := v.sortedPeers(enrol.Node), v.sortedPeers(enrol.Desktop)
 	switch {
@@ -63,8 +63,8 @@ func choosePeers(v topology) []record.DeviceID {
 	return append(deviceIDs(nodes, nodesMax), deviceIDs(desktops, desktopsMax)...)
 }
 
-// sortedPeers returns the peers of a role in dialling order: desktops with the fewest failed turns, then peers of the same site, then
-// the most recently reached.
+// sortedPeers returns the peers of a role that have an address, in dialling order: desktops with the fewest failed dials, then peers of
+// the same site, then the most recently reached.
 func (t *topology) sortedPeers(role enrol.Role) []*peer {
 	var found []*peer
 	for _, p := range t.peers {
@@ -73,7 +73,7 @@ func (t *topology) sortedPeers(role enrol.Role) []*peer {
 		}
 	}
 	slices.SortFunc(found, func(a, b *peer) int {
-		if c := cmp.Compare(a.failedTurns, b.failedTurns); c != 0 && role == enrol.Desktop {
+		if c := cmp.Compare(a.failedRounds, b.failedRounds); c != 0 && role == enrol.Desktop {
 			return c
 		}
 		if t.isSameSite(a) != t.isSameSite(b) {

@@ -17,7 +17,7 @@ func TestChoosePeers(t *testing.T) {
 	near, nearToo, far := known(1, enrol.Node, "LYO", 5), known(2, enrol.Node, "LYO", 9), known(3, enrol.Node, "BER", 20)
 	colleague, elsewhere := known(4, enrol.Desktop, "LYO", 1), known(5, enrol.Desktop, "BER", 30)
 	vain := known(7, enrol.Desktop, "LYO", 40)
-	vain.failedTurns = 1
+	vain.failedRounds = 1
 	silent := &peer{Device: device(6), Role: enrol.Node, Site: "LYO"}
 	all := []*peer{vain, elsewhere, colleague, far, near, nearToo, silent}
 	self := enrol.Identity{Device: device(100), Role: enrol.Desktop, Sites: []string{"LYO"}}

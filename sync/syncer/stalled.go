@@ -53,4 +53,5 @@ func (s *Syncer) stalledNodes() map[record.DeviceID]bool {
 	return stalled
 }
 
+// peerLags reports whether the peer has fewer commits of the space than this device.
 func peerLags(s session.SpaceStatus) bool { return s.Theirs.Commit < s.Mine.Commit }

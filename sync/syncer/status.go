@@ -66,7 +66,7 @@ func (s *Syncer) Status() Status {
 	return now
 }
 
-// publishStatus notifies the listeners if the status has changed, and reports whether it has. The caller holds mu.
+// publishStatus stores the status and notifies the listeners if it has changed, and reports whether it has. The caller holds mu.
 func (s *Syncer) publishStatus(now Status) bool {
 	if s.status.looksSame(&now) {
 		return false

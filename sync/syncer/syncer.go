@@ -72,6 +72,8 @@ type Files interface {
 	HeldBy(hash record.Hash, keeper record.DeviceID)
 }
 
+// validateAndSetDefaults fails with fault.Invalid if the store, credentials, dialer or devices are missing, and fills in the optional
+// fields.
 func (c *Config) validateAndSetDefaults() error {
 	if c.Store == nil || c.Credentials == nil || c.Dialer == nil || c.Devices == nil {
 		return fault.New(
@@ -263,7 +265,7 @@ func (s *Syncer) IsFetching(hash record.Hash) bool { return s.claims.IsFetching(
 func (s *Syncer) retryLocked() {
 	s.prober().resetProbeBackoff()
 	for _, p := range s.peers {
-		p.failedTurns = 0
+		p.failedRounds = 0
 	}
 	for _, l := range s.links {
 		signal(l.dialNow)

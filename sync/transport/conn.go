@@ -102,7 +102,8 @@ func interruptOnCancel(ctx context.Context, conn net.Conn) (undo func()) {
 	}
 }
 
-// ClientTLS is for a net/http client that calls the API of another device of the cluster.
+// ClientTLS returns the TLS configuration for a net/http client that calls the API of another device of the cluster. It presents this
+// device's certificate and accepts only the device expect, or any of the cluster if that is zero.
 func ClientTLS(credentials *enrol.Credentials, expect record.DeviceID) *tls.Config {
 	config := dialConfig(credentials, HTTP2, expect)
 	config.NextProtos = []string{HTTP2, HTTP1}

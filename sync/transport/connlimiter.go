@@ -40,7 +40,8 @@ func newConnLimiter(connectionsMax, handshakesMax int) *connLimiter {
 	}
 }
 
-// admit starts tracking a new connection, or returns an error if a limit is reached.
+// admit starts tracking a new connection as unauthenticated. It fails if the limiter is closed, connectionsMax or handshakesMax is
+// reached, or the remote host already has a quarter of the allowed handshakes. There is no limit per device.
 func (c *connLimiter) admit(raw net.Conn) (*trackedConn, error) {
 	host := hostOf(raw.RemoteAddr())
 	c.mu.Lock()
@@ -169,6 +170,7 @@ type protocolListener struct {
 	once    sync.Once
 }
 
+// newProtocolListener returns a listener whose Accept receives the connections passed to offer.
 func newProtocolListener(address net.Addr) *protocolListener {
 	return &protocolListener{address: address, conns: make(chan net.Conn), closed: make(chan struct{})}
 }
@@ -204,6 +206,7 @@ func (l *protocolListener) Accept() (net.Conn, error) {
 	}
 }
 
+// Close makes Accept and offer return, without closing accepted connections. It may be called more than once.
 func (l *protocolListener) Close() error {
 	l.once.Do(func() { close(l.closed) })
 	return nil

@@ -20,9 +20,9 @@ const (
 	frameZstd        = 1
 	// compressFromBytes is the payload size from which compression pays off.
 	compressFromBytes = 256
-	// pieceBytes is how much is transferred under one deadline. A frame's buffer grows with the pieces received, not with the announced
+	// chunkBytes is how much is transferred under one deadline. A frame's buffer grows with the chunks received, not with the announced
 	// length.
-	pieceBytes = 64 << 10
+	chunkBytes = 64 << 10
 	// windowBytes bounds the memory of one compression.
 	windowBytes = 256 << 10
 )
@@ -59,7 +59,7 @@ type FrameReader struct {
 	deadlines deadlineSetter
 }
 
-// NewFrameReader reads frames from a connection or any other reader. On a connection, each piece of a frame that has begun must arrive
+// NewFrameReader reads frames from a connection or any other reader. On a connection, each chunk of a frame that has begun must arrive
 // within limit.StallTime. The wait for the start of a frame is unbounded.
 func NewFrameReader(from io.Reader, codec *Codec) *FrameReader {
 	timed, _ := from.(deadlineSetter)
@@ -76,7 +76,7 @@ func (r *FrameReader) ReadFrame() ([]byte, error) {
 	if r.deadlines != nil {
 		defer r.deadlines.SetReadDeadline(time.Time{})
 	}
-	if err := r.readPiece(header[1:]); err != nil {
+	if err := r.readChunk(header[1:]); err != nil {
 		return nil, err
 	}
 	length := binary.BigEndian.Uint32(header[:4])
@@ -102,31 +102,31 @@ func (r *FrameReader) ReadFrame() ([]byte, error) {
 
 // readPayload reads n bytes, allocating only as they arrive.
 func (r *FrameReader) readPayload(n int) ([]byte, error) {
-	out := make([]byte, 0, min(n, pieceBytes))
+	out := make([]byte, 0, min(n, chunkBytes))
 	for len(out) < n {
 		start := len(out)
-		piece := min(n-start, pieceBytes)
-		if cap(out)-start < piece {
+		chunk := min(n-start, chunkBytes)
+		if cap(out)-start < chunk {
 			grown := make([]byte, start, min(n, 2*cap(out)))
 			copy(grown, out)
 			out = grown
 		}
-		out = out[:start+piece]
-		if err := r.readPiece(out[start:]); err != nil {
+		out = out[:start+chunk]
+		if err := r.readChunk(out[start:]); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-// readPiece fills piece, within limit.StallTime on a connection. An end of input is io.ErrUnexpectedEOF.
-func (r *FrameReader) readPiece(piece []byte) error {
+// readChunk fills chunk, within limit.StallTime on a connection. An end of input is io.ErrUnexpectedEOF.
+func (r *FrameReader) readChunk(chunk []byte) error {
 	if r.deadlines != nil {
 		if err := r.deadlines.SetReadDeadline(time.Now().Add(limit.StallTime)); err != nil {
 			return err
 		}
 	}
-	_, err := io.ReadFull(r.from, piece)
+	_, err := io.ReadFull(r.from, chunk)
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF
 	}
@@ -145,7 +145,7 @@ type FrameWriter struct {
 	deadlines deadlineSetter
 }
 
-// NewFrameWriter writes frames to a connection or any other writer. On a connection, the peer must accept each piece within
+// NewFrameWriter writes frames to a connection or any other writer. On a connection, the peer must accept each chunk within
 // limit.StallTime.
 func NewFrameWriter(to io.Writer, codec *Codec) *FrameWriter {
 	timed, _ := to.(deadlineSetter)
@@ -164,16 +164,16 @@ func (w *FrameWriter) WriteFrame(payload []byte) error {
 		defer w.deadlines.SetWriteDeadline(time.Time{})
 	}
 	for len(frame) > 0 {
-		piece := frame[:min(len(frame), pieceBytes)]
+		chunk := frame[:min(len(frame), chunkBytes)]
 		if w.deadlines != nil {
 			if err := w.deadlines.SetWriteDeadline(time.Now().Add(limit.StallTime)); err != nil {
 				return err
 			}
 		}
-		if _, err := w.to.Write(piece); err != nil {
+		if _, err := w.to.Write(chunk); err != nil {
 			return err
 		}
-		frame = frame[len(piece):]
+		frame = frame[len(chunk):]
 	}
 	return nil
 }

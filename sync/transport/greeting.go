@@ -23,9 +23,9 @@ type greeting struct {
 
 const greetingBytesMax = 1024
 
-// greet exchanges greetings. entryFormat is the newest Raft entry format that this program reads. refusal, if not nil, is this side's
-// reason to reject the peer and is sent to it. A wrong clock is reported before anything else, because it makes valid certificates look
-// expired.
+// greet exchanges greetings, the first message after the TLS handshake, and returns the peer with its clock skew and entry format.
+// entryFormat is the newest Raft entry format that this program reads. refusal, if not nil, is this side's reason to reject the peer
+// and is sent to it. A wrong clock is reported before either side's refusal, because it makes valid certificates look expired.
 func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat uint64, refusal error) (Peer, error) {
 	mine := greeting{Millis: now.UnixMilli(), EntryFormat: entryFormat}
 	if refusal != nil {
@@ -52,6 +52,7 @@ func greet(conn io.ReadWriter, peer enrol.Identity, now time.Time, entryFormat u
 	return Peer{Identity: peer, Skew: clock.Sub(now).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
 }
 
+// firstError returns first, or second if first is nil.
 func firstError(first, second error) error {
 	if first != nil {
 		return first

@@ -35,6 +35,8 @@ type Config struct {
 	HandshakeTime  time.Duration // 0: limit.HandshakeTime
 }
 
+// validateAndSetDefaults fails with fault.Invalid without an address or socket, a protocol and credentials, and fills in the default
+// limits.
 func (c *Config) validateAndSetDefaults() error {
 	if len(c.Addresses) == 0 && c.Socket == nil || len(c.Protocols) == 0 || c.Credentials == nil {
 		return fault.New(fault.Invalid, "transport.Listen", "A port needs an address, something to offer, and this device's certificate.")
@@ -144,6 +146,7 @@ func (l *Listener) shutDown() {
 	l.limiter.closeAll()
 }
 
+// closeSockets closes the listening sockets. Accepted connections stay open.
 func (l *Listener) closeSockets() {
 	for _, socket := range l.sockets {
 		socket.Close()

@@ -50,6 +50,7 @@ func RaftProtocol(generation uint64) string {
 	return fmt.Sprintf("%s-%x", Raft, generation)
 }
 
+// isRaft reports whether an ALPN name is that of Raft, in any generation.
 func isRaft(protocol string) bool { return protocol == Raft || strings.HasPrefix(protocol, Raft+"-") }
 
 // isNodesOnly reports whether only nodes may use a protocol.

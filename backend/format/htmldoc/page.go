@@ -31,6 +31,7 @@ func New(options pdf.Options) *Page {
 	return p
 }
 
+// writeElement appends an HTML element with the tag name and the escaped text to the body.
 func (p *Page) writeElement(name, text string) {
 	fmt.Fprintf(&p.body, "<%s>%s</%s>\n", name, html.EscapeString(text), name)
 }

@@ -101,6 +101,7 @@ func coversWholeDays(start moment, length time.Duration) bool {
 	return fromMidnight && length > 0 && length <= holidayLengthMax && (start.allDay || length%day == 0)
 }
 
+// holidayOf converts an all-day occurrence to a holiday. To is its last day, not the day after as in iCalendar.
 func holidayOf(o occurrence) Holiday {
 	return Holiday{
 		From: sla.DateOf(o.start.local), To: sla.DateOf(o.end().local.Add(-time.Second)),

@@ -65,7 +65,7 @@ func (m moment) localIn(zone *time.Location) time.Time {
 	return time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), at.Second(), 0, time.UTC)
 }
 
-// add moves the local time.
+// add returns the moment with d added to its local clock time, so that adding a day keeps the hour across a clock change.
 func (m moment) add(d time.Duration) moment {
 	m.local = m.local.Add(d)
 	return m

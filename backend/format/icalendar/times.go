@@ -38,8 +38,8 @@ func ReadTimes(text string, zone *time.Location, before time.Time) (times []sla.
 	return slices.CompactFunc(times, func(a, b sla.Span) bool { return a.From.Equal(b.From) && a.To.Equal(b.To) }), f.unknownZone, nil
 }
 
-// Nearest keeps at most limit of sorted times that do not overlap: first those that have not ended at now, soonest first, then the
-// most recent past ones. Omitted are the future times that did not fit.
+// Nearest selects at most limit of the times, which must be sorted and must not overlap. It prefers those that have not ended at now,
+// soonest first, then the most recent past ones. omitted holds the future times that did not fit.
 func Nearest(times []sla.Span, now time.Time, limit int) (kept, omitted []sla.Span) {
 	current := slices.IndexFunc(times, func(span sla.Span) bool { return span.To.After(now) })
 	if current < 0 {

@@ -102,7 +102,8 @@ type attribution struct {
 	forwarded  bool // it says that the mail is forwarded
 }
 
-// attributionAt recognises an attribution that starts at the given line.
+// attributionAt recognises an attribution that starts at the given line. An attribution introduces a quoted or forwarded mail: a
+// sentence such as "On Monday, Jane wrote:", or a block of header fields.
 func attributionAt(lines []textLine, at int) (attribution, bool) {
 	if lines[at].plain == "" || lines[at].code {
 		return attribution{}, false
@@ -201,11 +202,13 @@ func senderIn(text string) Address {
 	return Address{singleLine(strings.Trim(name, ` "'*<[(`)), strings.ToLower(text[address[0]:address[1]])}
 }
 
+// endsWithAny reports whether the last byte of text is one of chars.
 func endsWithAny(text, chars string) bool {
 	return text != "" && strings.Contains(chars, text[len(text)-1:])
 }
 
-// extent returns where the earlier mail ends. If its lines are not marked by ">" or by indentation, it runs to the end of the text.
+// extent returns the index of the line after the earlier mail that the attribution introduces. If that mail's lines are not marked by
+// ">" or by indentation, marked is false and the mail runs to the end of the text.
 func (a attribution) extent(lines []textLine) (end int, marked bool) {
 	first := nextText(lines, a.end)
 	if first == len(lines) || !lines[first].quoted && (a.header || !lines[first].indented) {

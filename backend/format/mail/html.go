@@ -58,6 +58,7 @@ func fromHTML(page string, placeholders map[string]string) string {
 	return strings.TrimSpace(c.out.String())
 }
 
+// attribute returns the trimmed value of an element's attribute, or "" if it has none.
 func attribute(node *html.Node, name string) string {
 	if at := slices.IndexFunc(node.Attr, func(a html.Attribute) bool { return a.Key == name }); at >= 0 {
 		return strings.TrimSpace(node.Attr[at].Val)
@@ -281,7 +282,8 @@ func firstRun(spans []span) (run span, rest []span) {
 	return run, spans
 }
 
-// escapeFragment escapes a part of a line, whose outer spaces separate words and are no indentation.
+// escapeFragment escapes part of a line for Markdown. Its leading and trailing spaces are kept as they are, because they separate
+// words.
 func escapeFragment(text string) string {
 	words := strings.TrimSpace(text)
 	lead, trail, _ := strings.Cut(text, words)

@@ -10,11 +10,11 @@ const signatureLinesMax = 12
 
 var deviceSignature = regexp.MustCompile(`^(Sent from my [\pL\d ]{1,30}|Von meinem [\pL\d ]{1,30} gesendet\.?)$`)
 
-// SplitReply splits a reply into what its sender wrote, and the signature and earlier mails below it. Together they are the whole text.
-// Answers between or below quoted lines count as written. A first mail and a forward are not split, because what they quote is new to
+// SplitReply splits the text into what its sender wrote, and the signature and earlier mails below it. Answers between or below quoted
+// lines count as written. If isReply is false or the mail is a forward, all of it counts as written, because what it quotes is new to
 // the ticket.
-func (m *Mail) SplitReply(reply bool) (written, below string) {
-	if !reply || forwardPrefix.MatchString(m.Subject) {
+func (m *Mail) SplitReply(isReply bool) (written, below string) {
+	if !isReply || forwardPrefix.MatchString(m.Subject) {
 		return m.Text, ""
 	}
 	lines := linesOf(m.Text)
@@ -51,7 +51,8 @@ func markHistory(lines []textLine) []bool {
 	return history
 }
 
-// endOfAnswer moves an end back over history and empty lines.
+// endOfAnswer returns the length of lines[:end] without its trailing empty lines and lines that history marks as part of an earlier
+// mail.
 func endOfAnswer(lines []textLine, history []bool, end int) int {
 	for end > 0 && (history[end-1] || lines[end-1].plain == "") {
 		end--

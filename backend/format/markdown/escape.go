@@ -73,9 +73,9 @@ func escapeInline(text string, inLabel bool) string {
 		case '*':
 			markup = before != ' ' || after != ' '
 		case '_':
-			markup = !alphanumeric(before) || !alphanumeric(after)
+			markup = !isAlphanumeric(before) || !isAlphanumeric(after)
 		case '\\':
-			markup = before == '\\' || !alphanumeric(after)
+			markup = before == '\\' || !isAlphanumeric(after)
 		case '<':
 			markup = after != ' '
 		case '&':
@@ -94,7 +94,7 @@ func escapeInline(text string, inLabel bool) string {
 	return out.String()
 }
 
-func alphanumeric(char rune) bool { return unicode.IsLetter(char) || unicode.IsDigit(char) }
+func isAlphanumeric(char rune) bool { return unicode.IsLetter(char) || unicode.IsDigit(char) }
 
 // escapeSequence also matches code, in which a backslash is an ordinary character.
 var escapeSequence = regexp.MustCompile("(?ms)^```.*?^```|`[^`\n]+`|" + `(?:\\\\)+[\pL\d]?|\\[[:punct:]]|<https?://[^\s<>]*>|\x{a0}`)

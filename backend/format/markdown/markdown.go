@@ -31,6 +31,8 @@ func NewForRecords() *Renderer {
 	return newRenderer(goldmark.WithRendererOptions(rendered.WithHardWraps()))
 }
 
+// newRenderer returns a renderer with the options whose output is sanitised to basic formatting, tables, task lists, links and this
+// device's images.
 func newRenderer(options ...goldmark.Option) *Renderer {
 	policy := bluemonday.NewPolicy()
 	policy.AllowElements("h1", "h2", "h3", "h4", "h5", "h6", "p", "br", "hr", "strong", "em", "del", "code", "pre", "blockquote")

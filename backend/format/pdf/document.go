@@ -183,6 +183,7 @@ func (d *Document) ensureSpace(height float64) {
 	}
 }
 
+// advance moves the current position down by height millimetres.
 func (d *Document) advance(height float64) { d.pdf.SetY(d.pdf.GetY() + height) }
 
 // headingSize scales a heading's size for large print.

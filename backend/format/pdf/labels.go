@@ -160,6 +160,7 @@ func (d *Document) drawBarcode(x, y, width float64, bars barcode.Barcode) {
 	}
 }
 
+// isBlack reports whether column at of a barcode is a bar.
 func isBlack(bars barcode.Barcode, at int) bool {
 	red, _, _, _ := bars.At(at, 0).RGBA()
 	return red == 0

@@ -30,6 +30,7 @@ type markdownWriter struct {
 	breaks bool
 }
 
+// writeBlocks draws each child block of parent.
 func (m *markdownWriter) writeBlocks(parent ast.Node) {
 	for node := parent.FirstChild(); node != nil; node = node.NextSibling() {
 		m.writeBlock(node)
@@ -68,6 +69,7 @@ func (m *markdownWriter) writeBlock(node ast.Node) {
 	}
 }
 
+// indented calls write with the left edge moved right by the given millimetres.
 func (m *markdownWriter) indented(by float64, write func()) {
 	m.left += by
 	write()

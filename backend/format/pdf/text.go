@@ -205,6 +205,7 @@ func (d *Document) wrap(runs []run, room float64) [][]run {
 	return lines
 }
 
+// sameStyle reports whether two runs differ only in their text.
 func (r run) sameStyle(other run) bool {
 	r.text, other.text = "", ""
 	return r == other

@@ -52,14 +52,14 @@ type byteStats struct {
 
 // scanBytes reads the whole file, because a single character at its end may reveal the encoding.
 func scanBytes(from io.Reader) (*byteStats, error) {
-	l := &byteStats{utf8: true}
+	stats := &byteStats{utf8: true}
 	buffer := make([]byte, 64<<10)
 	for {
 		n, err := io.ReadFull(from, buffer)
-		l.add(buffer[:n])
+		stats.add(buffer[:n])
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-			l.utf8 = l.utf8 && len(l.partOfRune) == 0
-			return l, nil
+			stats.utf8 = stats.utf8 && len(stats.partOfRune) == 0
+			return stats, nil
 		}
 		if err != nil {
 			return nil, err
@@ -160,30 +160,31 @@ func endOfSample(line []byte, from int) int {
 	return min(len(line), from+sampleBytes)
 }
 
-// detectEncoding returns the key of the encoding, or a question if it is ambiguous.
-func detectEncoding(start []byte, l *byteStats) (string, *Question) {
+// detectEncoding returns the file's encoding as a key of encodings, given its first bytes and its statistics. If that is ambiguous, it
+// returns a question for the user instead, with a sample decoded in each candidate.
+func detectEncoding(start []byte, stats *byteStats) (string, *Question) {
 	const mostly = 4 // UTF-16 if a quarter of the bytes are zero, that is, half of the characters are Latin
 	switch {
 	case bytes.HasPrefix(start, []byte("\xff\xfe")):
 		return "utf-16le", nil
 	case bytes.HasPrefix(start, []byte("\xfe\xff")):
 		return "utf-16be", nil
-	case l.odd*mostly > l.total && l.odd > l.even:
+	case stats.odd*mostly > stats.total && stats.odd > stats.even:
 		return "utf-16le", nil
-	case l.even*mostly > l.total:
+	case stats.even*mostly > stats.total:
 		return "utf-16be", nil
-	case l.utf8:
+	case stats.utf8:
 		return "utf-8", nil
-	case !l.doubtful && l.runes == 0:
+	case !stats.doubtful && stats.runes == 0:
 		return "windows-1252", nil
 	}
-	question := &Question{About: "encoding", Choices: eastAsianChoices(l.sample)}
+	question := &Question{About: "encoding", Choices: eastAsianChoices(stats.sample)}
 	pages := codePages
-	if l.runes > 0 { // valid UTF-8 does not arise by chance, so this may be UTF-8 with some damaged characters
+	if stats.runes > 0 { // valid UTF-8 does not arise by chance, so this may be UTF-8 with some damaged characters
 		pages = append([]string{"utf-8"}, codePages...)
 	}
 	for _, key := range pages {
-		sample, err := encodings[key].NewDecoder().Bytes(l.sample)
+		sample, err := encodings[key].NewDecoder().Bytes(stats.sample)
 		if err == nil {
 			question.Choices = append(question.Choices, Choice{Key: key, Sample: string(sample)})
 		}

@@ -279,6 +279,7 @@ func (c *objectColumns) assign(members []member, put func(column int, text strin
 	}
 }
 
+// add appends a column with the heading, even if another column already has it.
 func (c *objectColumns) add(heading string) {
 	c.at[heading] = append(c.at[heading], len(c.headings))
 	c.headings = append(c.headings, heading)

@@ -32,7 +32,8 @@ type separatorFit struct {
 	rows      []Row
 }
 
-// findSeparator picks the separator that gives the rows equal widths, and asks if several do.
+// findSeparator sets t.Separator, unless it is already set, to the one that the file declares or that gives the rows equal widths. If
+// several fit, it sets t.Question instead.
 func (t *Table) findSeparator(from io.ReadSeeker) error {
 	if t.Separator != "" {
 		return nil
@@ -101,7 +102,8 @@ func bestFits(fits []separatorFit) []separatorFit {
 	return left
 }
 
-// rateSeparator splits the text with a separator. If the text was cut, its last row is ignored.
+// rateSeparator splits the text with a separator and returns the number of headings and the share of rows that fit them. cut means that
+// the text is only the start of the file, so its last row is ignored.
 func rateSeparator(text string, separator rune, cut bool) separatorFit {
 	f := separatorFit{separator: separator}
 	source := newDelimitedReader(strings.NewReader(text), separator)

@@ -108,6 +108,7 @@ func Open(from io.ReadSeeker, options Options) (*Table, error) {
 	return openText(from, size, options)
 }
 
+// rewind seeks to the start of the file.
 func rewind(from io.Seeker) error {
 	_, err := from.Seek(0, io.SeekStart)
 	return err
@@ -166,6 +167,7 @@ func fitToWidth(row Row, width int) Row {
 
 func isBlankRow(cells []string) bool { return trimmedWidth(cells) == 0 }
 
+// invalidFileError returns a fault.Invalid with the user-facing sentence and the cause err, which may be nil.
 func invalidFileError(sentence string, err error) error {
 	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Sentence: sentence, Err: err}
 }

@@ -131,6 +131,7 @@ func (s *sheetReader) next() (Row, error) {
 	return Row{Line: s.line, Cells: cells, Ragged: true}, nil
 }
 
+// cellAt returns the cell at index i, or "" beyond the end of the row.
 func cellAt(cells []string, i int) string {
 	if i < len(cells) {
 		return cells[i]
@@ -141,7 +142,7 @@ func cellAt(cells []string, i int) string {
 // looksLikeDate matches a date or a time in the formatted text of a number.
 var looksLikeDate = regexp.MustCompile(`\d{1,4}[-/. ]+(\d{1,2}|\pL{3,})\.?[-/., ]+\d{2,4}|\d:\d\d|\d{1,2}[-/]\pL{3}`)
 
-// onlyDigits recognises numbers such as 000104, whose leading zeros come from the format.
+// onlyDigits reports whether a text has no characters other than digits, as in 000104, whose leading zeros come from the cell's format.
 func onlyDigits(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
 // cellText returns a date in ISO 8601 form, a number unformatted, and anything else as it is displayed.

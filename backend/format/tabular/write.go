@@ -72,7 +72,7 @@ func (w csvWriter) Close() error {
 	return w.to.Error()
 }
 
-// dateLayout omits the time for midnight.
+// dateLayout returns the layout for formatting at: the date alone at midnight, and otherwise the date with hours and minutes.
 func dateLayout(at time.Time) string {
 	if isMidnight(at) {
 		return time.DateOnly

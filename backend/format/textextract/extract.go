@@ -42,6 +42,7 @@ type extraction struct {
 	partial   bool
 }
 
+// add appends each text to the extracted text, on a line of its own.
 func (e *extraction) add(texts ...string) {
 	for _, text := range texts {
 		e.words.WriteString(text)

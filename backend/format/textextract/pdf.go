@@ -24,6 +24,7 @@ const (
 	pdfMemoryMax = 512 << 20
 )
 
+// isPDF reports whether the PDF signature occurs in the first 1,024 bytes.
 func isPDF(content []byte) bool {
 	return bytes.Contains(content[:min(len(content), 1024)], []byte("%PDF-"))
 }
@@ -90,6 +91,7 @@ func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int) (conten
 	return content, err
 }
 
+// addText collects a text and counts its bytes towards the size limit.
 func (c *pdfContent) addText(text string) {
 	c.texts = append(c.texts, text)
 	c.bytes += len(text)

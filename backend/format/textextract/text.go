@@ -73,7 +73,8 @@ func stripRTF(text string) string {
 // compoundFileMagic starts Word, Excel and Outlook files from before 2007, and newer ones with a password.
 var compoundFileMagic = []byte{0xd0, 0xcf, 0x11, 0xe0}
 
-// decodeAllWays decodes a compound file in every encoding that its texts may have, without parsing its structure.
+// decodeAllWays returns the bytes of a compound file (an old Office document) decoded as Windows-1252 and as UTF-16 at even and odd
+// offsets. That exposes its texts without parsing its structure.
 func decodeAllWays(content []byte) []string {
 	wide := unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
 	narrow, _ := charmap.Windows1252.NewDecoder().Bytes(content)

@@ -38,7 +38,7 @@ func (c *Cluster) Node(t testing.TB, name, site string) *enrol.Credentials {
 	return c.Member(t, enrol.Identity{Role: enrol.Node, Name: name, Sites: []string{site}}, nil)
 }
 
-// Desktop makes an enrolled desktop at the site, of a person of its own.
+// Desktop creates an enrolled desktop at the site that belongs to a new person.
 func (c *Cluster) Desktop(t testing.TB, name, site string) *enrol.Credentials {
 	t.Helper()
 	return c.Member(t, enrol.Identity{Role: enrol.Desktop, Name: name, Person: uuid.Must(uuid.NewV7()), Sites: []string{site}}, nil)
@@ -58,7 +58,7 @@ func (c *Cluster) Member(t testing.TB, identity enrol.Identity, statusOf func(re
 	return credentials
 }
 
-// Membership issues what a device would have got by joining.
+// Membership issues a certificate for the device and returns the membership that it would have received by joining.
 func (c *Cluster) Membership(t testing.TB, device *enrol.Device, identity enrol.Identity) *enrol.Membership {
 	t.Helper()
 	certificate, err := c.Authority.Issue(identity, device.PublicKey(), nil, c.Wall())

@@ -18,7 +18,7 @@ import (
 // Signer is a device whose key comes from its name.
 type Signer struct{ key ed25519.PrivateKey }
 
-// NewSigner makes the device of a name.
+// NewSigner returns a test device whose key is derived from the name.
 func NewSigner(name string) Signer {
 	seed := sha256.Sum256([]byte(name))
 	return Signer{ed25519.NewKeyFromSeed(seed[:])}
@@ -33,7 +33,7 @@ func (s Signer) Sign(message []byte) []byte { return ed25519.Sign(s.key, message
 // PublicKey implements store.Signer.
 func (s Signer) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.PublicKey) }
 
-// Store opens a store that the test closes.
+// Store opens a store in dir that is closed when the test ends.
 func Store(t testing.TB, dir string, device store.Signer) *store.Store {
 	t.Helper()
 	s, err := store.Open(context.Background(), store.Config{Dir: dir, Device: device, Kinds: Kinds()})
@@ -65,7 +65,7 @@ const (
 	ActionFail  = "stumble" // deciding on it fails, as when the disk does
 )
 
-// Kinds is the catalogue of the tests.
+// Kinds returns the tests' catalogue: one ticket kind with a number, a title and a claimable owner.
 func Kinds() record.Catalogue {
 	return record.Catalogue{{Name: Kind, Label: "Ticket", Prefix: "TCK", Title: Title, Fields: []record.Definition{
 		{Name: Number, Label: "Number", Rule: record.RuleNumber, Type: record.TypeText},
@@ -74,28 +74,29 @@ func Kinds() record.Catalogue {
 	}}}
 }
 
-// Ticket is the draft that makes a ticket.
+// Ticket returns a draft that creates a ticket.
 func Ticket(id record.ID, title string) record.Draft {
 	return draft("create",
 		record.Mutation{Op: record.OpCreate, Record: id, Kind: Kind},
 		record.Mutation{Op: record.OpSet, Record: id, Field: Title, Value: record.Text(title)})
 }
 
-// Retitle is the draft that gives a ticket another title, by somebody who saw no other one.
+// Retitle returns a draft that sets a ticket's title, as if its author had seen no earlier title.
 func Retitle(id record.ID, title string) record.Draft {
 	return draft("edit", record.Mutation{Op: record.OpSet, Record: id, Field: Title, Value: record.Text(title)})
 }
 
-// Claim is the draft by which somebody claims a ticket that nobody owns.
+// Claim returns a draft that claims an unowned ticket for owner.
 func Claim(id record.ID, owner string) record.Draft {
 	return draft("take", record.Mutation{Op: record.OpClaim, Record: id, Field: Owner, Value: record.Text(owner)})
 }
 
+// draft returns a draft of the mutations in the space Lyon.
 func draft(action string, mutations ...record.Mutation) record.Draft {
 	return record.Draft{Space: Lyon, Action: action, Mutations: mutations}
 }
 
-// NewID makes the id of a record.
+// NewID returns a new record ID.
 func NewID() record.ID { return uuid.Must(uuid.NewV7()) }
 
 // Decider decides by the tests' catalogue; everybody may do everything. Its zero value is ready for use.
@@ -115,20 +116,20 @@ func (Decider) Decide(
 	return record.Evaluate(committed, rules{}, Kinds(), e, received)
 }
 
-// MayGiveUp implements node.Decider.
+// MayGiveUp lets any edit end another edit's wait for a missing record.
 func (Decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
 type rules struct{}
 
-// Permit implements record.Rules.
+// Permit permits every edit.
 func (rules) Permit(record.Reader, *record.Edit) *record.Reason { return nil }
 
-// Transition implements record.Rules.
+// Transition permits every workflow transition.
 func (rules) Transition(record.Reader, *record.State, *record.Edit, *record.Mutation) *record.Reason {
 	return nil
 }
 
-// Consequences implements record.Rules.
+// Consequences adds no follow-up mutations.
 func (rules) Consequences(record.Reader, *record.Edit, map[record.ID]*record.State) []record.Mutation {
 	return nil
 }

@@ -21,6 +21,7 @@ const (
 	entryBytesMin = 1 + 1 + 1 + 1 + checksumBytes
 )
 
+// keyOf returns an entry's bbolt key: its index in big-endian order, so that keys sort by index.
 func keyOf(index uint64) []byte {
 	return binary.BigEndian.AppendUint64(make([]byte, 0, keyBytes), index)
 }
@@ -91,6 +92,7 @@ func decodeEntry(key, raw []byte, l *raft.Log) error {
 	return nil
 }
 
+// checksum returns the CRC-32C of key followed by body.
 func checksum(key, body []byte) uint32 {
 	table := crc32.MakeTable(crc32.Castagnoli) // made once by the library
 	return crc32.Update(crc32.Checksum(key, table), table, body)

@@ -200,6 +200,7 @@ func (s *Store) update(write func(*bbolt.Tx) error) error {
 	return s.run(s.db.Update, write)
 }
 
+// run calls do in a transaction of transact and gives its error a code.
 func (s *Store) run(transact func(func(*bbolt.Tx) error) error, do func(*bbolt.Tx) error) error {
 	return wrapError(transact(do), "raftlog", s.path)
 }

@@ -258,8 +258,10 @@ func (v *pageView) load(wanted uint64) error {
 	return err
 }
 
+// count returns the number of elements that the page's header states.
 func (v *pageView) count() int { return int(u16(v.head, 10)) }
 
+// elementsFit reports whether the headers of all the page's elements lie within the loaded bytes.
 func (v *pageView) elementsFit() bool {
 	return pageHeaderBytes+v.count()*elementBytes <= len(v.head)
 }

@@ -159,7 +159,8 @@ type stallTimer struct {
 	since    time.Time
 }
 
-// stalledFor takes the results of Session.AwaitingPeer and returns how long this side has waited without progress.
+// stalledFor takes the results of Session.AwaitingPeer and returns how long this side has waited without progress. It restarts the
+// timer if there was progress or nothing is awaited.
 func (t *stallTimer) stalledFor(waiting bool, progress uint64) time.Duration {
 	if !waiting || progress != t.progress {
 		t.progress, t.since = progress, time.Now()
@@ -201,6 +202,7 @@ func (l *loop) send(messages []session.Message) error {
 	return nil
 }
 
+// popBacklog removes the oldest unsent frame once the writer has taken it.
 func (l *loop) popBacklog() {
 	l.backlogBytes -= len(l.backlog[0])
 	l.backlog[0] = nil
