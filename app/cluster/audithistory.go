@@ -66,7 +66,7 @@ func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error
 			next++
 		}
 	}
-	return h.file.End(f)
+	return h.file.WriteEnd(f)
 }
 
 // writeCommit writes one signed commit, preceded by its device's key if that is not written yet. It fails with store.Trimmed for an
@@ -88,7 +88,7 @@ func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.
 			space,
 		)
 	}
-	return h.file.Commit(&audit.Commit{
+	return h.file.WriteCommit(&audit.Commit{
 		Space: space, Number: number, Generation: c.Generation, Time: c.Time, Outcome: c.Outcome,
 		Header: c.Sealed.Header, Payload: c.Sealed.Payload, Signature: c.Sealed.Signature, Removed: c.Redacted,
 	}, c.After)
@@ -103,7 +103,7 @@ func (h *historyWriter) writeDevice(device record.DeviceID) error {
 	}
 	h.written[device] = true
 	row, _ := h.replica.Tables.Row(record.ID(device))
-	return h.file.Device(audit.Device{ID: device.String(), Name: row.Title, Key: key})
+	return h.file.WriteDevice(audit.Device{ID: device.String(), Name: row.Title, Key: key})
 }
 
 // Signer returns this device, which signs audit exports.

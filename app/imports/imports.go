@@ -222,7 +222,7 @@ func (im *Imports) Chunk(_ context.Context, id string, number int, chunk []byte)
 
 // appendChunk appends a chunk to an encrypted upload.
 func (im *Imports) appendChunk(path string, chunk []byte) error {
-	file, err := im.box.Extend(path)
+	file, err := im.box.OpenAppend(path)
 	if err != nil {
 		return err
 	}

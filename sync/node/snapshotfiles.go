@@ -57,7 +57,7 @@ func (d snapshotDir) createTemp(prefix string) (snapshotFile, error) {
 	if d.box == nil {
 		return plainFile{part}, nil
 	}
-	sealing, err := d.box.Extend(part.Name())
+	sealing, err := d.box.OpenAppend(part.Name())
 	if err = errors.Join(err, part.Close()); err != nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ type Stamp uint64
 
 const logicalBits = 16
 
-// At returns the earliest stamp of an instant; instants before 1970 give zero.
+// At converts a time to a stamp: its Unix milliseconds with a logical counter of zero. Times before 1970 become zero.
 func At(t time.Time) Stamp {
 	ms := t.UnixMilli()
 	if ms < 0 {

@@ -35,7 +35,7 @@ type Fault struct {
 	Err      error  // the cause, or nil
 }
 
-// Error returns the operation, the sentence and the cause in one line.
+// Error returns the operation, the message for users, the code and the cause in one line.
 func (f *Fault) Error() string {
 	if f.Err != nil {
 		return fmt.Sprintf("%s: %s (%s): %v", f.Op, f.Sentence, f.Code, f.Err)
@@ -46,12 +46,12 @@ func (f *Fault) Error() string {
 // Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.Err }
 
-// New makes a fault without a cause.
+// New returns a fault without a cause. op names the failing function, such as "store.Open", and sentence is the message for users.
 func New(code Code, op, sentence string) *Fault {
 	return &Fault{Code: code, Op: op, Sentence: sentence}
 }
 
-// Newf makes a fault whose sentence is formatted.
+// Newf is New with a formatted message.
 func Newf(code Code, op, format string, args ...any) *Fault {
 	return New(code, op, fmt.Sprintf(format, args...))
 }

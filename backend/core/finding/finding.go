@@ -21,15 +21,15 @@ type Finding struct {
 	Notice bool
 }
 
-// Faults returns the findings that are errors and not just warnings.
-func Faults(findings []Finding) []Finding {
+// Errors returns the findings that make a definition invalid, leaving out the notices.
+func Errors(findings []Finding) []Finding {
 	return slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return f.Notice })
 }
 
 // Error combines all findings except warnings into one fault, or returns nil if there are none. subject names the definition at the
 // start of the message.
 func Error(findings []Finding, op, subject string) error {
-	findings = Faults(findings)
+	findings = Errors(findings)
 	if len(findings) == 0 {
 		return nil
 	}

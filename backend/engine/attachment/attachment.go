@@ -29,7 +29,7 @@ const (
 	itemSigned = "signed" // for a signature: the text that was signed
 )
 
-// Definition returns the definition of the field.
+// Definition returns the definition of the list field that holds a record's attachments.
 func Definition() record.Definition {
 	return record.Definition{Name: Field, Label: "Attachments", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true}
 }

@@ -61,7 +61,7 @@ func history(t *testing.T, commits int) []byte {
 	}
 	laptops := []*laptop{newLaptop("a"), newLaptop("b")}
 	for _, l := range laptops {
-		if err := w.Device(audit.Device{ID: record.DeviceOf(l.public()).String(), Name: "Laptop", Key: l.public()}); err != nil {
+		if err := w.WriteDevice(audit.Device{ID: record.DeviceOf(l.public()).String(), Name: "Laptop", Key: l.public()}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -77,11 +77,11 @@ func history(t *testing.T, commits int) []byte {
 			Space: lyon, Number: uint64(n), Generation: 1, Time: clock.Stamp(n), Outcome: outcome,
 			Header: sealed.Header, Payload: sealed.Payload, Signature: sealed.Signature,
 		}
-		if err := w.Commit(&c, record.Hash{}); err != nil {
+		if err := w.WriteCommit(&c, record.Hash{}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := w.End(record.Frontier{Space: lyon, Commit: uint64(commits), Chain: chain}); err != nil {
+	if err := w.WriteEnd(record.Frontier{Space: lyon, Commit: uint64(commits), Chain: chain}); err != nil {
 		t.Fatal(err)
 	}
 	return out.Bytes()
@@ -109,7 +109,7 @@ func withoutContent(t *testing.T, pin func(*record.RedactedCommit)) []byte {
 		t.Fatal(err)
 	}
 	l := newLaptop("a")
-	if err := w.Device(audit.Device{ID: record.DeviceOf(l.public()).String(), Key: l.public()}); err != nil {
+	if err := w.WriteDevice(audit.Device{ID: record.DeviceOf(l.public()).String(), Key: l.public()}); err != nil {
 		t.Fatal(err)
 	}
 	var chain record.Hash
@@ -139,11 +139,11 @@ func withoutContent(t *testing.T, pin func(*record.RedactedCommit)) []byte {
 			}
 		}
 		c.Outcome = raw
-		if err := w.Commit(&c, chain); err != nil {
+		if err := w.WriteCommit(&c, chain); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := w.End(record.Frontier{Space: lyon, Commit: 5, Chain: chain}); err != nil {
+	if err := w.WriteEnd(record.Frontier{Space: lyon, Commit: 5, Chain: chain}); err != nil {
 		t.Fatal(err)
 	}
 	return out.Bytes()

@@ -52,18 +52,18 @@ func (e Enclosure) Address() template.URL {
 	return template.URL("data:application/octet-stream;base64," + base64.StdEncoding.EncodeToString(e.Content))
 }
 
-// AddChapter starts a chapter.
+// AddChapter appends a chapter with introductory notes to the audit report. Later calls of Add put their sheets into it.
 func (d *Dossier) AddChapter(heading string, notes ...string) {
 	d.Chapters = append(d.Chapters, Chapter{Heading: heading, Notes: notes})
 }
 
-// Add appends a sheet to the last chapter.
+// Add appends a sheet, which shows one record, to the last chapter. AddChapter must have been called first.
 func (d *Dossier) Add(sheet Sheet) {
 	last := &d.Chapters[len(d.Chapters)-1]
 	last.Sheets = append(last.Sheets, sheet)
 }
 
-// AddFact adds a fact unless its text is empty.
+// AddFact adds a labelled value to the record's sheet, unless text is empty.
 func (s *Sheet) AddFact(label, text string) {
 	if text != "" {
 		s.Facts = append(s.Facts, Fact{label, text})

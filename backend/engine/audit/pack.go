@@ -55,7 +55,8 @@ func (d digest) sealLine(key, signature []byte) []byte {
 	return fmt.Appendf(d.signedMessage(), " %x %x%s", key, signature, commentEnds)
 }
 
-// Pack returns a dossier with an embedded history, sealed by a device that has edits in that history.
+// Pack returns an audit pack: one HTML file with the dossier, the compressed output of history in a comment, and a last line that signs
+// both. The signer must be a device that has edits in that history.
 func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, error) {
 	var pack bytes.Buffer
 	if err := dossier.Write(&pack); err != nil {
@@ -73,7 +74,7 @@ func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, e
 	return pack.Bytes(), nil
 }
 
-// IsPack recognises a pack by the first bytes of a file, even if one of them was changed.
+// IsPack reports whether the first bytes of a file look like an audit pack, even if one of them was changed.
 func IsPack(beginning []byte) bool {
 	return bytes.HasPrefix(beginning, []byte("<!doctype")) || bytes.Contains(beginning, []byte("<html lang"))
 }
@@ -91,27 +92,28 @@ func VerifyPack(pack []byte) (*Report, error) {
 	copy(claimed.Hash[:], hash)
 	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) ||
 		!ed25519.Verify(key, claimed.signedMessage(), signature) {
-		return nil, packAltered(
+		return nil, errPackAltered(
 			"the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently",
 		)
 	}
 	if found := digestOf(content); found != claimed {
-		return nil, packAltered(claimed.describeDifference(found, content))
+		return nil, errPackAltered(claimed.describeDifference(found, content))
 	}
 	_, encoded, _ := bytes.Cut(bytes.TrimSuffix(content, []byte(commentEnds)), []byte(historyBegins))
 	history, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(encoded)))
 	if err != nil {
-		return nil, packAltered("its history cannot be read")
+		return nil, errPackAltered("its history cannot be read")
 	}
 	v := newVerifier()
 	report, err := v.read(history)
 	if report.SealedBy = record.DeviceOf(key).String(); err == nil && !v.authors[record.DeviceOf(key)] {
-		return nil, packAltered("it is sealed by a device that has written nothing in its history")
+		return nil, errPackAltered("it is sealed by a device that has written nothing in its history")
 	}
 	return report, err
 }
 
-func packAltered(how string) error {
+// errPackAltered returns the Altered fault for an audit pack. how describes the difference.
+func errPackAltered(how string) error {
 	return fault.Newf(Altered, "audit.VerifyPack", "The pack was altered: %s.", how)
 }
 

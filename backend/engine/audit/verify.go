@@ -63,7 +63,7 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 	}
 	if err := lines.Err(); err != nil {
 		if errors.Is(err, bufio.ErrTooLong) {
-			return v.report, v.altered("is longer than any entry can be")
+			return v.report, v.errAltered("is longer than any entry can be")
 		}
 		return v.report, fault.Wrap(
 			err, fault.Unavailable, opVerify, "The file could not be read to its end. Copy it again and repeat the check.",
@@ -135,7 +135,7 @@ func (v *verifier) verifyLine(raw []byte) error {
 	}
 	switch {
 	case err != nil:
-		return v.altered("cannot be read")
+		return v.errAltered("cannot be read")
 	case l.Device.ID != "":
 		return v.addDevice(&l.Device)
 	case l.Commit.Space != "":
@@ -143,7 +143,7 @@ func (v *verifier) verifyLine(raw []byte) error {
 	case l.End.Space != "":
 		return v.verifyEnd(&l.End)
 	}
-	return v.altered("is of no known kind")
+	return v.errAltered("is of no known kind")
 }
 
 // verifyHead checks that the first line is a head in a supported format, and stores it in the report. err is the error from decoding
@@ -163,7 +163,7 @@ func (v *verifier) verifyHead(h Head, err error) error {
 func (v *verifier) addDevice(d *Device) error {
 	id, err := record.ParseDevice(d.ID)
 	if err != nil || len(d.Key) != ed25519.PublicKeySize || record.DeviceOf(d.Key) != id {
-		return v.altered("gives a device a key that is not its own")
+		return v.errAltered("gives a device a key that is not its own")
 	}
 	v.keys[id] = d.Key
 	v.report.Devices = len(v.keys)
@@ -178,32 +178,32 @@ func (v *verifier) verifyCommit(c *Commit) error {
 	}
 	s := v.space
 	if c.Space != s.name || c.Number != s.commits+1 {
-		return v.alteredAt(c, fmt.Sprintf("does not follow entry %d of %q: entries are missing or in another order", s.commits, s.name))
+		return v.errAlteredAt(c, fmt.Sprintf("does not follow entry %d of %q: entries are missing or in another order", s.commits, s.name))
 	}
 	sealed := record.Sealed{Header: c.Header, Payload: c.Payload, Signature: c.Signature}
 	edit, err := record.Open(sealed)
 	if err != nil {
-		return v.alteredAt(c, "holds an edit whose content is not what its author signed")
+		return v.errAlteredAt(c, "holds an edit whose content is not what its author signed")
 	}
 	var outcome record.Outcome
 	if err := record.Decode(c.Outcome, &outcome); err != nil {
-		return v.alteredAt(c, "holds a decision that cannot be read")
+		return v.errAlteredAt(c, "holds a decision that cannot be read")
 	}
 	if outcome.Commit != c.Number || outcome.Edit != edit.ID || outcome.Hash != sealed.Hash() || edit.Space != c.Space {
-		return v.alteredAt(c, "holds a decision about another edit")
+		return v.errAlteredAt(c, "holds a decision about another edit")
 	}
 	if why := s.editChainOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); why != "" {
-		return v.alteredAt(c, why)
+		return v.errAlteredAt(c, why)
 	}
 	if edit.Redacted() != c.Removed {
-		return v.alteredAt(c, "lacks its content, or should lack it")
+		return v.errAlteredAt(c, "lacks its content, or should lack it")
 	}
 	v.authors[edit.ID.Device] = true
 	return v.verifyChain(c, &outcome)
 }
 
-// verifyChain checks an outcome against the hash chain. For an erased commit, a later one confirms the chain hashes before and after
-// it.
+// verifyChain extends the space's hash chain by a commit and checks the result against the commit's chain hash. The hash of an erased
+// commit cannot be recomputed, so it is accepted until the redaction that erased it confirms it.
 func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	s := v.space
 	before := s.chain
@@ -211,14 +211,14 @@ func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	if c.Removed {
 		after, err := hex.DecodeString(c.Chain)
 		if err != nil || len(after) != len(s.chain) {
-			return v.alteredAt(c, "does not say how the history goes on behind it")
+			return v.errAlteredAt(c, "does not say how the history goes on behind it")
 		}
 		s.redacted++
 		s.chain = record.Hash(after)
 		s.removed[c.Number] = record.RedactedCommit{Number: c.Number, Before: before, After: s.chain}
 	}
 	if c.Chain != s.chain.String() {
-		return v.alteredAt(c, "holds a decision that is not the one that was agreed")
+		return v.errAlteredAt(c, "holds a decision that is not the one that was agreed")
 	}
 	if o.Redacts == nil {
 		return nil
@@ -267,14 +267,14 @@ func (v *verifier) verifyEnd(e *End) error {
 	s := v.space
 	switch {
 	case s == nil:
-		return v.altered("closes a space that has no entries")
+		return v.errAltered("closes a space that has no entries")
 	case e.Space != s.name || e.Last != s.commits:
-		return v.altered(fmt.Sprintf("says that %q has %d entries, but there are %d", e.Space, e.Last, s.commits))
+		return v.errAltered(fmt.Sprintf("says that %q has %d entries, but there are %d", e.Space, e.Last, s.commits))
 	case len(s.removed) > 0:
 		first := slices.Min(slices.Collect(maps.Keys(s.removed)))
-		return v.altered(fmt.Sprintf("ends %q, but no decision in it removed the content of entry %d", e.Space, first))
+		return v.errAltered(fmt.Sprintf("ends %q, but no decision in it removed the content of entry %d", e.Space, first))
 	case e.Chain != s.chain.String():
-		return v.altered(fmt.Sprintf("does not name the last entry of %q", e.Space))
+		return v.errAltered(fmt.Sprintf("does not name the last entry of %q", e.Space))
 	}
 	report := SpaceReport{Space: s.name, Commits: s.commits, Chain: e.Chain, Redacted: s.redacted}
 	for _, r := range s.editChains {
@@ -285,10 +285,12 @@ func (v *verifier) verifyEnd(e *End) error {
 	return nil
 }
 
-func (v *verifier) altered(why string) error {
+// errAltered returns the Altered fault for the current line. why completes the sentence "line 7 …".
+func (v *verifier) errAltered(why string) error {
 	return fault.Newf(Altered, opVerify, "The history was altered: line %d %s.", v.number, why)
 }
 
-func (v *verifier) alteredAt(c *Commit, why string) error {
+// errAlteredAt is errAltered for a line that holds a commit, and also names the commit's number and space.
+func (v *verifier) errAlteredAt(c *Commit, why string) error {
 	return fault.Newf(Altered, opVerify, "The history was altered: entry %d of %q (line %d) %s.", c.Number, c.Space, v.number, why)
 }

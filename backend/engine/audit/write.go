@@ -14,18 +14,20 @@ type Writer struct {
 	chain record.Hash
 }
 
-// NewWriter begins a history on w, which the caller buffers, flushes and closes.
+// NewWriter writes the first line of an exported history to w and returns a writer for the rest. The caller buffers, flushes and closes
+// w.
 func NewWriter(w io.Writer, head Head) (*Writer, error) {
 	head.Format = FormatVersion
 	out := json.NewEncoder(w)
 	return &Writer{out: out}, out.Encode(head)
 }
 
-// Device adds an author, before the first of its edits.
-func (w *Writer) Device(d Device) error { return w.out.Encode(d) }
+// WriteDevice writes the line that introduces a device and its public key. It must precede the device's first edit.
+func (w *Writer) WriteDevice(d Device) error { return w.out.Encode(d) }
 
-// Commit writes the next commit of a space, starting at number 1, and sets its chain hash. For an erased commit that hash is after.
-func (w *Writer) Commit(c *Commit, after record.Hash) error {
+// WriteCommit sets the chain hash of a space's next commit and writes it. Commits start at number 1. The hash of an erased commit
+// cannot be computed, so the caller supplies it in after.
+func (w *Writer) WriteCommit(c *Commit, after record.Hash) error {
 	if c.Number == 1 {
 		w.chain = record.Hash{}
 	}
@@ -36,8 +38,8 @@ func (w *Writer) Commit(c *Commit, after record.Hash) error {
 	return w.out.Encode(c)
 }
 
-// End closes the current space, whose replica is at frontier f. It fails with Altered if the written commits do not lead to f.
-func (w *Writer) End(f record.Frontier) error {
+// WriteEnd closes the current space, whose replica is at frontier f. It fails with Altered if the written commits do not lead to f.
+func (w *Writer) WriteEnd(f record.Frontier) error {
 	if w.chain != f.Chain {
 		return fault.Newf(Altered, "audit.Writer.End",
 			"The history of %q on this device is not the one that was agreed. Run “holdfast doctor”, and export it on another device.",

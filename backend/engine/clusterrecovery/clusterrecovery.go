@@ -33,7 +33,8 @@ type Coverage struct {
 	Commit     uint64       `json:"commit,string"`
 }
 
-// Covered returns the furthest backup coverage of each space. Unreadable entries are ignored.
+// Covered returns, for each space, the newest commit that a verified backup contains according to the cluster's recovery record, which
+// may be nil. Unreadable entries are ignored.
 func Covered(cluster *record.State) map[record.Space]Coverage {
 	covered := map[record.Space]Coverage{}
 	if cluster == nil {
@@ -47,7 +48,7 @@ func Covered(cluster *record.State) map[record.Space]Coverage {
 	return covered
 }
 
-// ReadCoverage decodes what Value encoded.
+// ReadCoverage decodes an element of FieldCovered, as Coverage.Value encodes it.
 func ReadCoverage(v record.Value) (c Coverage, err error) {
 	return c, json.Unmarshal([]byte(v.AsText()), &c)
 }
@@ -58,7 +59,7 @@ func (c Coverage) Value() (record.Value, error) {
 	return record.Text(string(raw)), err
 }
 
-// After reports whether c reaches further than another coverage of the same space.
+// After reports whether c has a later generation than another coverage of the same space, or a later commit in the same generation.
 func (c Coverage) After(than Coverage) bool {
 	return cmp.Or(cmp.Compare(c.Generation, than.Generation), cmp.Compare(c.Commit, than.Commit)) > 0
 }

@@ -134,7 +134,7 @@ func checkParserLimits(content string) (what string, at Position) {
 	return "", Position{}
 }
 
-// AddProblemAt reports a problem at a position. allowed lists the values that would be valid there, if that is known.
+// AddProblemAt reports a problem with a message at a position. allowed lists the values that would be valid there, if that is known.
 func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
 	d.problems = append(d.problems, Problem{
 		File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed,
@@ -187,7 +187,7 @@ func (d *Document) hasInvalidKey() bool {
 	return slices.ContainsFunc(d.invalidPaths, func(path string) bool { return strings.HasSuffix(path, ".key") })
 }
 
-// Locate returns the position of a path, or of its nearest ancestor that is in the file.
+// Locate returns the line and column of a YAML path such as "roles[2].may", or of its nearest ancestor that is in the file.
 func (d *Document) Locate(path string) Position {
 	for {
 		if at, known := d.positions[path]; known {

@@ -8,9 +8,9 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// approvalShape describes an approval policy. extra adds the fields that a group has only in some files.
-func approvalShape(means string, extra ...Field) Shape {
-	return Object(means,
+// approvalShape describes an approval policy. extra adds the entries that a group of approvers has only in some files.
+func approvalShape(description string, extra ...Field) Shape {
+	return Object(description,
 		Optional("days", Integer("after which whoever may approve by their role may decide alone")),
 		Required("groups", List("each has to agree", Object("", append([]Field{
 			Required("label", Text("what people call them")),
@@ -105,7 +105,8 @@ func (l *Loader) loadApprovals(file string) {
 	l.config.Approvals[KeyOf(file)] = l.parseApproval(d, "", &content)
 }
 
-// approvableKinds returns the kinds that are approved without a form, which excludes tickets.
+// approvableKinds returns the kinds that can have an approval policy file. Tickets are left out, because their request form supplies
+// the policy.
 func (s *Schema) approvableKinds() []string {
 	var names []string
 	for _, kind := range s.Kinds {

@@ -7,7 +7,8 @@ import (
 	"holdfast/backend/engine/policy"
 )
 
-// loadRoles loads the roles, and their rights for the kinds that were added after the first release.
+// loadRoles builds the access policy from the roles file and the files in rights/, which grant further actions to those roles. If the
+// roles file has problems, it reports them and leaves Policy nil.
 func (l *Loader) loadRoles() {
 	var content struct {
 		Roles []policy.Role `yaml:"roles"`

@@ -54,7 +54,7 @@ func slaOptionsShape() Shape {
 		Optional("steps", List(
 			"on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution",
 			Object("",
-				Required("clock", OneOf("which one", clockNames()...)),
+				Required("clock", OneOf("which one", slaMetricNames()...)),
 				Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
 			),
 		)),
@@ -67,8 +67,9 @@ func slaOptionsShape() Shape {
 	)
 }
 
-// clockNames returns the names of the SLA clocks, as configuration files write them.
-func clockNames() []string {
+// slaMetricNames returns the names of what an SLA measures, such as the response and resolution time, as configuration files write
+// them.
+func slaMetricNames() []string {
 	var names []string
 	for _, metric := range sla.Metrics() {
 		names = append(names, string(metric))
@@ -121,6 +122,7 @@ func (l *Loader) loadSLAOptions(file string) {
 	}
 }
 
+// slaKeys returns the keys of the SLA policies that have been loaded so far.
 func (l *Loader) slaKeys() []string {
 	var keys []string
 	for _, p := range l.config.SLA {

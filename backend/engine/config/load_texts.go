@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// loadTemplate loads one record template with its tasks, validates its field values and lets the sections complete it. A template
-// cannot set the number, status, priority or source.
+// loadTemplate adds one record template with its tasks to the configuration, after validating its field values and calling each
+// section's CompleteTemplate. A template cannot set the number, status, priority or source.
 func (l *Loader) loadTemplate(file string) {
 	content := Template{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
@@ -59,6 +59,7 @@ func (l *Loader) loadReply(file string) {
 	l.config.Replies = append(l.config.Replies, content)
 }
 
+// loadLetterhead loads the letterhead of printed documents into the configuration and reports the file's problems.
 func (l *Loader) loadLetterhead(file string) {
 	if d := l.Read(file, &l.config.Letterhead); d != nil {
 		l.Collect(d)

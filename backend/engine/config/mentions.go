@@ -10,7 +10,8 @@ import (
 // displayKeys are the YAML keys whose values are only displayed and never name a record.
 var displayKeys = []string{"label", "title", "description", "key", "category", "subcategory"}
 
-// Mentions reports whether a YAML file has a name as one of its values.
+// Mentions reports whether a YAML file may refer to a record by name: one of its values equals name, ignoring case and surrounding
+// spaces. Values that are only displayed, such as labels, do not count, and invalid YAML mentions nothing.
 func Mentions(content, name string) bool {
 	var document any
 	return decode(quoteHours(content), &document) == nil && containsValue(document, reference.Key(name))

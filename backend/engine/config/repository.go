@@ -39,6 +39,7 @@ func ParseHash(text string) (Hash, error) {
 	return Hash(text), nil
 }
 
+// object converts the hash to go-git's type.
 func (h Hash) object() plumbing.Hash { return plumbing.NewHash(string(h)) }
 
 // Repository is a bare git repository in a folder of its own. Native git can read it. It is safe for concurrent use; only one
@@ -265,6 +266,7 @@ func (r *Repository) RestoreBranch(ctx context.Context, branch string) (Hash, er
 	return head, r.Unpack(ctx, pack)
 }
 
+// backupFolder returns the folder beside the repository in which BackUpBranch stores its files.
 func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".git") + BackupSuffix }
 
 func (r *Repository) backupFile(branch string) string { return filepath.Join(r.backupFolder(), branch) }

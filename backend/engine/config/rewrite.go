@@ -73,6 +73,7 @@ func blockEntries(node ast.Node) ([]*ast.MappingValueNode, bool) {
 	return nil, false
 }
 
+// lineOf returns the line, counted from 0, of a mapping entry's key.
 func lineOf(entry *ast.MappingValueNode) int { return entry.Key.GetToken().Position.Line - 1 }
 
 // firstLine returns the line, counted from 0, on which a list item starts.

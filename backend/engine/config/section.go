@@ -40,7 +40,7 @@ func SectionValue[T any](c *Configuration, name string) T {
 	return value
 }
 
-// loadSections loads the sections of one stage.
+// loadSections calls Load on each ITSM area's section that belongs to the loading stage, and stores the results for SectionValue.
 func (l *Loader) loadSections(stage Stage) {
 	for _, section := range l.schema.Sections {
 		if section.Stage == stage {

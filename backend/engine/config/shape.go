@@ -30,31 +30,34 @@ type Field struct {
 	Shape    Shape  `json:"shape"`
 }
 
-// Object returns the shape of a mapping with a fixed set of fields.
-func Object(means string, fields ...Field) Shape {
-	return Shape{Type: ShapeObject, Means: means, Fields: fields}
+// Object returns the shape of a mapping with a fixed set of fields. Here and in the other constructors, description explains the value
+// to users.
+func Object(description string, fields ...Field) Shape {
+	return Shape{Type: ShapeObject, Means: description, Fields: fields}
 }
 
 // List returns the shape of a list of items.
-func List(means string, item Shape) Shape { return Shape{Type: ShapeList, Means: means, Item: &item} }
+func List(description string, item Shape) Shape {
+	return Shape{Type: ShapeList, Means: description, Item: &item}
+}
 
 // MapOf returns the shape of a mapping from arbitrary names to items.
-func MapOf(means string, item Shape) Shape {
-	return Shape{Type: ShapeMap, Means: means, Item: &item}
+func MapOf(description string, item Shape) Shape {
+	return Shape{Type: ShapeMap, Means: description, Item: &item}
 }
 
 // Text returns the shape of a string.
-func Text(means string) Shape { return Shape{Type: ShapeText, Means: means} }
+func Text(description string) Shape { return Shape{Type: ShapeText, Means: description} }
 
 // Integer returns the shape of a whole number.
-func Integer(means string) Shape { return Shape{Type: ShapeInteger, Means: means} }
+func Integer(description string) Shape { return Shape{Type: ShapeInteger, Means: description} }
 
 // Flag returns the shape of a boolean.
-func Flag(means string) Shape { return Shape{Type: ShapeFlag, Means: means} }
+func Flag(description string) Shape { return Shape{Type: ShapeFlag, Means: description} }
 
 // OneOf returns the shape of a string that must be one of the choices.
-func OneOf(means string, choices ...string) Shape {
-	return Shape{Type: ShapeChoice, Means: means, Choices: choices}
+func OneOf(description string, choices ...string) Shape {
+	return Shape{Type: ShapeChoice, Means: description, Choices: choices}
 }
 
 // Required returns a field that an object must have.

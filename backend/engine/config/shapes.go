@@ -128,7 +128,7 @@ func (s *Schema) Describe(file string) (FileShape, bool) {
 	return FileShape{}, false
 }
 
-// shapeOf returns the shape of a file, which may be named by its stored path or by the path that people know.
+// shapeOf returns the shape of a file, or the zero shape for an unknown one. file may be given before or after StoredPath is applied.
 func (s *Schema) shapeOf(file string) Shape {
 	described, _ := s.Describe(s.StoredPath(file))
 	return described.Shape
@@ -168,8 +168,8 @@ func WorkflowShape() Shape {
 
 // prioritiesShape describes the file with the scales of impact, urgency and priority, and the priority matrix.
 func prioritiesShape() Shape {
-	scale := func(means string) Shape {
-		return List(means+", the most serious first", Object("",
+	scale := func(description string) Shape {
+		return List(description+", the most serious first", Object("",
 			Required("key", Text("stable: tickets hold it")),
 			Required("label", Text("what people call it")),
 			Optional("means", Text("one line that helps to choose")),

@@ -113,6 +113,7 @@ func parseRoles(text string) (file map[string]any, roles []any) {
 	return file, roles
 }
 
+// roleKey returns the entry "key" of a role that was decoded from YAML, or nil.
 func roleKey(role any) any {
 	named, _ := role.(map[string]any)
 	return named["key"]

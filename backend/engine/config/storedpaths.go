@@ -19,6 +19,7 @@ func (s *Schema) StoredPath(file string) string {
 	return file
 }
 
+// laterWorkflowPath returns where the workflow of a kind that was added after the first release is stored; see StoredPath.
 func laterWorkflowPath(kind string) string { return strings.Replace(filesLaterWorkflow, "*", kind, 1) }
 
 // hasOwnWorkflowFile reports whether a section declares the workflow file of a kind, directly in the workflows folder.

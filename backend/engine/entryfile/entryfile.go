@@ -24,7 +24,7 @@ const ItemFiles = "files"
 // noFiles is stored for an empty list, because an empty text is no value.
 const noFiles = "none"
 
-// List returns the value of ItemFiles.
+// List encodes the ids of the files that a reply or note includes, as the value to store under its key ItemFiles.
 func List(files []record.ID) record.Value {
 	return record.Text(cmp.Or(strings.Join(uuid.UUIDs(files).Strings(), " "), noFiles))
 }
@@ -49,8 +49,8 @@ type entry struct {
 	note bool
 }
 
-// Of builds the index of a record. A file belongs to an entry that lists it or arrived with it. An entry without a list also gets the
-// files of its author that its text embeds or, for a reply, names.
+// Of works out which attachments of a record belong to which of its entries (replies and notes). A file belongs to an entry that lists
+// it or arrived with it. An entry without a list also gets the files of its author that its text embeds or, for a reply, names.
 func Of(state *record.State) *Index {
 	x := &Index{
 		files: attachment.Of(state), byEntry: map[record.ID][]attachment.File{},

@@ -16,7 +16,7 @@ const (
 // confirmMonths is how long a confirmation of contact details is valid.
 const confirmMonths = 6
 
-// ContactStale reports whether a person must confirm their contact details again.
+// ContactStale reports whether a person has never confirmed their contact details, or last did so at least confirmMonths ago.
 func ContactStale(person *record.State, now time.Time) bool {
 	return !person.Time(FieldConfirmedAt).AddDate(0, confirmMonths, 0).After(now)
 }

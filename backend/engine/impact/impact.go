@@ -85,8 +85,9 @@ const (
 	RecordsMax = 20_000
 )
 
-// Walk traverses the graph breadth-first from the given records, visiting each once. Records reached by hard links come first, the
-// nearest before the others.
+// Walk returns the dependency graph around the given records: what breaks with them or what they need, depending on direction. It
+// searches breadth-first, within the limits, along the links that propagate a failure. Records behind a backup or connection link are
+// added last, marked as Degraded, and not followed further.
 func Walk(from []record.ID, direction Direction, relations Relations, limits Limits) Graph {
 	w := walk{nodeIndex: map[record.ID]int{}, limits: limits}
 	for _, id := range from {
@@ -183,8 +184,8 @@ func (w *walk) markCycles() {
 	}
 }
 
-// Reach returns the given records and all that fail with them, or that they need, up to the maximum limits. It omits records that only
-// lose a backup or a connection.
+// Reach returns the given records and those that fail with them (Breaks) or that they need (Needs), within DepthMax and RecordsMax. It
+// omits records that only lose a backup or a connection.
 func Reach(from []record.ID, direction Direction, relations Relations) (reached []record.ID) {
 	for _, node := range Walk(from, direction, relations, Limits{Steps: DepthMax, Records: RecordsMax}).Nodes {
 		if !node.Degraded {

@@ -58,7 +58,8 @@ func DefaultType(one, other *record.Kind) string {
 	return RelatesTo
 }
 
-// Counted defines a count of the records of a kind that are linked with the given type.
+// Counted defines a list column, with a name and a label, that shows how many records of a kind are linked to each row by the link type
+// as.
 func Counted(name, label, as, kind string) record.Counted {
 	linkType, _ := Of(as)
 	return record.Counted{Name: name, Label: label, As: as, From: linkType.Inverse, Kind: kind}

@@ -47,15 +47,15 @@ const (
 	Override = "override"
 )
 
-// ActionsOf returns the actions of an area that inherits the grants of the area like until a role mentions it. many is the plural for
-// the labels, such as "problems".
-func ActionsOf(area, like, many string) []Action {
+// ActionsOf returns the create, edit, assign, resolve and priority override actions of an area, such as "problem.create". Until a role
+// mentions the area, each is granted to whoever has the same action in fallbackArea. plural is used in the labels, such as "problems".
+func ActionsOf(area, fallbackArea, plural string) []Action {
 	actions := make([]Action, 0, 5)
 	for _, verb := range []string{Create, Edit, Assign, Resolve} {
-		actions = append(actions, Action{Name: area + "." + verb, Label: verb + " " + many, Like: like + "." + verb})
+		actions = append(actions, Action{Name: area + "." + verb, Label: verb + " " + plural, Like: fallbackArea + "." + verb})
 	}
 	return append(actions, Action{
-		Name: area + "." + Override, Label: "set the priority of " + many + " by hand", Like: like + "." + Override,
+		Name: area + "." + Override, Label: "set the priority of " + plural + " by hand", Like: fallbackArea + "." + Override,
 	})
 }
 

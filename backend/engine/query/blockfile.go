@@ -64,6 +64,7 @@ func (s *blockSealer) advance() {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+// checksum returns the CRC-32C of the current block's associated data and content.
 func (s *blockSealer) checksum(content []byte) uint32 {
 	return crc32.Update(crc32.Checksum(s.associatedData, castagnoli), castagnoli, content)
 }
@@ -122,8 +123,10 @@ func (w *blockWriter) writeString(text string) {
 	}
 }
 
+// writeInt writes a non-negative number as a string that holds its varint.
 func (w *blockWriter) writeInt(n int) { w.writeString(string(binary.AppendUvarint(nil, uint64(n)))) }
 
+// writeStrings writes a count followed by the strings.
 func (w *blockWriter) writeStrings(all []string) {
 	w.writeInt(len(all))
 	for _, text := range all {

@@ -71,8 +71,8 @@ func (t *Table) matchingWithKey(facet, key string, matching *roaring.Bitmap) *ro
 	return roaring.And(matching, column.bitmaps[code])
 }
 
-// Days groups the matching records by a date field. Each group spans from one bound to the next, and has its count and its first
-// q.Limit rows in date order.
+// Days groups the matching records by a date field, for a calendar view. Group i covers the time from bounds[i] up to bounds[i+1], and
+// has its count and its first q.Limit rows in date order. An invalid request is an Invalid fault.
 func (t *Table) Days(q Request, date string, bounds []clock.Stamp) ([]Group, error) {
 	const op = "query.Days"
 	q.Order, q.Descending = date, false

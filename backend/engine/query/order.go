@@ -23,6 +23,7 @@ type sortIndex struct {
 // rebuildDivisor limits incremental updates: once more than about 1/rebuildDivisor of the rows have moved, the index is rebuilt.
 const rebuildDivisor = 4
 
+// compare orders sort keys by number, then by text.
 func (k *Key) compare(other *Key) int {
 	if c := cmp.Compare(k.Number, other.Number); c != 0 {
 		return c
@@ -77,6 +78,7 @@ type keyedRow struct {
 	at  uint32
 }
 
+// compare orders rows by sort key, then by row number.
 func (r *keyedRow) compare(other *keyedRow) int {
 	if c := r.key.compare(&other.key); c != 0 {
 		return c
@@ -110,7 +112,7 @@ func (s *sortIndex) countBefore(sorted []uint32, p *keyedRow) int {
 // invalidate discards the index, so that the next use rebuilds it.
 func (s *sortIndex) invalidate() { s.sorted, s.moved, s.invalid = nil, nil, true }
 
-// deferMove notes a row that has to be placed at the next use.
+// deferMove notes a row that the next refresh has to sort into place. If too many are waiting, it invalidates the whole index instead.
 func (s *sortIndex) deferMove(at uint32) {
 	if s.moved = append(s.moved, at); len(s.moved) > bulkRows+len(s.sorted)/rebuildDivisor {
 		s.invalidate()
@@ -153,6 +155,7 @@ func (s *sortIndex) positionOf(at uint32) int {
 	})
 }
 
+// isStale reports whether refresh must run before the index is read.
 func (s *sortIndex) isStale() bool { return s.invalid || len(s.moved) > 0 }
 
 // refresh brings sorted up to date with the live rows. It places only the moved rows, unless the index was invalidated.

@@ -42,7 +42,8 @@ const (
 // Phase returns the workflow phase of a record, or "".
 type Phase func(*record.State) string
 
-// SpecFor derives the specification of a table from the definitions of the kinds that share it.
+// SpecFor derives a table's facets, sort orders and date and number columns from the fields of the kinds that share it. phase returns a
+// record's workflow phase, for FacetPhase.
 func SpecFor(kinds []record.Kind, phase Phase) Spec {
 	var spec Spec
 	state := ""
@@ -160,6 +161,7 @@ func fieldsOf(kinds []record.Kind) []record.Definition {
 // never stands for a missing date, so that such rows sort last.
 const never clock.Stamp = math.MaxInt64
 
+// orNever returns date or, if it is unset, the largest stamp, so that rows without a date sort last.
 func orNever(date clock.Stamp) clock.Stamp { return cmp.Or(date, never) }
 
 // siteOf returns the site of a record's space. For a record that all sites share, it returns the record's own site field, if set.
@@ -178,6 +180,7 @@ func keysOf(key string) []string {
 	return []string{key}
 }
 
+// orNone returns keys or, if there are none, the single facet key None.
 func orNone(keys []string) []string {
 	if len(keys) == 0 {
 		return []string{None}
@@ -185,7 +188,7 @@ func orNone(keys []string) []string {
 	return keys
 }
 
-// syncMarks returns a record's keys in FacetMark.
+// syncMarks returns a record's keys in FacetMark, which say whether it has tentative edits, conflicting values or parked edits.
 func syncMarks(s *Source) []string {
 	var keys []string
 	if s.State.Pending > 0 {
@@ -214,6 +217,7 @@ func numberKey(row *Row) Key {
 	return Key{Number: n, Text: number[:digits]}
 }
 
+// titleKey sorts rows by title, ignoring case.
 func titleKey(row *Row) Key { return Key{Text: strings.ToLower(row.Title)} }
 
 // facetValuesFunc returns the function that computes a row's facet keys for a field.

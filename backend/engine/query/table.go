@@ -448,5 +448,5 @@ type Version struct {
 	revision uint64
 }
 
-// Version returns the table's current version.
+// Version returns a comparable value that changes whenever the table is updated or rebuilt, for use as a cache key.
 func (t *Table) Version() Version { return Version{t, t.Revision()} }

@@ -34,6 +34,7 @@ type tableSet struct {
 	tables []*Table
 }
 
+// tables returns the current tables, which Redefine may replace at any time.
 func (t *Tables) tables() []*Table { return t.current.Load().tables }
 
 // TablesConfig configures NewTables.

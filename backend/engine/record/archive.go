@@ -14,7 +14,8 @@ const FieldArchived = "archived"
 // archivedField is the definition of FieldArchived, which every kind has implicitly.
 var archivedField = Definition{Name: FieldArchived, Label: "Archived", Rule: RuleRegister, Type: TypeFlag}
 
-// SeenAll returns the newest edit of each incarnation in the record. OpArchive and OpRestore use it as Seen.
+// SeenAll returns the newest edit of each incarnation that contributed to the record. OpArchive and OpRestore list these in
+// Mutation.Seen, so that concurrent edits can be recognised.
 func (s *State) SeenAll() []EditID {
 	var seen []EditID
 	note := func(ids []EditID) { seen = addAllNewest(seen, ids) }
@@ -35,7 +36,8 @@ func (s *State) SeenAll() []EditID {
 	return filterOut(seen, EditID.IsZero)
 }
 
-// SeenIn returns the Seen list for a mutation of the field: Field.Seen plus, on an archived record, the edits that archived it.
+// SeenIn returns the edits to list in Mutation.Seen when changing a field: those behind its current values, and those that archived or
+// restored the record.
 func (s *State) SeenIn(field string) []EditID {
 	f := s.Fields[field]
 	seen := f.Seen()
@@ -104,7 +106,8 @@ func (e *editMerger) keepActive(s *State, id EditID) {
 	s.Fields[FieldArchived] = f
 }
 
-// deriveArchived sorts the register so that a value that keeps the record active comes first, and updates State.Archived.
+// deriveArchived sets State.Archived from the values of FieldArchived. It sorts them so that, of concurrent values, one that keeps the
+// record active wins.
 func (s *State) deriveArchived() {
 	f := s.Fields[FieldArchived]
 	f.Values = slices.Clone(f.Values)
@@ -118,4 +121,5 @@ func (s *State) deriveArchived() {
 	s.Archived = f.isArchived()
 }
 
+// isArchived reports whether the winning value of f, which must be the field FieldArchived, is true.
 func (f *Field) isArchived() bool { return len(f.Values) > 0 && f.Values[0].Value.AsFlag() }

@@ -23,6 +23,7 @@ var (
 	}.DecMode())
 )
 
+// mustMode returns a CBOR encoding or decoding mode, and panics if its options were invalid.
 func mustMode[M any](mode M, err error) M {
 	if err != nil {
 		panic(err) // the options are constants, so this is a programming error
@@ -42,6 +43,7 @@ func Decode(raw []byte, into any) error {
 	return nil
 }
 
+// errUnreadable wraps an error from decoding another device's data as an Invalid fault.
 func errUnreadable(err error) error {
 	return fault.Wrap(
 		err, fault.Invalid, "record.Decode", "Data from another device could not be read. It was set aside; nothing was changed.",

@@ -104,7 +104,8 @@ func newEvaluation(r Reader, rules Rules, kinds Catalogue, e *Edit, received clo
 	}
 }
 
-// run applies the edit, its consequences, record numbers and uniqueness. It returns a Reason if a guard rejects the edit.
+// run applies the edit's mutations to the working copies, followed by its consequences, which are the mutations that the rules derive
+// from it. It then numbers new records and marks duplicates of unique values. It returns a Reason if the edit is rejected.
 func (e *evaluation) run() (*Reason, error) {
 	if e.edit.Action == ActionRedact && !slices.ContainsFunc(e.edit.Mutations, func(m Mutation) bool { return m.Op.Redacts() }) {
 		return &Reason{Code: ReasonMisfit, Sentence: "The change says that it removes something for good, and removes nothing."}, nil

@@ -178,11 +178,13 @@ func (h *historyBuilder) addConsequenceRows() {
 	}
 }
 
+// isInternal reports whether a record existed before the edit and is of a kind that is hidden from people.
 func (h *historyBuilder) isInternal(id ID) bool {
 	s := h.before(id)
 	return s != nil && Internal(s.Kind)
 }
 
+// hasRowFor reports whether a history row for the record's field has already been built.
 func (h *historyBuilder) hasRowFor(id ID, field string) bool {
 	return slices.ContainsFunc(h.rows[id], func(c Change) bool { return c.Field == field })
 }
@@ -251,6 +253,7 @@ func (h *historyBuilder) addRowsForWrite(w *Write) {
 // actionInherit is the action in the history row of a record whose duplicate value was released by another record.
 const actionInherit = "inherit"
 
+// effectiveTime returns the time that the leader assigned to the edit. The edit must have an outcome.
 func (h *historyBuilder) effectiveTime() clock.Stamp { return h.outcome.Effective }
 
 // addSetDiffRows adds a row for each element that a write adds to or removes from a set.

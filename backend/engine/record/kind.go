@@ -56,7 +56,8 @@ type Condition struct {
 	Values []string // keys of choices, or texts
 }
 
-// Shown reports whether forms show the field. value returns the record's other fields.
+// Shown reports whether forms show the field: it has no ShownWhen conditions, or at least one of them holds. value returns the record's
+// value of another field.
 func (d *Definition) Shown(value func(field string) Value) bool {
 	if len(d.ShownWhen) == 0 {
 		return true

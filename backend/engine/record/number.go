@@ -47,6 +47,7 @@ func Provisional(kind *Kind, space Space, id ID) string {
 	return fmt.Sprintf("%s~%02X%02X", numberPrefix(kind, space), id[14], id[15])
 }
 
+// formatNumber returns the n-th record number of a kind in a space, such as "INC-LYO-00042".
 func formatNumber(kind *Kind, space Space, n int64) string {
 	return fmt.Sprintf("%s%05d", numberPrefix(kind, space), n)
 }

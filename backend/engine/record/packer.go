@@ -49,19 +49,34 @@ func (t *internTable[T]) intern(value T) uint64 {
 	return uint64(len(t.list) - 1)
 }
 
-func (p *packer) uint(n uint64)       { p.body = binary.AppendUvarint(p.body, n) }
-func (p *packer) int(n int64)         { p.body = binary.AppendVarint(p.body, n) }
-func (p *packer) byte(b byte)         { p.body = append(p.body, b) }
-func (p *packer) raw(b []byte)        { p.body = append(p.body, b...) }
-func (p *packer) internedID(id ID)    { p.uint(p.ids.intern(id)) }
-func (p *packer) origin(o Origin)     { p.uint(p.origins.intern(o)) }
+// uint writes an unsigned varint.
+func (p *packer) uint(n uint64) { p.body = binary.AppendUvarint(p.body, n) }
+
+// int writes a signed varint.
+func (p *packer) int(n int64) { p.body = binary.AppendVarint(p.body, n) }
+
+// byte writes one byte.
+func (p *packer) byte(b byte) { p.body = append(p.body, b) }
+
+// raw writes bytes without a length prefix.
+func (p *packer) raw(b []byte) { p.body = append(p.body, b...) }
+
+// internedID writes an id as its index in the table of ids, adding it there if it is new.
+func (p *packer) internedID(id ID) { p.uint(p.ids.intern(id)) }
+
+// origin writes an origin as its index in the table of origins, adding it there if it is new.
+func (p *packer) origin(o Origin) { p.uint(p.origins.intern(o)) }
+
+// stamp writes a stamp as its milliseconds and its counter.
 func (p *packer) stamp(s clock.Stamp) { p.body = appendStamp(p.body, s) }
 
+// text writes a length-prefixed string.
 func (p *packer) text(s string) {
 	p.uint(uint64(len(s)))
 	p.body = append(p.body, s...)
 }
 
+// value writes a value's CBOR bytes with a length prefix.
 func (p *packer) value(v Value) {
 	p.uint(uint64(len(v)))
 	p.body = append(p.body, v...)
@@ -157,8 +172,11 @@ func (u *unpacker) take(n int) []byte {
 	return out
 }
 
+// byte reads one byte.
 func (u *unpacker) byte() byte { return u.take(1)[0] }
-func (u *unpacker) id() ID     { return ID(u.take(16)) }
+
+// id reads an id that is stored as its 16 bytes.
+func (u *unpacker) id() ID { return ID(u.take(16)) }
 
 // uint reads an unsigned varint.
 func (u *unpacker) uint() uint64 {
@@ -200,6 +218,7 @@ func (u *unpacker) span() []byte {
 	return out
 }
 
+// text reads a length-prefixed string into new memory.
 func (u *unpacker) text() string { return string(u.span()) }
 
 // value reads a value that aliases the input, or nil.
@@ -211,6 +230,7 @@ func (u *unpacker) value() Value {
 	return Value(span[:len(span):len(span)])
 }
 
+// stamp reads a stamp's milliseconds and counter.
 func (u *unpacker) stamp() clock.Stamp {
 	return clock.Stamp(u.uint())<<16 | clock.Stamp(u.uint()&0xffff)
 }
@@ -226,9 +246,13 @@ func readTableEntry[T any](u *unpacker, from []T) T {
 	return from[n]
 }
 
+// internedID reads an index into the table of ids and returns that id.
 func (u *unpacker) internedID() ID { return readTableEntry(u, u.ids) }
+
+// origin reads an index into the table of origins and returns that origin.
 func (u *unpacker) origin() Origin { return readTableEntry(u, u.origins) }
 
+// edit reads an edit id as the index of its incarnation and its sequence number.
 func (u *unpacker) edit() EditID {
 	return EditID{Incarnation: readTableEntry(u, u.incarnations), Sequence: u.uint()}
 }

@@ -100,6 +100,7 @@ func VerifyBatch(key ed25519.PublicKey, run []Sealed) error {
 // headerBytesMax is the maximum size of an encoded header.
 const headerBytesMax = 1024
 
+// errTooLarge returns the Invalid fault for an edit that exceeds limit.EditBytesMax.
 func errTooLarge(op string) error {
 	return fault.Newf(fault.Invalid, op, "The change is larger than %d KiB. Add large content as an attachment.", limit.EditBytesMax>>10)
 }
@@ -141,4 +142,5 @@ func checkPayload(p *Payload) string {
 	return ""
 }
 
+// validName reports whether name is UTF-8 of at most limit.NameBytesMax bytes. It may be empty.
 func validName(name string) bool { return len(name) <= limit.NameBytesMax && utf8.ValidString(name) }

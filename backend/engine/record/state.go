@@ -98,7 +98,8 @@ type Item struct {
 	Value Value
 }
 
-// Shown returns the value to show for a register-like field, or nil when the field is empty.
+// Shown returns a field's current value, which is the winning one if there are conflicting values. It returns nil for an empty field
+// and for sets, lists and counters.
 func (s *State) Shown(field string) Value {
 	f := s.Fields[field]
 	if len(f.Values) == 0 {

@@ -124,7 +124,8 @@ func (e *evaluation) leaveQueue(holder *State, i int) {
 	e.markModified(holder.ID, fieldWaiting)
 }
 
-// firstInQueue returns the index of the element with the smallest add, so that the choice is deterministic.
+// firstInQueue picks which of the records that wait for a unique value gets it, and returns its index. It takes the one queued by the
+// smallest edit id, so that the choice is deterministic.
 func firstInQueue(elements []Element) int {
 	first := 0
 	for i := range elements {

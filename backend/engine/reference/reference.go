@@ -14,7 +14,7 @@ import (
 // Name is a record's name or id as a configuration file writes it.
 type Name struct{ File, Text string }
 
-// Key returns the form in which names are compared.
+// Key returns a name in lower case and without surrounding spaces, the form in which names are compared.
 func Key(name string) string { return strings.ToLower(strings.TrimSpace(name)) }
 
 // Tenure is a period in which a record had a name.
@@ -24,14 +24,15 @@ type Tenure struct {
 	From, To clock.Stamp // To is zero while the record has the name
 }
 
-// Renamed reports whether one of a record's name fields was written after its creation. Only then do its tenures need its history.
+// Renamed reports whether one of a record's name fields was written after its creation. Only then does Tenures need the record's
+// history.
 func Renamed(state *record.State, fields []string) bool {
 	return slices.ContainsFunc(fields, func(field string) bool {
 		return len(state.Fields[field].Values) > 0 && state.Origin(field).Edit != state.Created.Edit
 	})
 }
 
-// Tenures lists every name that a record has or had in the given fields.
+// Tenures returns every name that a record has or had in the given fields, each with the period in which it had it.
 func Tenures(state *record.State, fields []string, history []record.Change) (all []Tenure) {
 	for _, field := range fields {
 		current := Tenure{Record: state.ID, From: state.Created.At}
@@ -58,8 +59,9 @@ func Tenures(state *record.State, fields []string, history []record.Change) (all
 	return all
 }
 
-// Resolve picks, from all tenures of one name, the records that the name means. published returns the time since which the file
-// contains the name, and is called only if the name has passed from one record to another. All records that share the name today count.
+// Resolve returns the records that a name in a configuration file refers to, given all periods in which a record had that name. If the
+// name has passed from one record to another, it means the record that had it when the file began to contain it; published returns that
+// time and is called only then. If that record still has the name, all others that have it today are included.
 func Resolve(tenures []Tenure, published func() clock.Stamp) []record.ID {
 	current := recordsOf(tenures, func(t Tenure) bool { return t.To == 0 })
 	if all := recordsOf(tenures, func(Tenure) bool { return true }); len(all) <= 1 || len(all) == len(current) {
@@ -76,25 +78,25 @@ func Resolve(tenures []Tenure, published func() clock.Stamp) []record.ID {
 	return meant
 }
 
-// nearest returns the first tenure after an instant, because a file may be published before the record exists, or else the last before
-// it.
+// nearest returns the first tenure that starts after at, because a file may be published before the record exists. If there is none, it
+// returns the one that ended last.
 func nearest(tenures []Tenure, at clock.Stamp) Tenure {
 	later := slices.DeleteFunc(slices.Clone(tenures), func(t Tenure) bool { return t.From <= at })
 	if len(later) > 0 {
-		return slices.MinFunc(later, func(a, b Tenure) int { return cmp.Or(cmp.Compare(a.From, b.From), byID(a.Record, b.Record)) })
+		return slices.MinFunc(later, func(a, b Tenure) int { return cmp.Or(cmp.Compare(a.From, b.From), compareIDs(a.Record, b.Record)) })
 	}
-	return slices.MaxFunc(tenures, func(a, b Tenure) int { return cmp.Or(cmp.Compare(a.To, b.To), byID(a.Record, b.Record)) })
+	return slices.MaxFunc(tenures, func(a, b Tenure) int { return cmp.Or(cmp.Compare(a.To, b.To), compareIDs(a.Record, b.Record)) })
 }
 
-// recordsOf returns the sorted, distinct ids of the records whose tenures counts accepts.
-func recordsOf(tenures []Tenure, counts func(Tenure) bool) (ids []record.ID) {
+// recordsOf returns the sorted, distinct ids of the records that have a tenure for which include is true.
+func recordsOf(tenures []Tenure, include func(Tenure) bool) (ids []record.ID) {
 	for _, tenure := range tenures {
-		if counts(tenure) {
+		if include(tenure) {
 			ids = append(ids, tenure.Record)
 		}
 	}
-	slices.SortFunc(ids, byID)
+	slices.SortFunc(ids, compareIDs)
 	return slices.Compact(ids)
 }
 
-func byID(a, b record.ID) int { return slices.Compare(a[:], b[:]) }
+func compareIDs(a, b record.ID) int { return slices.Compare(a[:], b[:]) }

@@ -36,7 +36,8 @@ var specialFolds = map[rune]foldedLetter{
 	'ı': {"i", "i"},
 }
 
-// fold returns the folded spellings of a character. They are empty for an accent and for a character that is not part of a word.
+// fold returns the spellings under which a character is indexed: in lower case and without accent, and also expanded where that is
+// usual, as in u and ue for ü. They are empty for an accent and for a character that is not part of a word.
 func fold(r rune) foldedLetter {
 	if r < foldTableSize {
 		return foldTable[r]

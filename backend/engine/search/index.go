@@ -302,7 +302,7 @@ func (in *Index) matchAll(ctx context.Context, clauses []clause, kinds []string,
 	return nil, nil
 }
 
-// parts returns all parts, newest first.
+// parts returns the memtables and segments that a search has to read, newest first.
 func (in *Index) parts() []part {
 	parts := []part{in.active}
 	if in.flushing != nil {

@@ -85,8 +85,8 @@ func isNumberQuery(clauses []clause) bool {
 	return len(clauses) == 1 && len(clauses[0].words) == 1 && strings.Trim(clauses[0].words[0][0], "0123456789") == ""
 }
 
-// resolveCompounds returns a copy of the clauses in which those whose compound exists in the index are marked. They need no phrase
-// search, which would be slow because their words may occur in every document.
+// resolveCompounds returns a copy of the clauses with useCompound set where the index has the whole clause, such as an address or a
+// record number, as one term. Those need no phrase search, which would be slow because their words may occur in every document.
 func resolveCompounds(parts []part, clauses []clause) []clause {
 	known := func(d clause) bool {
 		return slices.ContainsFunc(parts, func(p part) bool {
@@ -123,7 +123,7 @@ func wantedKinds(known, wanted []string) []bool {
 	return included
 }
 
-// matchClause scores the documents that match one clause.
+// matchClause scores the documents that match one clause of the query, which is a word, a phrase or a compound such as an address.
 func (m *matcher) matchClause(d clause) error {
 	switch {
 	case d.useCompound:

@@ -37,8 +37,8 @@ func newMemtable() *memtable {
 	return &memtable{docTable: newDocTable(0), termNumbers: map[string]uint32{}}
 }
 
-// put indexes a document, or adds a tombstone if it is Gone. Names are indexed first, then the title, because a term keeps the class of
-// its first occurrence.
+// put indexes a document, or adds a tombstone if it is Gone. Names are indexed first, then the title, then the text, because a term is
+// ranked by where it first occurs.
 func (m *memtable) put(d *Document) {
 	if d.Gone {
 		m.add(d.ID, docInfo{kind: tombstoneKind})
@@ -144,5 +144,5 @@ func (m *memtable) readPositions(e postingsRef, into []byte) ([]byte, error) {
 	return append(into[:0], m.lists[e.offset].positions...), nil
 }
 
-// documents implements part.
+// documents returns the table of the memtable's documents, including deleted ones.
 func (m *memtable) documents() *docTable { return &m.docTable }

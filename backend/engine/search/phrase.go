@@ -134,6 +134,7 @@ func (m *matcher) extendMatches(candidates []candidate, wordCount uint8, first b
 	return nil
 }
 
+// comparePositions orders matches by document, then by position within it.
 func comparePositions(a, b phraseMatch) int {
 	return cmp.Or(cmp.Compare(a.doc, b.doc), cmp.Compare(a.position, b.position))
 }

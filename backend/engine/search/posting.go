@@ -44,8 +44,8 @@ func readVarint(from []byte) (n uint32, size int) {
 	return 0, 0
 }
 
-// decodeDocs appends one value per posting: the document number, with the class in the lowest bits. It returns errDamaged for a number
-// that is out of range.
+// decodeDocs decodes a term's document list and appends one value per document: its number, with the class (where the term occurs, such
+// as inTitle) in the lowest bits. It returns errDamaged for malformed data or a number that is not below documents.
 func decodeDocs(into []uint32, raw []byte, documents int) ([]uint32, error) {
 	doc := uint32(0)
 	for at := 0; at < len(raw); {

@@ -96,6 +96,7 @@ func (s *sealer) open(sealed []byte, number int64, last bool) ([]byte, error) {
 	return content, nil
 }
 
+// checksum returns the CRC-32C that protects a chunk of an unencrypted file. It covers the nonce, and so the chunk's position.
 func (s *sealer) checksum(nonce [12]byte, content []byte) uint32 {
 	return crc32.Update(crc32.Update(s.checksumSeed, castagnoli, nonce[:]), castagnoli, content)
 }

@@ -35,12 +35,15 @@ type segment struct {
 	file   *sealedFile
 }
 
+// documents returns the table of the segment's documents, including deleted ones.
 func (s *segment) documents() *docTable { return &s.docTable }
 
+// readDocs reads a term's encoded document list from the file, reusing into.
 func (s *segment) readDocs(e postingsRef, into []byte) ([]byte, error) {
 	return s.file.read(into[:0], e.offset, e.docs)
 }
 
+// readPositions reads a term's encoded position list from the file, reusing into.
 func (s *segment) readPositions(e postingsRef, into []byte) ([]byte, error) {
 	return s.file.read(into[:0], e.offset+int64(e.docs), e.positions)
 }
@@ -107,6 +110,7 @@ type segmentWriter struct {
 	out    *sealedWriter
 }
 
+// createSegment creates or truncates the file of a segment and returns its writer. A nil key means no encryption.
 func createSegment(dir string, number uint64, key []byte) (*segmentWriter, error) {
 	out, err := createSealed(segmentPath(dir, number), key)
 	return &segmentWriter{number: number, out: out}, err

@@ -73,7 +73,8 @@ func (t *tokenizer) tokenize(text string, emit func(word []byte, kind tokenKind)
 	t.endWord(false)
 }
 
-// endsCompound reports whether a character ends a compound. A new word starts after an apostrophe, as in l'imprimante.
+// endsCompound reports whether an ASCII character ends a compound, which is a run of words joined by punctuation, such as an address.
+// Spaces, control characters and the apostrophe, as in l'imprimante, do.
 func endsCompound(c byte) bool { return c <= ' ' || c == '\'' }
 
 // isHyphen reports whether r is one of the hyphens and dashes that word processors substitute for the ASCII hyphen.
@@ -155,7 +156,8 @@ func trimLeadingZeros(word []byte) []byte {
 	return short
 }
 
-// endCompound emits the current compound if it has more than one word.
+// endCompound ends the current run of words joined by punctuation. If it has several words, it is emitted as one token, and a
+// hyphenated word without digits also without its hyphens, such as wifi for Wi-Fi.
 func (t *tokenizer) endCompound() {
 	if t.compoundWords > 1 {
 		t.emit(truncateWord(t.compound), tokenCompound)

@@ -21,7 +21,7 @@ const (
 	itemRecord = "record"
 )
 
-// Fields returns the definitions of the fields of a move.
+// Fields returns the definitions of the fields that connect a ticket that was moved to another site with its copy there.
 func Fields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldMovedTo, Label: "Moved to", Rule: record.RuleRegister, Type: record.TypeEntry},

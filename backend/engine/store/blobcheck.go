@@ -18,6 +18,7 @@ import (
 // arrives, because it may be the only copy.
 const damagedPrefix = "damaged-"
 
+// damagedPath returns where a blob's file is moved when it fails verification.
 func (b *Blobs) damagedPath(h record.Hash) string {
 	return filepath.Join(b.folder, partialName, damagedPrefix+b.storage.fileName(h))
 }
@@ -83,6 +84,7 @@ func (b *Blobs) openError(h record.Hash, err error) error {
 	return b.notFoundError(err)
 }
 
+// errDamagedBlob returns the NotFound fault for a blob that was found damaged and has not been downloaded again yet.
 func errDamagedBlob() error {
 	return fault.New(fault.NotFound, "store.Blobs",
 		"This device's copy of the attachment is damaged. It is downloaded again as soon as a device that has it is connected.")

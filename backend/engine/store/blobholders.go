@@ -15,12 +15,13 @@ import (
 // holdersFolder records which other device holds a blob: one file per blob, containing the device's id.
 const holdersFolder = "held"
 
+// holderPath returns the path of the file that names another device that holds the blob.
 func (b *Blobs) holderPath(h record.Hash) string {
 	return filepath.Join(b.folder, holdersFolder, b.storage.fileName(h))
 }
 
-// Request asks for a blob to be downloaded regardless of what else is wanted. The request is stored as an empty partial download, so it
-// survives a restart. It does nothing if the blob is present.
+// Request marks a blob for download even if this device would not fetch it on its own. The request is stored as an empty partial
+// download, so it survives a restart. It does nothing if the blob is present.
 func (b *Blobs) Request(h record.Hash) error {
 	if b.Has(h) {
 		return nil

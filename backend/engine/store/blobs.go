@@ -69,11 +69,13 @@ func (b *Blobs) initialize() error {
 
 const putPrefix = "put-"
 
+// path returns where a complete blob is stored.
 func (b *Blobs) path(h record.Hash) string {
 	name := b.storage.fileName(h)
 	return filepath.Join(b.folder, name[:2], name)
 }
 
+// partialPath returns where the unfinished download of a blob is stored.
 func (b *Blobs) partialPath(h record.Hash) string {
 	return filepath.Join(b.folder, partialName, b.storage.fileName(h))
 }
@@ -130,6 +132,7 @@ type contextReader struct {
 	r   io.Reader
 }
 
+// Read reads from the wrapped reader, or returns the context's error once the context is done.
 func (c contextReader) Read(p []byte) (int, error) {
 	if err := c.ctx.Err(); err != nil {
 		return 0, err
@@ -143,6 +146,7 @@ type diskGuardReader struct {
 	r     io.Reader
 }
 
+// Read reads from the wrapped reader, or fails with fault.DiskFull if the disk has no room for len(p) more bytes.
 func (r diskGuardReader) Read(p []byte) (int, error) {
 	if err := r.guard.check(len(p)); err != nil {
 		return 0, err

@@ -60,12 +60,15 @@ func newBlobStorage(cfg *Config) (folder string, s blobStorage, err error) {
 // plainStorage stores content unencrypted, in files named after its hash.
 type plainStorage struct{}
 
+// fileName returns the blob's hash in hexadecimal.
 func (plainStorage) fileName(h record.Hash) string { return h.String() }
 
+// contentSize returns the file's length, because a plaintext blob has no overhead.
 func (plainStorage) contentSize(length int64) int64 { return length }
 
 func (plainStorage) openRead(path string) (blobFile, error) { return openPlain(path, os.O_RDONLY) }
 
+// openAppend opens or creates a plaintext blob for appending.
 func (plainStorage) openAppend(path string) (blobFile, error) {
 	return openPlain(path, os.O_RDWR|os.O_CREATE)
 }
@@ -147,6 +150,7 @@ func (s encryptedStorage) fileName(h record.Hash) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
+// contentSize returns how many bytes of content an encrypted file of the given length holds at most.
 func (s encryptedStorage) contentSize(length int64) int64 { return sealedfile.Size(length) }
 
 // openRead opens an encrypted blob for reading. A damaged header is reported as fault.Corrupt.
@@ -160,7 +164,7 @@ func (s encryptedStorage) openRead(path string) (blobFile, error) {
 
 // openAppend opens or creates an encrypted blob for appending. A damaged header is reported as fault.Corrupt.
 func (s encryptedStorage) openAppend(path string) (blobFile, error) {
-	f, err := s.box.Extend(path)
+	f, err := s.box.OpenAppend(path)
 	if err != nil {
 		return nil, sealedFault(err)
 	}
@@ -172,7 +176,7 @@ func (s encryptedStorage) repairTail(path string, tail int64) error {
 	if info, err := os.Stat(path); err != nil || info.Size() == 0 {
 		return err // an empty file only marks a request
 	}
-	f, err := s.box.Extend(path)
+	f, err := s.box.OpenAppend(path)
 	if err != nil {
 		return err
 	}
@@ -181,7 +185,7 @@ func (s encryptedStorage) repairTail(path string, tail int64) error {
 
 // finish durably stores the blob's hash and size in the file's encrypted label.
 func (s encryptedStorage) finish(path string, h record.Hash, size int64) error {
-	f, err := s.box.Extend(path)
+	f, err := s.box.OpenAppend(path)
 	if err != nil {
 		return err
 	}

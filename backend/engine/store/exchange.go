@@ -169,7 +169,8 @@ func (s *Store) commitOf(space record.Space, id record.EditID) (*Commit, error) 
 	return r.commitOf(space, id)
 }
 
-// Tails returns the incarnations of a space that have tentative edits, ordered.
+// Tails returns the highest committed and the highest stored sequence of each incarnation that has tentative edits in a space, sorted
+// by incarnation.
 func (s *Store) Tails(space record.Space) []Tail {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -50,6 +50,7 @@ func (Disk) OpenFile(name string, flag int, perm fs.FileMode) (File, error) {
 // diskFile is a file of the operating system.
 type diskFile struct{ *os.File }
 
+// Sync makes the file's content and length durable.
 func (f diskFile) Sync() error { return syncContent(f.File) }
 
 // Remove is os.Remove.
@@ -67,5 +68,5 @@ func (Disk) MkdirAll(name string, perm fs.FileMode) error { return os.MkdirAll(n
 // SyncFolder is diskfile.SyncFolder.
 func (Disk) SyncFolder(name string) error { return diskfile.SyncFolder(name) }
 
-// FreeBytes asks the file system.
+// FreeBytes returns the space available to this user on the disk that holds name.
 func (Disk) FreeBytes(name string) (uint64, error) { return freeBytes(name) }

@@ -63,7 +63,9 @@ func takeCleanMarker(dir string) (cleanMarker, error) {
 	return m, nil
 }
 
-// ownTailIn returns the tail that this device's next edit in a space follows, starting a new incarnation if there is none to continue.
+// ownTailIn returns the incarnation, sequence and hash of the edit that this device's next edit in a space follows. staged holds those
+// of edits that are sealed but not saved yet, and takes precedence. If there is nothing to continue, it returns the start of a new,
+// random incarnation.
 func (s *Store) ownTailIn(space record.Space, staged map[record.Space]ownTail) (ownTail, error) {
 	if tail, found := staged[space]; found {
 		return tail, nil

@@ -75,6 +75,7 @@ type spaceIncarnation struct {
 	record.Incarnation
 }
 
+// newSegment returns the in-memory record of an empty journal segment. It creates no file.
 func newSegment(number int) *segment {
 	return &segment{number: number, newest: map[spaceIncarnation]uint64{}}
 }
@@ -85,10 +86,12 @@ func (s *segment) trackEdit(e *record.Header) {
 	s.newest[key] = max(s.newest[key], e.ID.Sequence)
 }
 
+// path returns the path of the segment file with the given number.
 func (j *journal) path(number int) string {
 	return filepath.Join(j.folder, fmt.Sprintf("%08d%s", number, segmentSuffix))
 }
 
+// totalBytes returns the combined size of all segments.
 func (j *journal) totalBytes() (sum int64) {
 	for _, g := range j.segments {
 		sum += g.bytes

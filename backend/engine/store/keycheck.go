@@ -35,6 +35,7 @@ func keyCheck(key []byte) ([]byte, error) {
 	return append([]byte(text), checksumLine(text)...), nil
 }
 
+// checksumLine returns the line that follows text in KEYCHECK: the first four bytes of its SHA-256 in hexadecimal, between newlines.
 func checksumLine(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "\n" + hex.EncodeToString(sum[:4]) + "\n"

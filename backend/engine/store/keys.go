@@ -65,38 +65,48 @@ func stagedKey(key []byte) []byte {
 	return append(append(make([]byte, 0, 1+len(key)), famStaged), key...)
 }
 
+// spaceKey returns the prefix of the database keys of one family and space: the family's byte, the length of the space's name, and the
+// name.
 func spaceKey(family byte, space record.Space) []byte {
 	key := make([]byte, 0, 2+len(space)+40)
 	key = append(key, family, byte(len(space)))
 	return append(key, space...)
 }
 
+// numberKey returns the database key of a row that is identified by a commit number. The keys sort by that number.
 func numberKey(family byte, space record.Space, n uint64) []byte {
 	return binary.BigEndian.AppendUint64(spaceKey(family, space), n)
 }
 
+// recordKey returns the database key of a record's row in a family, or the prefix of its rows if it has several.
 func recordKey(family byte, space record.Space, id record.ID) []byte {
 	return append(spaceKey(family, space), id[:]...)
 }
 
+// historyKey returns the database key of the history rows that one commit added to a record.
 func historyKey(space record.Space, id record.ID, commit uint64) []byte {
 	return binary.BigEndian.AppendUint64(recordKey(famHistory, space, id), commit)
 }
 
+// incarnationKey returns the database key of an incarnation's row in a family, which is also the prefix of the keys of its edits.
 func incarnationKey(family byte, space record.Space, i record.Incarnation) []byte {
 	return binary.BigEndian.AppendUint64(append(spaceKey(family, space), i.Device[:]...), i.Number)
 }
 
+// editKey returns the database key of an edit's row in a family. The keys of one incarnation sort by sequence.
 func editKey(family byte, space record.Space, id record.EditID) []byte {
 	return binary.BigEndian.AppendUint64(incarnationKey(family, space, id.Incarnation), id.Sequence)
 }
 
+// quarantineKey returns the database key of a quarantined edit. It includes the hash, because different edits may claim the same id.
 func quarantineKey(space record.Space, id record.EditID, hash record.Hash) []byte {
 	return append(editKey(famQuarantine, space, id), hash[:]...)
 }
 
+// metaKey returns the database key of a local metadata value; see Store.Meta.
 func metaKey(name string) []byte { return append([]byte{famMeta}, name...) }
 
+// redoKey returns the database key of the n-th batch of a write that is too large for one transaction; see prepareRedo.
 func redoKey(n int) []byte { return binary.BigEndian.AppendUint32([]byte{famRedoRows}, uint32(n)) }
 
 // splitSpace parses a per-space key and returns the space and the bytes after it.
@@ -128,6 +138,7 @@ type committedSequence struct {
 	Hash     record.Hash
 }
 
+// encode returns the 40-byte value of a sequence row: the big-endian sequence, then the hash.
 func (c committedSequence) encode() []byte {
 	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 40), c.Sequence), c.Hash[:]...)
 }

@@ -22,7 +22,7 @@ type missingIndex struct {
 	revision uint64 // goes up with every change
 }
 
-// Wanted returns up to maxCount hashes of missing blobs, in sorted order.
+// Wanted returns up to maxCount sorted hashes of the blobs that stored edits reference but that are not on this device.
 func (b *Blobs) Wanted(maxCount int) []record.Hash {
 	b.store.buildMissingIndex()
 	b.mu.Lock()

@@ -14,12 +14,15 @@ type PendingCursor struct {
 	Edit record.EditID
 }
 
+// cursorOf returns an edit's place in the time order of tentative edits.
 func cursorOf(e *record.Edit) PendingCursor { return PendingCursor{e.Time, e.ID} }
 
+// compare orders cursors by time, then by edit id.
 func (c PendingCursor) compare(other PendingCursor) int {
 	return cmp.Or(cmp.Compare(c.Time, other.Time), c.Edit.Compare(other.Edit))
 }
 
+// compareToCursor compares an edit's place in the time order with a cursor, for binary searches.
 func compareToCursor(e *record.Edit, at PendingCursor) int { return cursorOf(e).compare(at) }
 
 // pendingSet holds the tentative edits in memory: by incarnation, by hybrid time, by record. It has no lock of its own.

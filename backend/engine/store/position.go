@@ -16,7 +16,8 @@ type Position struct {
 	Tentative []record.ID       `cbor:"2,keyasint,omitempty"` // the records with tentative edits
 }
 
-// Position returns the position as of now, and the store's revision at that instant.
+// Position returns the current frontiers and the records with tentative edits, for a later call of Since, and the store's revision at
+// that instant.
 func (s *Store) Position() (Position, uint64) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -20,7 +20,8 @@ type Quarantined struct {
 	NewID   record.EditID `cbor:"5,keyasint"`
 }
 
-// quarantine adds the quarantine row for an edit to set.
+// quarantine adds to set the row that sets an edit aside because its id belongs to other content, or because it follows such an edit.
+// reissue means that it is this device's own edit and is to be saved again under a new id.
 func (s *Store) quarantine(set *writeSet, e *record.Edit, reissue bool) error {
 	key := quarantineKey(e.Space, e.ID, e.Sealed.Hash())
 	return set.putEncoded(key, Quarantined{Edit: e.ID, Sealed: e.Sealed, Space: e.Space, Reissue: reissue})

@@ -20,7 +20,7 @@ type reader struct {
 	txn   *badger.Txn
 }
 
-// reader opens a reader as of now. Close it.
+// reader opens a consistent read-only view of the current database, which the caller must close.
 func (s *Store) reader() (*reader, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -35,19 +35,22 @@ func (s *Store) readerLocked() (*reader, error) {
 	return s.readerOf(s.db), nil
 }
 
-// readerOf opens a reader of a database that is not closed.
+// readerOf opens a read-only view of db, which must be open. Until the caller closes the view, neither db nor the store can finish
+// closing.
 func (s *Store) readerOf(db *database) *reader {
 	s.calls.Add(1)
 	db.users.Add(1)
 	return &reader{s, db, db.NewTransaction(false)}
 }
 
+// close ends the read transaction and releases the database and the store.
 func (r *reader) close() {
 	r.txn.Discard()
 	r.db.users.Done()
 	r.store.calls.Done()
 }
 
+// get returns a copy of a row's value, or nil if there is none. op names the operation in the fault for a read error.
 func (r *reader) get(op string, key []byte) ([]byte, error) {
 	raw, err := get(r.txn, key)
 	return raw, r.db.readFault(err, op)

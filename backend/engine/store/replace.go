@@ -29,6 +29,7 @@ func (i *SpaceImport) canReplace(local record.Frontier) bool {
 	return i.frontier.Generation == local.Generation && i.frontier.Commit > local.Commit
 }
 
+// errAlreadyCommitted returns the Conflict fault for importing a state of a space that is not ahead of this device's.
 func errAlreadyCommitted(space record.Space) error {
 	return fault.Newf(fault.Conflict, "store.ImportSpace", "This device has these agreed changes of %q already.", space)
 }

@@ -39,7 +39,8 @@ type Snapshot struct {
 	once     sync.Once
 }
 
-// Snapshot opens a snapshot. It is quick; the work is in WriteTo. Close it.
+// Snapshot opens a consistent view of all spaces and the Raft position, which the caller must close. It copies nothing; WriteTo streams
+// the content.
 func (s *Store) Snapshot(ctx context.Context) (*Snapshot, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

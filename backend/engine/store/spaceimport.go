@@ -94,7 +94,8 @@ func (s *Store) beginImport(ctx context.Context, i *SpaceImport) (*SpaceImport, 
 	return i, s.commit(&c)
 }
 
-// marker returns the import's marker without the Staged and Shown flags.
+// marker returns the row that identifies this import on disk so that it can be resumed, without the Staged and Shown flags. An import
+// that receives the records first is distinguished by an empty Frontier.Space.
 func (i *SpaceImport) marker() importMarker {
 	m := importMarker{Frontier: i.frontier}
 	if i.order != byKey {
@@ -161,7 +162,7 @@ func (i *SpaceImport) storageKey(key []byte) []byte {
 	return key
 }
 
-// After returns the key to pass to SpaceSnapshot.Next, which is nil at the start.
+// After returns the key of the last row received, after which SpaceSnapshot.Next continues. It is nil at the start.
 func (i *SpaceImport) After() []byte { return slices.Clone(i.lastKey) }
 
 // Records returns the number of records received, including those from before an interruption.

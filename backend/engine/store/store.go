@@ -129,6 +129,7 @@ func newStore(cfg Config, lock *os.File) *Store {
 	return s
 }
 
+// newDiskGuard returns a guard that refuses writes which would leave fewer than reserve bytes free on the store's disk.
 func (s *Store) newDiskGuard(reserve uint64) *diskGuard {
 	return &diskGuard{files: s.cfg.Files, dir: s.cfg.Dir, reserve: reserve}
 }

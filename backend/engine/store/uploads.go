@@ -21,10 +21,12 @@ const (
 	uploadRetention = 7 * 24 * time.Hour
 )
 
+// uploadPath returns where the unfinished upload id is stored.
 func (b *Blobs) uploadPath(id record.ID) string {
 	return filepath.Join(b.folder, partialName, uploadPrefix+id.String())
 }
 
+// uploadPaths returns the files of all unfinished uploads.
 func (b *Blobs) uploadPaths() ([]string, error) {
 	return filepath.Glob(filepath.Join(b.folder, partialName, uploadPrefix+"*"))
 }

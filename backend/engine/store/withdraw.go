@@ -58,7 +58,8 @@ type WithdrawnNumber struct {
 	name   string
 }
 
-// WithdrawnNumbers returns the numbers that were withdrawn and not forgotten yet, ordered by record.
+// WithdrawnNumbers returns the record numbers, such as "INC-LYO-00042", that were assigned in a history which a cluster recovery
+// abandoned. They are ordered by record, and stay until ForgetWithdrawn is called.
 func (s *Store) WithdrawnNumbers() ([]WithdrawnNumber, error) {
 	names, err := s.MetaNames(withdrawnName)
 	var all []WithdrawnNumber
@@ -72,7 +73,7 @@ func (s *Store) WithdrawnNumbers() ([]WithdrawnNumber, error) {
 	return all, err
 }
 
-// ForgetWithdrawn deletes a withdrawn number once it has been stored elsewhere.
+// ForgetWithdrawn deletes an entry of WithdrawnNumbers. Call it once the former number has been stored elsewhere.
 func (s *Store) ForgetWithdrawn(ctx context.Context, w WithdrawnNumber) error {
 	return s.SetMeta(ctx, w.name, nil)
 }
@@ -86,7 +87,8 @@ type withdrawal struct {
 	forked map[record.Incarnation]bool
 }
 
-// withdraw writes to out the rows for the part of the space's history that only this replica holds.
+// withdraw passes every local commit of the space to carryOverCommit, so that the edits which the imported state lacks are written to
+// out as tentative or quarantined.
 func (i *SpaceImport) withdraw(ctx context.Context, out *rowCopier) error {
 	const op = "store.ReplaceSpace"
 	space := i.frontier.Space

@@ -11,7 +11,8 @@ const (
 	FieldBillingHistory = "billing_history"
 )
 
-// EffectiveDated returns the definitions of some of these date fields, followed by that of the billing history.
+// EffectiveDated returns the field definitions for billing terms that apply from a date: one for each of dates (FieldPriceFrom,
+// FieldServicesFrom or FieldChargedFrom), followed by the billing history.
 func EffectiveDated(dates ...string) (fields []record.Definition) {
 	labels := map[string]string{
 		FieldPriceFrom: "Price applies from", FieldServicesFrom: "Linked services apply from", FieldChargedFrom: "Charges apply from",

@@ -24,7 +24,8 @@ const (
 // SLALogFields are written as time passes, not by people, so an edit to them does not count as the last change of a record.
 var SLALogFields = []string{FieldBreaches, FieldReminders, FieldTerms}
 
-// SubstituteField returns the field that satisfies a required field when that one is empty, or "".
+// SubstituteField returns the field that may be filled in instead of a required one, or "". The only case is the requester, for whom a
+// typed name is enough.
 func SubstituteField(field string) string {
 	if field == FieldCaller {
 		return FieldCallerName

@@ -171,7 +171,7 @@ func watchersField() record.Definition {
 	}
 }
 
-// Links returns the field of the trait Linked.
+// Links returns the definition of the set field that holds a record's links to other records.
 func Links() record.Definition {
 	return record.Definition{Name: record.FieldLinks, Label: "Links", Rule: record.RuleSet, Type: record.TypeLink, Filter: true}
 }

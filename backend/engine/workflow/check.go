@@ -38,6 +38,7 @@ type checker struct {
 	findings   []finding.Finding
 }
 
+// add records a problem at a path in the workflow definition. allowed lists the values that would be valid there, if that is known.
 func (c *checker) add(path string, allowed []string, format string, args ...any) {
 	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...), Allowed: allowed})
 }

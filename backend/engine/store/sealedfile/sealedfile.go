@@ -49,7 +49,8 @@ type Box struct {
 	random io.Reader
 }
 
-// New returns a Box for a 32-byte key that is used for nothing else. random must be cryptographically secure.
+// New returns a Box, which opens and creates encrypted files. key has 32 bytes and must be used for nothing else. random must be
+// cryptographically secure.
 func New(key []byte, random io.Reader) *Box { return &Box{key: key, random: random} }
 
 // Size returns the maximum number of content bytes in a sealed file of the given length.
@@ -75,8 +76,8 @@ type File struct {
 // Open opens a file for reading. An empty one has no content.
 func (b *Box) Open(path string) (*File, error) { return b.open(path, os.O_RDONLY) }
 
-// Extend opens a file for reading and appending, and creates it if necessary.
-func (b *Box) Extend(path string) (*File, error) { return b.open(path, os.O_RDWR|os.O_CREATE) }
+// OpenAppend opens a file for reading and appending, and creates it if necessary.
+func (b *Box) OpenAppend(path string) (*File, error) { return b.open(path, os.O_RDWR|os.O_CREATE) }
 
 // open opens a file with the given os.OpenFile flags and reads its header, or writes one if the file is new and writable.
 func (b *Box) open(path string, flags int) (*File, error) {
@@ -112,7 +113,7 @@ func (f *File) initHeader(key []byte, writing bool) error {
 		if _, err := io.ReadFull(f.random, head[len(magic):labelAt]); err != nil {
 			return err
 		}
-		if err := errors.Join(f.disk.Truncate(0), write(f.disk, head, 0)); err != nil {
+		if err := errors.Join(f.disk.Truncate(0), writeAt(f.disk, head, 0)); err != nil {
 			return err
 		}
 	default:
@@ -127,7 +128,7 @@ func (f *File) initHeader(key []byte, writing bool) error {
 	return err
 }
 
-func write(f *os.File, raw []byte, at int64) error {
+func writeAt(f *os.File, raw []byte, at int64) error {
 	_, err := f.WriteAt(raw, at)
 	return err
 }
@@ -146,6 +147,7 @@ func chunkAssociatedData(number int64) []byte {
 	return binary.BigEndian.AppendUint64([]byte("piece"), uint64(number))
 }
 
+// chunkOffset returns the byte offset in the file at which an encrypted chunk starts.
 func chunkOffset(number int64) int64 { return headBytes + number*sealedChunkBytes }
 
 // Read decrypts content from the current offset, up to the end of one chunk. It fails with ErrDamaged if that chunk was altered.
@@ -219,8 +221,8 @@ func (f *File) Append(content []byte) error {
 		return err
 	}
 	f.number = -1
-	if err := write(f.disk, raw, chunkOffset(first)); err != nil {
-		return errors.Join(err, write(f.disk, before, chunkOffset(first)), f.disk.Truncate(chunkOffset(first)+int64(len(before))))
+	if err := writeAt(f.disk, raw, chunkOffset(first)); err != nil {
+		return errors.Join(err, writeAt(f.disk, before, chunkOffset(first)), f.disk.Truncate(chunkOffset(first)+int64(len(before))))
 	}
 	f.size += int64(len(content))
 	return nil
@@ -292,7 +294,7 @@ func (f *File) Finish(label []byte) error {
 	if _, err := io.ReadFull(f.random, nonce); err != nil {
 		return err
 	}
-	return write(f.disk, f.seal.Seal(nonce, nonce, label, []byte("label")), int64(labelAt))
+	return writeAt(f.disk, f.seal.Seal(nonce, nonce, label, []byte("label")), int64(labelAt))
 }
 
 // Label returns the label that Finish stored. It fails with ErrUnfinished or ErrDamaged.

@@ -52,7 +52,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 		runs++
 		path := filepath.Join(folder, "file")
 		must(t, os.RemoveAll(path))
-		f, err := box.Extend(path)
+		f, err := box.OpenAppend(path)
 		must(t, err)
 		var want []byte
 		length := rapid.OneOf(rapid.IntRange(0, 100), rapid.IntRange(ChunkBytes-2, ChunkBytes+2), rapid.IntRange(0, 2*ChunkBytes+5))
@@ -69,7 +69,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 			},
 			"open again": func(t *rapid.T) {
 				must(t, f.Close())
-				f, err = box.Extend(path)
+				f, err = box.OpenAppend(path)
 				must(t, err)
 				must(t, f.RepairTail(ChunkBytes))
 			},
@@ -93,7 +93,7 @@ func TestAFileIsWhatWasAppendedToIt(t *testing.T) {
 func writeSealedFile(t *testing.T, content []byte) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "file")
-	f, err := box.Extend(path)
+	f, err := box.OpenAppend(path)
 	must(t, err)
 	must(t, f.Append(content))
 	must(t, f.Finish(bytes.Repeat([]byte{1}, LabelBytes)))
@@ -161,7 +161,7 @@ func TestATornEndIsCutOff(t *testing.T) {
 			if int64(len(torn)) == int64(len(whole)) && int64(lost) > int64(len(whole))-headBytes {
 				continue // a zeroed header would be a different file
 			}
-			f, err := box.Extend(path)
+			f, err := box.OpenAppend(path)
 			must(t, err)
 			must(t, f.RepairTail(int64(len(content))))
 			at := f.Size()
@@ -183,7 +183,7 @@ func TestLabels(t *testing.T) {
 		t.Errorf("an empty file: %v", err)
 	}
 	must(t, f.Close())
-	f, err = box.Extend(path)
+	f, err = box.OpenAppend(path)
 	must(t, err)
 	defer f.Close()
 	if _, err := f.Label(); !errors.Is(err, ErrUnfinished) {
