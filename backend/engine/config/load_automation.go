@@ -12,7 +12,9 @@ import (
 // automationShape describes the file of an automation rule: its triggers, conditions and action.
 func automationShape() Shape {
 	conditions := func(description string) Shape {
-		return MapOf(description, List("one of them is enough", Text("a choice's key, a name, a part of a text, yes, no, or none for nothing")))
+		return MapOf(
+			description, List("one of them is enough", Text("a choice's key, a name, a part of a text, yes, no, or none for nothing")),
+		)
 	}
 	return Object(
 		"",
