@@ -74,7 +74,8 @@ func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *ap
 	return nil
 }
 
-// reroute returns the mutation that amends a record's approval round, and reports whether its approvers have to change.
+// reroute returns the mutation that amends a record's pending approval round by replacing inactive approvers, or by filling a round
+// that has none. It reports false if no round is pending or the approvers stay the same; the mutation is then not to be used.
 func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
 	round := d.desk.Approvals().pendingRound(r, state)
 	if round == nil {

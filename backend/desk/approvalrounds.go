@@ -127,7 +127,7 @@ func (d *Decider) newRound(
 	r record.Reader, e *record.Edit, state *record.State, former *approval.Round, approve workflow.Transition,
 ) approval.Round {
 	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
-	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Ref(requester)}
+	round := approval.Round{ID: roundID(state.ID, e.ID), Sequence: 1, Requester: state.Ref(requester)}
 	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
 		round.Requester = state.Shown(trait.FieldOwner).AsRef()
 	}
@@ -135,7 +135,7 @@ func (d *Decider) newRound(
 		round.Requester = state.Created.Author
 	}
 	if former != nil {
-		round.Turn = former.Turn + 1
+		round.Sequence = former.Sequence + 1
 	}
 	if filer := state.Created.Author; filer != round.Requester {
 		round.Filer = filer
@@ -171,8 +171,9 @@ func (d *Decider) eligibleGroups(
 	return groups
 }
 
-func roundID(of record.ID, asking record.EditID) record.ID {
-	return uuid.NewSHA1(of, []byte("round "+asking.String()))
+// roundID returns the deterministic id of the approval round that an edit starts on a record.
+func roundID(subject record.ID, request record.EditID) record.ID {
+	return uuid.NewSHA1(subject, []byte("round "+request.String()))
 }
 
 // approveAutomatically returns the mutations that record a round without approvers and take the approving transition.
@@ -252,15 +253,16 @@ func (d *Decider) concludeRound(
 }
 
 // implicitVote returns the mutation that records a vote for an approver who decided by taking the transition directly, as releases from
-// before voting do. It returns nil if the author has no seat or made the request.
+// before voting do. from and to are the record's states before and after the edit. It returns nil if that is no decision, or if the
+// author is not an approver of the round or made the request.
 func (d *Decider) implicitVote(
-	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string,
+	machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, from, to string,
 ) []record.Mutation {
-	approve, reject, asked := machine.Decision(was)
-	if !asked || round == nil || now != approve.To && now != reject.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
+	approve, reject, asked := machine.Decision(from)
+	if !asked || round == nil || to != approve.To && to != reject.To || !round.HasSeat(e.Author) || round.IsOwnRequest(e.Author) {
 		return nil
 	}
-	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == approve.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
+	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: to == approve.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
 	return []record.Mutation{{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())),
 		Value: vote.Encode(),

@@ -98,7 +98,8 @@ func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *
 	return labels
 }
 
-// checkSubjectUnchanged refuses a decision whose author has not seen the current values of the fields under approval.
+// checkSubjectUnchanged refuses an approval or rejection whose author has not seen the current values of the fields under approval. It
+// is refuseChangedSubject with the record's kind looked up.
 func (d *Decider) checkSubjectUnchanged(
 	machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
 ) *record.Reason {
@@ -109,8 +110,8 @@ func (d *Decider) checkSubjectUnchanged(
 	return refuseChangedSubject(kind, machine, state, own, m)
 }
 
-// refuseChangedSubject returns a SubjectChanged refusal that names the fields under approval which changed after the author of a
-// transition saw them, or nil if none did.
+// refuseChangedSubject returns a SubjectChanged refusal that names the fields under approval which changed after the author of the
+// transition m saw them, or nil if none did. own is the edit that m belongs to.
 func refuseChangedSubject(
 	kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation,
 ) *record.Reason {

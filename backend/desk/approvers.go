@@ -134,7 +134,8 @@ func (d *Decider) teamMembers(r record.Reader, id record.ID) []record.ID {
 	})...)
 }
 
-// activePeople returns the active people who match, sorted by id. wanted narrows the search through the lists.
+// activePeople returns the active people for whom matches is true, sorted by id. Only those that Desk.Having finds for wanted are
+// considered.
 func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matches func(*record.State) bool) []record.ID {
 	var found []record.ID
 	for _, id := range d.desk.Having(identity.Person, wanted) {

@@ -43,10 +43,10 @@ func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*I
 	if !known {
 		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
 	}
-	if _, takes := kind.Field(attachment.Field); !takes {
+	if _, hasAttachments := kind.Field(attachment.Field); !hasAttachments {
 		return nil, fault.Newf(fault.Invalid, op, "%s takes no files.", kind.Label)
 	}
-	if _, there := attachment.Find(state, f.ID); there {
+	if _, attached := attachment.Find(state, f.ID); attached {
 		return nil, nil
 	}
 	if err := f.Check(); err != nil {

@@ -53,7 +53,8 @@ func (d *Decider) triggerRules(
 	return runs
 }
 
-// momentOf describes an edit for automation rules: which fields changed, their values including derived ones, and who replied.
+// momentOf describes an edit for automation rules: which fields of a record changed, their values including derived ones, and who
+// replied. before is nil for a new record.
 func momentOf(e *record.Edit, before, after *record.State, derived []record.Mutation) *automation.Moment {
 	derivedValues := map[string]record.Value{}
 	for i := range derived {
@@ -88,9 +89,9 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 			continue
 		}
 		if e.By(comment) == caller {
-			m.Answered = true
+			m.RequesterReplied = true
 		} else {
-			m.Replied = true
+			m.AgentReplied = true
 		}
 	}
 	return m

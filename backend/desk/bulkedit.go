@@ -34,9 +34,9 @@ type BulkRefusal struct {
 	Why    error
 }
 
-// BulkEdit applies intents to many records. The valid ones are saved durably in one atomic batch, and the others are reported with
-// their errors. With dry, nothing is saved.
-func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry bool) (*BulkResult, error) {
+// BulkEdit applies intents to 1 to maxBulkRecords records. The valid ones are saved durably in one atomic batch, and the others are
+// reported with their errors. With dryRun, nothing is saved.
+func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryRun bool) (*BulkResult, error) {
 	const op = "desk.ChangeTogether"
 	if len(intents) == 0 || len(intents) > maxBulkRecords {
 		return nil, fault.Newf(
@@ -79,7 +79,7 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dry 
 		draftIndexes = append(draftIndexes, len(drafts))
 		drafts = append(drafts, own...)
 	}
-	if dry || len(drafts) == 0 {
+	if dryRun || len(drafts) == 0 {
 		return result, nil
 	}
 	ids, err := d.store.Append(ctx, drafts...)

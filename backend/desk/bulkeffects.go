@@ -15,7 +15,8 @@ type FieldEffect struct {
 	Kept        int // records that keep their own value of a required field
 }
 
-// countEffects adds the effective mutations of one record, and the required fields that it keeps.
+// countEffects counts in Fields, for each value that the mutations set on one record, whether it fills an empty field or replaces
+// another value. kept holds the values that were not applied because the record keeps its own.
 func (r *BulkResult) countEffects(state *record.State, mutations []record.Mutation, kept []record.Pair) {
 	set := func(field string, value record.Value) {
 		switch shown := state.Shown(field); {

@@ -58,8 +58,9 @@ func (d Transitions) withRestoredFields(state *record.State, mutations []record.
 // closingReasons are the fields that say how the work on a record ended. They are cleared when it is reopened.
 var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
 
-// clearExpiredReasons clears the reasons of the state that a record leaves, so that the next hold or rejection needs its own. It also
-// clears the end of a hold that is over, and the closing reasons of a reopened record.
+// clearExpiredReasons returns the mutations that clear the reason fields of the state that the transition m leaves, so that the next
+// hold or rejection needs its own. They also clear the end time of a hold that is over, and the resolution or cancellation reason of a
+// reopened record.
 func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *record.Mutation) []record.Mutation {
 	machine, ok := d.desk.WorkflowOf(state)
 	before, err := r.Committed(state.ID)

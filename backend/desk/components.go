@@ -60,9 +60,11 @@ func (d *Desk) Review() Review { return Review{d} }
 // validator checks the fields and values of an edit.
 type validator struct{ *Desk }
 
+// validator returns the desk's checks of an edit's fields and values.
 func (d *Desk) validator() validator { return validator{d} }
 
 // derivation computes the fields that follow from other fields, such as the priority.
 type derivation struct{ *Desk }
 
+// derivation returns the desk's computation of derived fields, such as the priority.
 func (d *Desk) derivation() derivation { return derivation{d} }

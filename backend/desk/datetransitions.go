@@ -26,6 +26,7 @@ func (d Timers) HasDateRules(kind string) bool {
 	})
 }
 
+// isDateTransition reports whether a transition is taken automatically on or after the date in one of the record's fields.
 func isDateTransition(step workflow.Transition) bool {
 	return step.TakenOn != "" || step.TakenAfter != ""
 }

@@ -39,16 +39,16 @@ func (d *Decider) Decide(
 // Understands reports whether this release knows the kinds of the records that an edit creates.
 func (d *Decider) Understands(e *record.Edit) bool { return d.desk.Kinds().Understands(e) }
 
-// MayGiveUp reports whether the edit by may abandon the edit waiting. Its author must be the same person, or be allowed to revoke
-// devices.
-func (d *Decider) MayGiveUp(r record.Reader, by, waiting *record.Edit) bool {
-	if d.Permit(r, by) != nil {
+// MayGiveUp reports whether a request to abandon a waiting edit is permitted. Its author must have made the waiting edit, or be allowed
+// to revoke devices.
+func (d *Decider) MayGiveUp(r record.Reader, request, waiting *record.Edit) bool {
+	if d.Permit(r, request) != nil {
 		return false
 	}
-	if by.Author == waiting.Author {
+	if request.Author == waiting.Author {
 		return true
 	}
-	roles, err := RolesOf(r, by.Author)
+	roles, err := RolesOf(r, request.Author)
 	return err == nil && d.desk.Rulebook().Policy.May(roles, policy.DeviceRevoke).Allowed
 }
 

@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ValuesAfter returns a record's field values as they will be once further fields are set.
+// ValuesAfter returns a function that reads a record's fields as they will be once the values in with are set. The record is not
+// modified.
 func ValuesAfter(state *record.State, with []record.Pair) func(field string) record.Value {
 	return func(field string) record.Value {
 		for i := len(with) - 1; i >= 0; i-- {
@@ -74,6 +75,8 @@ func (d derivation) computeDerived(kind string, input DerivationInput) map[strin
 	return values
 }
 
+// derivationInput returns the input for computing a record's derived fields. value supplies its field values, and r the records that it
+// refers to.
 func derivationInput(r record.Reader, state *record.State, value func(field string) record.Value) DerivationInput {
 	return DerivationInput{
 		Value: value, Elements: ElementsOf(state), Lookup: fieldLookup(r), Created: state.Created.When().Time(), Space: state.Space,
@@ -120,7 +123,8 @@ func (d derivation) derivedMutations(r record.Reader, state *record.State, value
 	return derived
 }
 
-// corrections returns the further fields that the rules of a record's kind set because of the fields in an edit.
+// corrections returns the further mutations that KindRules.Corrections makes because of the edited fields, or nil. tentative is true on
+// the author's device and false on the leader.
 func (d derivation) corrections(r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
 	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
 		return correct(d.Desk, r, before, edited, tentative)

@@ -163,7 +163,7 @@ func (d *Desk) Views() record.Reader { return views{d.store} }
 // Rulebook returns the rules of the configuration in force.
 func (d *Desk) Rulebook() *Rulebook { return d.rulebook() }
 
-// Tables returns the lists, or nil while they are not loaded.
+// Tables returns the in-memory query tables from which record lists are served, or nil while they are not loaded.
 func (d *Desk) Tables() *query.Tables { return d.tables() }
 
 // Now returns this device's time. Rules that the leader evaluates must use the edit's time instead.
@@ -172,7 +172,8 @@ func (d *Desk) Now() time.Time { return d.now() }
 // NewID returns a new id for a record or a list entry.
 func (d *Desk) NewID() (record.ID, error) { return d.newID() }
 
-// Having returns the records of a kind that have, in each field named, one of the given keys. The lists may lag behind the store.
+// Having returns the ids of the records of a kind that have, in each field of wanted, one of the listed values. It searches the query
+// tables, which may lag behind the store.
 func (d *Desk) Having(kind string, wanted map[string][]string) []record.ID {
 	return d.having(kind, wanted)
 }

@@ -12,7 +12,7 @@ import (
 // which the leader would refuse it, or "". For a simple new ticket it checks only the permission, because an import may have a million
 // of them.
 func (d *Desk) PredictRefusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (string, error) {
-	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil &&
+	if existing, err := d.store.View(draft.Mutations[0].Record); err == nil && existing == nil &&
 		d.validator().isSimpleTicketCreation(draft.Mutations) {
 		reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
 		if reason == nil || err != nil {

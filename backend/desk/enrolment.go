@@ -37,7 +37,7 @@ type Founding struct {
 	Device     ed25519.PublicKey // of the founding device, which may also make system edits
 }
 
-// Check returns an error for the first invalid value.
+// Check returns fault.Invalid if the site has no name, the site code is malformed, or the founder has no name.
 func (f *Founding) Check() error {
 	const op = "desk.Found"
 	switch {
@@ -194,6 +194,7 @@ func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) err
 	return err
 }
 
+// inviteCreation returns the creation of the record that marks a device's invite as used by that device.
 func inviteCreation(f DeviceInfo) Creation {
 	return Creation{ID: f.Invite, Kind: identity.Invite, Fields: map[string]record.Value{
 		identity.FieldTitle: record.Text(f.Name), identity.FieldDevice: record.Text(record.DeviceOf(f.Key).String()),

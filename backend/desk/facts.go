@@ -19,12 +19,13 @@ type FactReader struct {
 // maxCachedRecords limits the records that a FactReader caches.
 const maxCachedRecords = 1000
 
-// FactReader returns a reader with an empty cache.
+// FactReader returns a reader that computes the report data of records, with an empty cache.
 func (d *Desk) FactReader() *FactReader {
 	return &FactReader{views: views{d.store}, desk: d, cached: map[record.ID]*record.State{}}
 }
 
-// Committed returns a record, tentative edits included, as it was when it was first read.
+// Committed implements record.Reader. Despite its name, it returns the record with its tentative edits applied, and caches up to
+// maxCachedRecords records for later calls.
 func (r *FactReader) Committed(id record.ID) (*record.State, error) {
 	if state, known := r.cached[id]; known {
 		return state, nil
@@ -36,8 +37,8 @@ func (r *FactReader) Committed(id record.ID) (*record.State, error) {
 	return state, err
 }
 
-// Fact returns what reports need to know about a record; it has no points if they need nothing. history is called only if the record
-// alone is not enough.
+// Fact returns a record's dimension values and data points for reports, as the record's area computes them. It has no points if no
+// metric counts the record. history is called only if the record alone is not enough.
 func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (metrics.Fact, error) {
 	d, f := r.desk, metrics.NewFact(state)
 	if state.Archived && state.Kind == identity.Person {

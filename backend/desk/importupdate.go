@@ -19,6 +19,7 @@ func isManagedHere(state *record.State) bool {
 	return !wasImported(state) || isFilled(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
 }
 
+// wasImported reports whether a record came from an import: its creation is backdated, or it has a source system or source number.
 func wasImported(state *record.State) bool {
 	return state.Created.On != 0 || isFilled(state, trait.FieldSource) || isFilled(state, trait.FieldSourceNumber)
 }

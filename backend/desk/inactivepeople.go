@@ -56,6 +56,7 @@ func (d Permissions) endsLockout(r record.Reader, author record.ID, mutations []
 	return !other, err
 }
 
+// reactivates reports whether a mutation only restores an archived record or sets a person's active flag.
 func reactivates(m *record.Mutation) bool {
 	return len(m.With) == 0 && (m.Op == record.OpRestore || m.Op == record.OpSet && m.Field == identity.FieldActive && m.Value.AsFlag())
 }

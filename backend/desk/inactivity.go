@@ -29,7 +29,7 @@ func (d Automation) inactivityEdit(r record.Reader, state *record.State, now tim
 		d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
-	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
+	moment := &automation.Moment{Inactive: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
 	lastEdit := lastEditByPerson(state)
 	rules := d.Rulebook().Automation
 	var runs []record.Mutation

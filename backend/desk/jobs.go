@@ -66,7 +66,8 @@ func (d Jobs) MayHaveWork(state *record.State) bool {
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d.Desk, state) })
 }
 
-// HasPersistentWork reports whether a record must be queued at start-up however long ago it changed.
+// HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because it has a
+// pending automation run or a job says so.
 func (d Jobs) HasPersistentWork(state *record.State) bool {
 	return len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })

@@ -24,7 +24,8 @@ func BuiltIn() Module {
 	}
 }
 
-// Actions returns the permissions that roles may grant for the kinds that follow another kind's permissions until a role names them.
+// Actions returns the permissions of each kind that inherits another kind's (Kind.Like). The inherited permissions decide until some
+// role in the configuration names a permission of the kind itself.
 func Actions(kinds record.Catalogue) []policy.Action {
 	var actions []policy.Action
 	for _, kind := range kinds {

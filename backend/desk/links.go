@@ -38,9 +38,9 @@ func (d *Desk) Links(state *record.State) ([]Linked, error) {
 		if other == nil || other.Archived {
 			continue
 		}
-		for _, theirs := range record.LinksOf(other) {
-			if theirs.To == state.ID {
-				linkType, _ := link.Of(theirs.As)
+		for _, otherLink := range record.LinksOf(other) {
+			if otherLink.To == state.ID {
+				linkType, _ := link.Of(otherLink.As)
 				add(Linked{As: linkType.Inverse, To: other.ID})
 			}
 		}
@@ -148,6 +148,7 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 	return d.store.View(state.ID)
 }
 
+// holdsLink reports whether a link is stored on the record itself, rather than on the record at its other end.
 func holdsLink(state *record.State, wanted record.Link) bool {
 	for _, existing := range record.LinksOf(state) {
 		if existing == wanted {

@@ -13,7 +13,7 @@ func (d *Desk) MergedInto(state *record.State) record.ID {
 	return d.MergedIntoBy(d.Views(), state)
 }
 
-// MergedIntoBy is MergedInto for the records of one reader, such as committed state.
+// MergedIntoBy returns the ticket that one was merged into, or the zero id, reading other records from r.
 func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
 	if mergedInto := d.RulesOf(state.Kind).MergedInto; mergedInto != nil {
 		return mergedInto(r, state)

@@ -185,6 +185,7 @@ func Invalid(message string) *record.Reason { return refusalFor(fault.Invalid, m
 // Forbidden returns the refusal of a forbidden edit with this message, or nil if the message is empty.
 func Forbidden(message string) *record.Reason { return refusalFor(fault.Forbidden, message) }
 
+// refusalFor returns a refusal with a code and message, or nil if the message is empty.
 func refusalFor(code fault.Code, message string) *record.Reason {
 	if message == "" {
 		return nil

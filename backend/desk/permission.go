@@ -197,6 +197,7 @@ func RolesOf(r record.Reader, person record.ID) ([]string, error) {
 // views is a record.Reader that includes tentative edits, so that the leader's rules can run on the author's device.
 type views struct{ store Store }
 
+// Committed implements record.Reader. Despite its name, it returns the record with its tentative edits applied.
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
 // CheckLocally returns at once the error with which the leader would refuse a draft, as far as this device can know.

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// IsFinalPhaseName is IsFinalPhase for the result of PhaseOf.
+// IsFinalPhaseName reports whether a phase name, as PhaseOf returns it, is resolved or closed.
 func IsFinalPhaseName(phase string) bool {
 	return phase == string(workflow.Resolved) || phase == string(workflow.Closed)
 }

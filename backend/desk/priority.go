@@ -48,6 +48,8 @@ func (d derivation) setPriorityDefaults(fields map[string]record.Value) {
 	}
 }
 
+// priorityFromMatrix looks up the priority for an impact and an urgency in the configured matrix. known is false if it has no such
+// entry.
 func (d derivation) priorityFromMatrix(impact, urgency record.Value) (key string, known bool) {
 	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
@@ -187,15 +189,17 @@ func (d *Decider) derivePriority(
 	return d.recomputePriority(r, e, state, edited)
 }
 
-// ResolvesConflict reports whether an edit only picks one of the conflicting values of the field name, while the field reason already
-// holds a reason.
-func ResolvesConflict(state *record.State, edited map[string]record.Value, name, reason string) bool {
-	value, sets := edited[name]
-	field := state.Fields[name]
-	return sets && len(field.Values) > 1 && HasText(state.Shown(reason)) &&
+// ResolvesConflict reports whether an edit sets a field with conflicting values to one of those values, while the record already has a
+// text in reasonField. Such an edit needs no new reason.
+func ResolvesConflict(state *record.State, edited map[string]record.Value, fieldName, reasonField string) bool {
+	value, sets := edited[fieldName]
+	field := state.Fields[fieldName]
+	return sets && len(field.Values) > 1 && HasText(state.Shown(reasonField)) &&
 		slices.ContainsFunc(field.Values, func(candidate record.Held) bool { return candidate.Value.Equal(value) })
 }
 
+// resolvesPriorityConflict reports whether an edit picks one of the conflicting priorities of a record that already has an override
+// reason.
 func resolvesPriorityConflict(state *record.State, edited map[string]record.Value) bool {
 	return ResolvesConflict(state, edited, trait.FieldPriority, trait.FieldPriorityReason)
 }

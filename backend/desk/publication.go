@@ -46,7 +46,8 @@ func repositoryKinds() []record.Kind {
 // earlier ones.
 const VolumePublications = 64
 
-// volumeID returns the id of a volume, which is the same in every cluster. Volume 0 is the branch table itself.
+// volumeID returns the id of the n-th volume, a record that holds up to VolumePublications publications of the configuration. The id is
+// the same in every cluster. Volume 0 is the repository record, which also names the published commit.
 func volumeID(number int) record.ID {
 	if number == 0 {
 		return RepositoryID
@@ -54,7 +55,8 @@ func volumeID(number int) record.ID {
 	return uuid.NewSHA1(RepositoryID, []byte(strconv.Itoa(number)))
 }
 
-// EachVolume calls do with each committed volume, in order, and stops at the first error.
+// EachVolume calls do with each committed record that holds publications of the configuration, oldest first, and stops at the first
+// error.
 func EachVolume(r record.Reader, do func(*record.State) error) error {
 	for number := 0; ; number++ {
 		state, err := r.Committed(volumeID(number))
@@ -67,7 +69,8 @@ func EachVolume(r record.Reader, do func(*record.State) error) error {
 	}
 }
 
-// nextVolume returns the volume that takes the next publication, as this device sees it, and whether it must be created.
+// nextVolume returns the id of the record that takes the next publication of the configuration, as this device sees it, and whether
+// that record must be created because the earlier ones are full.
 func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
 	for number := 0; ; number++ {
 		id = volumeID(number)

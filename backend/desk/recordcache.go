@@ -120,7 +120,7 @@ func (c *RecordCache) AppliesToSite(state *record.State, field, code string) boo
 	return site == nil || site.Shown(identity.FieldCode).AsText() == code
 }
 
-// ZoneOf is Desk.ZoneOf with a cache.
+// ZoneOf returns the time zone of a space's site, or UTC if it has none, and caches it.
 func (c *RecordCache) ZoneOf(space record.Space) *time.Location {
 	if c.zones[space] == nil {
 		c.zones[space] = c.Desk().ZoneOf(space)
@@ -128,10 +128,10 @@ func (c *RecordCache) ZoneOf(space record.Space) *time.Location {
 	return c.zones[space]
 }
 
-// SiteOf returns the code of a person's site. If the organisation has no such site, it returns that of the record's space, or else
-// otherwise.
-func (c *RecordCache) SiteOf(person *record.State, otherwise string) string {
-	return cmp.Or(c.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), otherwise)
+// SiteOf returns the code of the site that a person's record names. If there is no such site, it returns the site of the record's
+// space, or else fallback.
+func (c *RecordCache) SiteOf(person *record.State, fallback string) string {
+	return cmp.Or(c.SiteNamed(person.Text(identity.FieldSite)), person.Space.Site(), fallback)
 }
 
 // SiteNamed returns the code of the site with a name or code, ignoring case, or "".

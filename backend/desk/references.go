@@ -36,12 +36,15 @@ func (d *Desk) NameFields(kind string) []string {
 // currentNames is the default NameHistory. It knows only the current names of a given record.
 type currentNames struct{ desk *Desk }
 
+// OfRecord returns the current names of a record.
 func (c currentNames) OfRecord(state *record.State) []reference.Tenure {
 	return reference.Tenures(state, c.desk.NameFields(state.Kind), nil)
 }
 
+// OfName returns nil, because without a name history there is no index from names to records.
 func (currentNames) OfName(string, string) []reference.Tenure { return nil }
 
+// Published returns zero, because without a name history it is unknown since when the configuration has contained a name.
 func (currentNames) Published(reference.Name) clock.Stamp { return 0 }
 
 // Refers reports whether any of the names in a configuration file refers to a record, which may be nil.
@@ -64,7 +67,7 @@ func (d *Desk) Refers(state *record.State, file string, names ...string) bool {
 				tenures = append(tenures, other)
 			}
 		}
-		return slices.Contains(resolve(d, tenures, reference.Name{File: file, Text: name}), state.ID)
+		return slices.Contains(resolveName(d, tenures, reference.Name{File: file, Text: name}), state.ID)
 	})
 }
 
@@ -78,14 +81,17 @@ func (d *Desk) Referenced(kind, file, name string) []record.ID {
 	if reference.Key(name) == "" {
 		return nil
 	}
-	return resolve(d, d.names.OfName(kind, name), reference.Name{File: file, Text: name})
+	return resolveName(d, d.names.OfName(kind, name), reference.Name{File: file, Text: name})
 }
 
-func resolve(d *Desk, tenures []reference.Tenure, name reference.Name) []record.ID {
+// resolveName returns the records that a name in the configuration refers to. tenures lists who had the name when; if it passed between
+// records, the time at which the configuration began to use it decides.
+func resolveName(d *Desk, tenures []reference.Tenure, name reference.Name) []record.ID {
 	return reference.Resolve(tenures, func() clock.Stamp { return d.names.Published(name) })
 }
 
-// RefersByID is Refers for the conditions of a rule, which hold ids.
+// RefersByID returns a function that reports whether a name in a configuration file refers to the record with an id. The conditions of
+// automation rules use it. A record that cannot be read does not match.
 func (d *Desk) RefersByID(r record.Reader, file string) func(id record.ID, name string) bool {
 	return func(id record.ID, name string) bool {
 		state, err := r.Committed(id)

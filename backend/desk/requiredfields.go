@@ -18,8 +18,8 @@ func (d Transitions) KeepExisting(state *record.State, mutations []record.Mutati
 	return d.keepExisting(state, mutations, nil)
 }
 
-// KeepExistingInPreset is KeepExisting for a macro or a canned response. Its other fields also apply to a record that already has the
-// status.
+// KeepExistingInPreset is KeepExisting for a macro or a canned response, except that the assignee, team and owner are always replaced.
+// If the record already has the target status, the transition is turned into plain updates of the fields that it sets.
 func (d Transitions) KeepExistingInPreset(
 	state *record.State, mutations []record.Mutation,
 ) (adapted []record.Mutation, kept []record.Pair) {

@@ -125,6 +125,7 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 	return nil, nil
 }
 
+// invalidMoveRefusal returns the refusal of an edit that writes the fields of a site move without being a valid move.
 func invalidMoveRefusal() *record.Reason {
 	return &record.Reason{
 		Code: "not_a_move", Sentence: "A ticket is moved to another site by the step for that alone, not by changing its fields.",

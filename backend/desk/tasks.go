@@ -16,14 +16,14 @@ import (
 )
 
 // Tasks returns the tasks of a record in their display order, without archived ones.
-func (d Checklists) Tasks(of record.ID) ([]*record.State, error) {
+func (d Checklists) Tasks(parent record.ID) ([]*record.State, error) {
 	var tasks []*record.State
-	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {of.String()}}) {
+	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {parent.String()}}) {
 		state, err := d.store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && !state.Archived && state.Shown(task.FieldFor).AsRef() == of {
+		if state != nil && !state.Archived && state.Shown(task.FieldFor).AsRef() == parent {
 			tasks = append(tasks, state)
 		}
 	}
@@ -33,8 +33,8 @@ func (d Checklists) Tasks(of record.ID) ([]*record.State, error) {
 
 // TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. KindRules.Family may name other
 // records.
-func (d Checklists) TasksWithMerged(of record.ID) ([]*record.State, error) {
-	state, err := d.store.View(of)
+func (d Checklists) TasksWithMerged(parent record.ID) ([]*record.State, error) {
+	state, err := d.store.View(parent)
 	if err != nil || state == nil {
 		return nil, err
 	}
@@ -60,8 +60,8 @@ func (d Checklists) TasksWithMerged(of record.ID) ([]*record.State, error) {
 }
 
 // CountOpenTasks counts the open and paused tasks among TasksWithMerged.
-func (d Checklists) CountOpenTasks(of record.ID) (int, error) {
-	tasks, err := d.TasksWithMerged(of)
+func (d Checklists) CountOpenTasks(parent record.ID) (int, error) {
+	tasks, err := d.TasksWithMerged(parent)
 	open := 0
 	for _, state := range tasks {
 		if phase := d.PhaseOf(state); phase == string(workflow.Open) || phase == string(workflow.Paused) {
@@ -71,15 +71,16 @@ func (d Checklists) CountOpenTasks(of record.ID) (int, error) {
 	return open, err
 }
 
-// PlannedTasks returns the mutations that create the tasks of a creation, for the edit that creates the record.
-func (d Checklists) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
+// PlannedTasks returns the mutations that create the tasks in c.Tasks for the new record parent, to be saved in the edit that creates
+// it. A task that names no known team gets the parent's.
+func (d Checklists) PlannedTasks(actor Actor, parent record.ID, c Creation) ([]record.Mutation, error) {
 	var mutations []record.Mutation
 	for position, planned := range c.Tasks {
 		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
 		creation := Creation{
-			Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(position))), Site: c.Site,
+			Kind: task.Task, ID: uuid.NewSHA1(parent, []byte("planned task "+strconv.Itoa(position))), Site: c.Site,
 			Fields: map[string]record.Value{
-				task.FieldFor: record.Ref(of), task.FieldPosition: record.Integer(int64(position + 1)),
+				task.FieldFor: record.Ref(parent), task.FieldPosition: record.Integer(int64(position + 1)),
 				trait.FieldTitle:       record.Text(planned.Title),
 				trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam],
 				task.FieldPhase: record.Text(planned.Part),

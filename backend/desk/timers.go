@@ -58,7 +58,7 @@ func earlierNonZero(a, b clock.Stamp) clock.Stamp {
 	return a
 }
 
-// Due returns a record's next deadline, or zero if it has none.
+// Due returns the deadline that lists show for a record, as its area computes it (KindRules.Due), or zero if it has none.
 func (d *Desk) Due(state *record.State) clock.Stamp {
 	if due := d.RulesOf(state.Kind).Due; due != nil {
 		return due(d, state)

@@ -75,11 +75,12 @@ func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.St
 	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || isFilled(s, trait.FieldResolvedAt))
 }
 
-// staleTransitionRefusal is the refusal of a transition that no longer applies, because others have changed the state.
-func staleTransitionRefusal(now, wanted string) *record.Reason {
-	sentence := "It is " + now + " by now, so it cannot become " + wanted + "."
-	if now == wanted {
-		sentence = "It is " + now + " already."
+// staleTransitionRefusal returns the refusal of a transition that no longer applies, because others have changed the state. current and
+// wanted are the labels of the record's state and of the transition's target.
+func staleTransitionRefusal(current, wanted string) *record.Reason {
+	sentence := "It is " + current + " by now, so it cannot become " + wanted + "."
+	if current == wanted {
+		sentence = "It is " + current + " already."
 	}
 	return &record.Reason{Code: "transition_refused", Sentence: sentence}
 }

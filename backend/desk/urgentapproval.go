@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// isUrgent reports whether the approval of a record cannot wait until a node is reachable.
+// isUrgent reports whether a record's area marks its approval as urgent, as for an emergency change. People can then vote on it while
+// no node is reachable.
 func (d Approvals) isUrgent(state *record.State) bool {
 	is := d.RulesOf(state.Kind).Approval.IsUrgent
 	return is != nil && is(state.Shown)

@@ -127,6 +127,7 @@ func (d validator) missingOnCreation(kind *record.Kind, values map[string]record
 	return missing
 }
 
+// missingFieldsMessage returns the error text that lists the labels of the required fields that a new record lacks.
 func missingFieldsMessage(kind *record.Kind, missing []string) string {
 	return "A new " + lower(kind.Label) + " needs: " + strings.Join(missing, ", ") + ". Fill them in and save again."
 }

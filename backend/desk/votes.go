@@ -205,7 +205,7 @@ func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 }
 
 // seatOf returns the approver for whom a person may vote: themselves, or the first one whose deputy they are. It returns zero if there
-// is none.
+// is none, or if the person is inactive or made the request.
 func (d Approvals) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
 	if round.IsOwnRequest(person) || person == (record.ID{}) || isInactive(r, person) {
 		return record.ID{}
@@ -348,7 +348,8 @@ func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reas
 	}, nil
 }
 
-// selfReportRefusal returns the message for an entry in another person's name if the mutation appends to a self-reported list, or "".
+// selfReportRefusal returns, if a mutation appends to a list that people may add to only in their own name, the message for refusing an
+// entry in another name. It returns "" for any other mutation, and does not check the author.
 func (d Approvals) selfReportRefusal(m *record.Mutation) string {
 	if m.Op != record.OpAppend {
 		return ""

@@ -152,7 +152,7 @@ func TestVotesForOthersAndManualRoundsAreRefused(t *testing.T) {
 	vote := approval.Vote{Round: round.ID, Seat: desktest.Cleo, Yes: true}
 	h.Force("a", desktest.Ana, id, "approve", record.Mutation{Op: record.OpAppend, Field: "votes", Item: uuid.New(), Value: vote.Encode()})
 	h.Expect(record.Parked, "not_asked")
-	own := approval.Round{Turn: 9, Groups: []approval.Group{{Seats: []record.ID{desktest.Ana}}}}
+	own := approval.Round{Sequence: 9, Groups: []approval.Group{{Seats: []record.ID{desktest.Ana}}}}
 	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: uuid.New(), Value: own.Encode()})
 	h.Expect(record.Parked, "not_system")
 	h.Force("a", desktest.Ana, id, "edit", record.Mutation{Op: record.OpAdd, Field: "deciders", Value: record.Ref(desktest.Ana)})

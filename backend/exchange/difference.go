@@ -18,6 +18,8 @@ type Difference struct {
 // differencesMax bounds how many differences a summary lists.
 const differencesMax = 500
 
+// addDifference notes in the item that the file's value of a field differs from the existing record's. kept is true if the import
+// leaves the existing value.
 func (i *Item) addDifference(field string, existing, imported record.Value, kept bool) {
 	i.Differences = append(i.Differences, Difference{
 		Record: i.Record, Kind: i.Kind, Title: i.Title, Field: field, Here: existing, There: imported, Kept: kept,

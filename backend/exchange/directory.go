@@ -148,6 +148,7 @@ func valueText(value record.Value) string {
 	return strconv.FormatInt(value.AsInteger(), 10)
 }
 
+// add indexes a record under a key, unless the key's name is empty or the record is already listed there.
 func (d *Directory) add(key nameKey, entry DirectoryEntry) {
 	if key.name != "" && !slices.Contains(d.byName[key], entry) {
 		d.byName[key] = append(d.byName[key], entry)

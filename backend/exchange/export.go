@@ -205,21 +205,21 @@ func namedToJSON(value record.Value) any {
 }
 
 // valueFromJSON reverses valueToJSON. It returns an error for JSON that valueToJSON never writes, such as an array or a fraction.
-func valueFromJSON(given any) (record.Value, error) {
-	switch given := given.(type) {
+func valueFromJSON(decoded any) (record.Value, error) {
+	switch decoded := decoded.(type) {
 	case nil:
 		return nil, nil
 	case string:
-		return record.Text(given), nil
+		return record.Text(decoded), nil
 	case bool:
-		return record.Flag(given), nil
+		return record.Flag(decoded), nil
 	case int64:
-		return record.Integer(given), nil
+		return record.Integer(decoded), nil
 	case json.Number:
-		n, err := given.Int64()
+		n, err := decoded.Int64()
 		return record.Integer(n), err
 	case map[string]any:
-		return objectFromJSON(given)
+		return objectFromJSON(decoded)
 	}
 	return nil, errors.New("a value has no known form")
 }

@@ -16,7 +16,8 @@ type idMap map[record.ID]DirectoryEntry
 // mappedKinds are the kinds that other records refer to by id or that must not be duplicated. An export begins with them.
 var mappedKinds = []string{identity.Person, identity.Team, identity.Site, identity.Location, ticket.Category}
 
-// mayBeMapped is a cheap test for a line of one of mappedKinds, which saves parsing most lines.
+// mayBeMapped reports, without parsing it, whether a line of an export may be a person, team, site, location or category. Only those
+// can match an existing record under another id.
 func mayBeMapped(raw []byte) bool {
 	return slices.ContainsFunc(mappedKinds, func(kind string) bool { return bytes.Contains(raw, []byte(`"kind":"`+kind+`"`)) })
 }
@@ -73,6 +74,7 @@ func fillsUnsetField(existing *record.State, m *record.Mutation) bool {
 		m.Field != identity.FieldActive
 }
 
+// onlyMatch returns the single entry of a list, or false if there are none or several.
 func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {
 	if len(known) != 1 {
 		return DirectoryEntry{}, false

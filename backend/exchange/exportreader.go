@@ -191,7 +191,7 @@ func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (I
 		item.Skip = "The record is here already."
 		return item, nil
 	}
-	if equivalent, here := r.idMap[read.ID]; here {
+	if equivalent, mapped := r.idMap[read.ID]; mapped {
 		return item, r.fillMissingFields(&item, kind, &read, equivalent)
 	}
 	if item.Mutations, err = read.mutations(kind); err != nil {

@@ -70,6 +70,7 @@ func (p *fastParser) parse(raw []byte) (l exportLine, ok bool) {
 	return l, !p.failed && len(p.rest) == 0
 }
 
+// parseOrigin parses an object with the author, time and device of a value.
 func (p *fastParser) parseOrigin() (o origin) {
 	p.parseStruct(func(name string) uint { return p.originMember(name, &o) })
 	return o
@@ -202,6 +203,7 @@ func (p *fastParser) accept(c byte) bool {
 	return true
 }
 
+// expect consumes c after any white space. Any other character fails the parse.
 func (p *fastParser) expect(c byte) {
 	if !p.accept(c) {
 		p.failed = true
@@ -362,6 +364,7 @@ func (p *fastParser) intern(raw []byte) string {
 // idBytes is the length of an id as Write writes it.
 const idBytes = 36
 
+// parseID consumes a quoted UUID. Anything else fails the parse.
 func (p *fastParser) parseID() record.ID { return p.decodeID(p.parseUnescaped()) }
 
 // decodeID parses a UUID in its 36-character form. Any other form fails the parse.
@@ -373,7 +376,7 @@ func (p *fastParser) decodeID(raw []byte) record.ID {
 	return id
 }
 
-// parseAuthor parses an id through the cache of authors.
+// parseAuthor is parseID with a cache, because the same few authors occur throughout a file.
 func (p *fastParser) parseAuthor() record.ID {
 	raw := p.parseUnescaped()
 	if id, known := p.authors[string(raw)]; known {

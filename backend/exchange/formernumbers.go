@@ -14,7 +14,8 @@ type numberSeries struct {
 	kind  string
 }
 
-// noteNumber raises the highest known number of the record's series.
+// noteNumber updates the highest record number known for a record's kind and space, from which the numbers of new records are
+// predicted.
 func (d *Directory) noteNumber(state *record.State) {
 	if number := state.Shown(record.FieldNumber).AsText(); number != "" {
 		series := numberSeries{state.Space, state.Kind}
@@ -71,7 +72,7 @@ func (s *formerNumberSource) Next() (Item, error) {
 	return item, nil
 }
 
-// keepsNumber reports whether the current record will get the number that it had in the export.
+// keepsNumber reports whether an exported number equals the one that was just predicted for the series, prefix and site included.
 func (s *formerNumberSource) keepsNumber(number, prefix string, series numberSeries) bool {
 	if site := series.space.Site(); site != "" {
 		prefix += "-" + site

@@ -14,6 +14,7 @@ import (
 // kindDetector works out which kind of record a table lists when its mapping does not say, or may be for another kind.
 type kindDetector struct{ *Table }
 
+// kindDetector returns the table's operations that detect which kind of record it lists.
 func (t *Table) kindDetector() kindDetector { return kindDetector{t} }
 
 // peekRows is how many rows are read to detect the kind.

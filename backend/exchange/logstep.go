@@ -159,7 +159,8 @@ func (b *incidentBuilder) fieldValue(field config.MappedField, cell string, line
 	return record.Ref(id), nil
 }
 
-// addSourceFacts stores what the source system reported about the incident as a whole, for later comparison.
+// addSourceFacts adds the mutations that store the incident's number in the source system and, in its source field, the step count and
+// the columns that the mapping lists as facts, for later comparison.
 func (b *incidentBuilder) addSourceFacts(row *logRow) {
 	named := map[string]record.Value{
 		"system": record.Text("servicenow-log"), "number": record.Text(row.cells[b.log.mapping.Number]),

@@ -16,6 +16,7 @@ import (
 // nameResolver turns the names in a table's cells into references, and queues the people and other records that do not exist yet.
 type nameResolver struct{ *Table }
 
+// nameResolver returns the table's operations that turn names in cells into references to records.
 func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
 
 // ambiguityMessage returns the error text for a cell that matches several records.
@@ -201,8 +202,8 @@ func countAccents(name string) (count int) {
 // another address.
 func (i *peopleIndex) bestSpelling(person personRef) string {
 	known := i.spellings[normaliseName(stripAccents(person.name))]
-	own, theirs := i.addresses[normaliseName(person.name)], i.addresses[normaliseName(known)]
-	if known == "" || len(own) > 0 && len(theirs) > 0 && !slices.Equal(own, theirs) {
+	own, otherAddresses := i.addresses[normaliseName(person.name)], i.addresses[normaliseName(known)]
+	if known == "" || len(own) > 0 && len(otherAddresses) > 0 && !slices.Equal(own, otherAddresses) {
 		return person.name
 	}
 	return known

@@ -43,6 +43,7 @@ type Item struct {
 	FactsOnly   bool // the item counts as skipped, and its mutations only store the source's facts
 }
 
+// addLeftOut notes, once for each label, a source value that is not imported because the record's kind has no field for it.
 func (i *Item) addLeftOut(label string) {
 	if !slices.Contains(i.LeftOut, label) {
 		i.LeftOut = append(i.LeftOut, label)
@@ -317,6 +318,8 @@ func (r *runner) awaitBatch() error {
 	return nil
 }
 
-func invalidFileError(sentence string, err error) error {
-	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Sentence: sentence, Err: err}
+// invalidFileError returns the fault.Invalid error for a file that cannot be imported. message is shown to the user, and the cause err
+// may be nil.
+func invalidFileError(message string, err error) error {
+	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Sentence: message, Err: err}
 }

@@ -17,6 +17,7 @@ import (
 // recordMatcher decides which record a row describes: an existing one, that of an earlier row, or a new one.
 type recordMatcher struct{ *Table }
 
+// recordMatcher returns the table's operations that decide which record a row describes.
 func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
 
 // assignID derives the item's record id from the row's identifying value, its source number or else all its cells, and returns the
@@ -80,7 +81,8 @@ func (t *Table) isListedByName() bool {
 	return t.kind.Name != identity.Person && nameFields[t.kind.Name] != nil || t.kind.Name == supplier.Supplier
 }
 
-// repeatsName warns of a name that an earlier row has. It reports whether the two rows also agree in all other cells that are imported.
+// repeatsName remembers the row, and adds a warning if an earlier row has the same name. It reports whether an earlier row also agrees
+// in all other cells that are imported.
 func (m recordMatcher) repeatsName(title string, cells []string) (duplicate bool) {
 	column := slices.Index(m.targets, m.kind.Title)
 	if column < 0 || title == "" {
@@ -116,6 +118,7 @@ func (m recordMatcher) lookUp(item *Item, key string) (*record.State, error) {
 	return m.views.View(item.Record)
 }
 
+// startOfDay returns midnight of a time's date, in that time's own zone.
 func startOfDay(at time.Time) time.Time {
 	return time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, at.Location())
 }

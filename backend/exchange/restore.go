@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
+// parseTime parses a time in the format of exports, timeLayout.
 func parseTime(text string) (time.Time, error) { return time.Parse(timeLayout, text) }
 
 // opForRule is the operation that sets a single-valued field, by merge rule.

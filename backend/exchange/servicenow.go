@@ -39,8 +39,8 @@ type Log struct {
 	groups  [][]logRow
 }
 
-// ReadLog reads the whole log and groups its rows by incident. Incident ids are derived from the space and the source's number, so that
-// a second import finds them.
+// ReadLog reads a whole ServiceNow incident event log, in which each row is one step of one incident, and groups the rows by incident.
+// Incident ids are derived from the space and the source's number, so that a second import finds them.
 func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, views Views) (*Log, error) {
 	l := &Log{mapping: mapping, itemQueue: newItemQueue(space, views)}
 	rows, err := tabular.Open(from, tabular.Options{})
@@ -153,6 +153,7 @@ func (l *Log) addRow(header, cells []string, line int, at map[string]int) {
 	l.groups[place] = append(l.groups[place], row)
 }
 
+// parseTime parses a cell with the mapping's date layout and time zone.
 func (l *Log) parseTime(text string) (time.Time, error) {
 	return time.ParseInLocation(l.mapping.DateLayout, text, l.mapping.Zone)
 }

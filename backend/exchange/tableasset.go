@@ -136,8 +136,8 @@ func (m recordMatcher) findByName(row tabular.Row) (existing *record.State, prob
 // hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
 func (m recordMatcher) hasOtherIdentifier(state *record.State, cells []string) bool {
 	for _, field := range m.identifying {
-		own, theirs := m.identifierIn(field, cells), m.storedIdentifier(state, field)
-		if own != "" && theirs != "" && normaliseName(own) != normaliseName(theirs) {
+		own, stored := m.identifierIn(field, cells), m.storedIdentifier(state, field)
+		if own != "" && stored != "" && normaliseName(own) != normaliseName(stored) {
 			return true
 		}
 	}

@@ -20,8 +20,9 @@ func (b *rowBuilder) impliesCheckout(status string) bool {
 	return slices.ContainsFunc(b.item.Mutations, func(m record.Mutation) bool { return m.Field == asset.FieldUser && len(m.Value) > 0 })
 }
 
-// alignStatusAndUser completes the update of an asset the way a checkout or a check-in would. The item holds only the mutations that
-// change something.
+// alignStatusAndUser adjusts the mutations of an asset update as a checkout or check-in would: a new status clears the fields that it
+// must, such as the user, and a new user puts an asset in stock into use. If the user was entered manually and would be cleared, the
+// status change is dropped and reported. The item must hold only mutations that change something.
 func (b *rowBuilder) alignStatusAndUser() {
 	r, item := b.update, b.item
 	if r.kind.Name != asset.Asset {

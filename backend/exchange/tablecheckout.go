@@ -14,7 +14,8 @@ type checkout struct {
 	found              bool
 }
 
-// separateCheckout keeps locations and assets out of the column of the user, where they would be created as people.
+// separateCheckout empties, in place, the user cell of a Snipe-IT row whose asset is checked out to a location or another asset, which
+// would otherwise be created as a person. A location moves to the location column if there is one; anything else causes a warning.
 func (t *Table) separateCheckout(cells []string) {
 	c := t.checkout
 	if !c.found || t.targets[c.holder] != asset.FieldUser || len(cells) <= max(c.holder, c.holderType) ||

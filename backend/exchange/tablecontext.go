@@ -56,8 +56,9 @@ func personNameFields(header []string, fields map[string]string) map[string]stri
 	return found
 }
 
-// upgradeMapping repairs a saved mapping of a release that did not ask for the kind. That release took any table with names for people,
-// and knew neither contextual headings nor quantities. The user's other choices stay.
+// upgradeMapping updates a mapping that was saved by a release which did not ask for the kind and assumed that any table with names
+// lists people. If the headings do not confirm that guess, only the user's answers are kept. Otherwise it corrects the columns whose
+// meaning depends on other headings and maps a supply's quantity; the user's other choices stay.
 func (t *Table) upgradeMapping() {
 	kind, known := t.kinds.Kind(t.Mapping.Kind)
 	if !known || t.Mapping.Fields == nil {

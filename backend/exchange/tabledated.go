@@ -53,7 +53,8 @@ func (m recordMatcher) findByNameAndDate(cells []string) (*record.State, error) 
 	return nil, nil
 }
 
-// recordsByDate returns the existing records with the row's name. It caches them, because a series may have thousands.
+// recordsByDate returns the ids of the existing records with the row's name, indexed by their value in the date field. It caches them,
+// because a recurring record such as an expense may have thousands of one name.
 func (m recordMatcher) recordsByDate(cells []string, date record.Definition) (byDate, error) {
 	name := nameKey{m.kind.Name, normaliseName(m.cellOf(cells, m.kind.Title))}
 	if known, read := m.dated[name]; read {

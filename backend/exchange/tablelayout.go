@@ -80,7 +80,8 @@ type surveyor struct {
 	comma    string // a sample tag cell that contains a comma
 }
 
-// ensureSurvey reuses an earlier survey if it fits, and otherwise scans the rows.
+// ensureSurvey fills in the table's samples, questions and date orders: from known, the result of an earlier scan, if that has the same
+// number of columns, and otherwise by scanning all rows.
 func (t *Table) ensureSurvey(known *Survey) error {
 	if known == nil || len(known.dateOrders) != len(t.Headings) {
 		return t.scanRows()
@@ -134,6 +135,7 @@ func (t *Table) scanRows() error {
 	return nil
 }
 
+// addQuestion adds an ambiguity for the user to resolve. answer is the current or default choice; "" leaves the question open.
 func (t *Table) addQuestion(about, answer string, choices ...QuestionChoice) {
 	t.Questions = append(t.Questions, Question{About: about, Answer: answer, Choices: choices})
 }
@@ -297,6 +299,7 @@ func (s *surveyor) resolveZone() {
 	}
 }
 
+// isTimeField reports whether a column's target field holds a date or time.
 func (t *Table) isTimeField(target string) bool {
 	field, _ := t.kind.Field(target)
 	return field.Type == record.TypeInstant || isLifecycleTime(target)

@@ -106,6 +106,7 @@ func (t *Table) findByNumber(number string) (linkTarget, error) {
 	return found[0], nil
 }
 
+// rowByNumber returns the record that the row of this table with a source number becomes, or false if there is no such row.
 func (t *Table) rowByNumber(number string) (linkTarget, bool) {
 	id := t.rowIDs[number]
 	return linkTarget{id, t.rowKinds[id]}, id != (record.ID{})

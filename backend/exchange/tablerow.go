@@ -359,8 +359,9 @@ func (b *rowBuilder) addComments() (problem string, err error) {
 	return "", nil
 }
 
-// addSource stores the row's number in the source tool, dated to its last change there. That is unnecessary if it is the record's own
-// number.
+// addSource adds the mutations that store the source tool's name and the row's number there, dated to its last change there. An update
+// skips them if the row has no number or the record's own. A kind with several sources gets checksums instead, and for a kind without
+// source fields the number is only noted in the item.
 func (b *rowBuilder) addSource() {
 	t := b.table
 	number := t.sourceNumber(b.cells)

@@ -39,6 +39,7 @@ type kindFit struct {
 	hasName bool              // a column holds the title, or the text that the title is taken from
 }
 
+// mapsAnyOf reports whether any column maps to one of the fields.
 func (f kindFit) mapsAnyOf(fields ...string) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(f.fields)), func(field string) bool { return slices.Contains(fields, field) })
 }
@@ -96,7 +97,8 @@ func suggestKinds(header []string, fits []kindFit) []string {
 	return candidates
 }
 
-// evidentKind returns the kind that the mapped fields leave no doubt about, or "". A name alone is no evidence of a person.
+// evidentKind returns the kind that the mapped fields leave no doubt about, or "". A name alone is no evidence of a person. named holds
+// those of the ranked fits that have a title column; if there are none, the default is incident.
 func evidentKind(fits, named []kindFit) string {
 	risk, grant := fitOf(fits, governance.KindRisk), fitOf(fits, governance.KindGrant)
 	incident, person := fitOf(fits, ticket.Incident), fitOf(fits, identity.Person)
@@ -123,8 +125,8 @@ func evidentKind(fits, named []kindFit) string {
 	return ""
 }
 
-// chooseOrAsk takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
-// tickets, or people where the headings name them, and is not asked about.
+// chooseOrAsk sets the mapping's kind if the headings suggest exactly one, and otherwise adds a question for the user. If the user has
+// already mapped columns, it does not ask and assumes incidents, or people for a table with e-mail addresses and no ticket title.
 func (d kindDetector) chooseOrAsk() {
 	fits := rankKinds(d.Headings, d.kinds)
 	candidates := suggestKinds(d.Headings, fits)

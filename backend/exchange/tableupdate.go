@@ -86,13 +86,15 @@ func (t *Table) labelOf(name string) string {
 	return strings.ToLower(field.Label)
 }
 
-func (i *Item) addKept(field string) {
-	if !slices.Contains(i.Kept, field) {
-		i.Kept = append(i.Kept, field)
+// addKept notes, once for each label, a field whose local edit the import does not overwrite.
+func (i *Item) addKept(label string) {
+	if !slices.Contains(i.Kept, label) {
+		i.Kept = append(i.Kept, label)
 	}
 }
 
-// withUpdateTime returns the source facts mutation with the time of this update added to factUpdates.
+// withUpdateTime prepares the mutation of a record's source field for an update. It dates the mutation, and adds this update's time to
+// the list (factUpdates) by which later imports tell imported values from local edits.
 func (r *recordUpdate) withUpdateTime(facts record.Mutation) record.Mutation {
 	named := facts.Value.AsNamed()
 	times := strings.Fields(r.existing.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText())
@@ -180,17 +182,18 @@ func sameComment(a, b record.Value) bool {
 	return sameText(a, b) || isLossyCopy(a.AsText(), b.AsText()) || isLossyCopy(b.AsText(), a.AsText())
 }
 
-// derivesPriority reports whether the ticket's priority follows from other fields.
+// derivesPriority reports whether the existing ticket has both impact and urgency, so that its priority is computed and not imported.
 func (r *recordUpdate) derivesPriority() bool {
 	return len(r.existing.Shown(trait.FieldImpact)) > 0 && len(r.existing.Shown(trait.FieldUrgency)) > 0
 }
 
-// isTransitionField reports whether a field's values carry the time of a workflow transition.
+// isTransitionField reports whether a field is the status, the resolution time or the closing time, whose mutations keep the time of
+// the transition.
 func isTransitionField(field string) bool {
 	return field == trait.FieldStatus || field == trait.FieldResolvedAt || field == trait.FieldClosedAt
 }
 
-// mayReplace reports whether the row may change a field.
+// mayReplace reports whether the row may overwrite a field: it has no local edit, or the user chose to replace those.
 func (r *recordUpdate) mayReplace(name string) bool {
 	return r.replacesEdits() || r.isImportedValue(name)
 }

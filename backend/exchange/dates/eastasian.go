@@ -19,7 +19,8 @@ const (
 	afternoons = "下午 午後 오후"
 )
 
-// normaliseEastAsian rewrites such a date as 2026-4-3 2:05 PM, and returns any other text unchanged.
+// normaliseEastAsian rewrites a Chinese, Japanese or Korean date such as "2026年4月3日 下午2:05" as "2026-4-3 2:05 PM", and
+// returns any other text unchanged.
 func normaliseEastAsian(text string) string {
 	day := eastAsianDay.FindStringSubmatch(text)
 	if day == nil {

@@ -79,20 +79,24 @@ func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.
 	return s.withImport("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }
 
+// planImport starts a dry run of the uploaded file with a mapping and the user's corrections, and returns the import's state.
 func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
 	return s.withImport("api.planImport", in.ID, func(x api.Exchange) error {
 		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
 	})
 }
 
+// runImport starts importing a planned file in the background, and returns the import's state.
 func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
 	return s.withImport("api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
 }
 
+// cancelImport stops an import and returns its state. Records that were already imported remain.
 func (s routes) cancelImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
 	return s.withImport("api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
 }
 
+// getImport returns an import's current state, for polling.
 func (s routes) getImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
 	return s.withImport("api.getImport", in.ID, func(api.Exchange) error { return nil })
 }

@@ -19,6 +19,7 @@ func Module() api.Module {
 // routes carries the handlers of this package.
 type routes struct{ *api.Server }
 
+// register registers the import and export routes.
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerImportsAndExport(router)

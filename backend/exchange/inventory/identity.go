@@ -28,7 +28,8 @@ func (i *Inventory) Identifiers() []string {
 	return slices.DeleteFunc(all, func(value string) bool { return value == "" })
 }
 
-// Resolve returns the rows to import. What a partial inventory omits stays as it is on a known device, and only a new device gets a
+// Resolve looks the device up among existing assets by serial number, tag and then name, and returns the rows to import, with the
+// device as the parent of its monitors. What a partial inventory omits stays as it is on a known device, and only a new device gets a
 // default name and class. The error is ErrUnidentified or that of lookup.
 func (i *Inventory) Resolve(lookup Lookup) ([]Row, error) {
 	rows := make([]Row, len(i.Rows))

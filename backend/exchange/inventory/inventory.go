@@ -197,6 +197,7 @@ func (r *agentReport) addSecurityFields(device Row) {
 
 func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
 
+// set stores a value with its white space collapsed. A blank value leaves the row unchanged.
 func (r Row) set(field, value string) {
 	if value = collapseSpaces(value); value != "" {
 		r[field] = value
@@ -210,10 +211,9 @@ func (r Row) setUnlessPlaceholder(field, value string) {
 	}
 }
 
-// gigabytes rounds megabytes to whole gigabytes of the given size: 16,301 MB of memory are 16 GB. It returns "" for an implausible
-// value.
-func gigabytes(megabytes, of float64) string {
-	if whole := math.Round(megabytes / of); whole >= 1 && whole < 1<<31 {
+// gigabytes converts megabytes to whole gigabytes, rounding: 16,301 MB of memory are "16". It returns "" for an implausible value.
+func gigabytes(megabytes, megabytesPerGigabyte float64) string {
+	if whole := math.Round(megabytes / megabytesPerGigabyte); whole >= 1 && whole < 1<<31 {
 		return strconv.Itoa(int(whole))
 	}
 	return ""
@@ -227,8 +227,9 @@ var chassis = []struct{ word, class string }{
 	{"mini pc", "desktop"},
 }
 
-// classOf returns the asset class of a device, or "" if the inventory does not reveal it.
-func classOf(itemType, housing, machine string) string {
+// classOf returns the asset class of a device from the agent's item type, chassis type and virtualisation system, or "" if they do not
+// reveal it.
+func classOf(itemType, chassisType, vmSystem string) string {
 	switch strings.ToLower(itemType) {
 	case "phone":
 		return "phone"
@@ -237,11 +238,11 @@ func classOf(itemType, housing, machine string) string {
 	case "networkequipment":
 		return "network_device"
 	}
-	if machine != "" && !strings.EqualFold(machine, "physical") {
+	if vmSystem != "" && !strings.EqualFold(vmSystem, "physical") {
 		return "virtual_machine"
 	}
 	for _, entry := range chassis {
-		if strings.Contains(strings.ToLower(housing), entry.word) {
+		if strings.Contains(strings.ToLower(chassisType), entry.word) {
 			return entry.class
 		}
 	}

@@ -44,7 +44,8 @@ var networkClasses = map[string]string{
 	"power": "ups", "computer": "computer",
 }
 
-// inventory returns the device that was scanned. The device ID names the scanning agent, so it is no fallback for the name.
+// inventory converts an SNMP scan to an inventory with one row, for the scanned device. If that has no name, its default is the model
+// followed by the serial number or tag; the report's device ID names the scanning agent and is not used.
 func (n *networkSections) inventory(itemType string) *Inventory {
 	scanned, device := n.Device, Row{}
 	if scanned == nil {

@@ -68,6 +68,7 @@ func (w *writer) writeText(raw string) {
 	w.out.WriteString(strings.ReplaceAll(text, "\u00a0", " "))
 }
 
+// attribute returns the value of a tag's attribute, or "" if it has none of that name.
 func attribute(token *html.Token, name string) string {
 	for _, a := range token.Attr {
 		if a.Key == name {

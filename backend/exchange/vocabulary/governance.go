@@ -34,8 +34,8 @@ var ratings = indexSynonyms(map[string]string{
 	"5": `very high, almost certain, severe, ruinous, catastrophic, sehr hoch, fast sicher, existenzbedrohend`,
 })
 
-// Rating returns the level of a likelihood or an impact that is written with its number. The number outranks the word, which each
-// register uses differently.
+// Rating returns the leading number of a risk's likelihood or impact, such as "3" for "3 - Possible". It returns "" for other fields
+// and for words without a number. The number outranks the word, which each risk register uses differently.
 func Rating(field, word string) string {
 	if field != "likelihood" && field != "risk_impact" {
 		return ""

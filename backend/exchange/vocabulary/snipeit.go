@@ -45,8 +45,9 @@ func SnipeITFields(headings []string) map[string]string {
 // exported lists.
 var statusWithType = regexp.MustCompile(`^(.+) (deployed|deployable|undeployable|pending|archived)$`)
 
-// snipeITStates returns the asset states that a status label with a type may stand for, the likeliest first. Labels are free text, so
-// the type decides unless the label is more specific, as "Out for Repair" is.
+// snipeITStates returns the asset states that a normalised Snipe-IT status (a label followed by its type) may stand for, the likeliest
+// first, or nil for any other text. Labels are free text, so the type decides unless the label is more specific, as "Out for Repair"
+// is.
 func snipeITStates(plain string) []string {
 	match := statusWithType.FindStringSubmatch(plain)
 	if match == nil || strings.HasSuffix(" "+match[1], " not") {

@@ -5,43 +5,43 @@ import "slices"
 // KindsOf returns the kinds that characteristic headings point to: none if the table has no such headings, and several, the likeliest
 // first, if they are ambiguous.
 func KindsOf(headings []string) []string {
-	plain := normaliseAll(headings)
-	if namesField(plain, ticketHeadings, "priority", "urgency", "resolved_at") {
+	normalised := normaliseAll(headings)
+	if namesField(normalised, ticketHeadings, "priority", "urgency", "resolved_at") {
 		return nil
 	}
 	var (
-		named  = namesField(plain, assetHeadings, "name")
-		titled = namesField(plain, ticketHeadings, "title")
-		serial = namesField(plain, assetHeadings, "serial")
-		tagged = slices.ContainsFunc(plain, func(heading string) bool {
+		named  = namesField(normalised, assetHeadings, "name")
+		titled = namesField(normalised, ticketHeadings, "title")
+		serial = namesField(normalised, assetHeadings, "serial")
+		tagged = slices.ContainsFunc(normalised, func(heading string) bool {
 			return assetHeadings[heading] == "asset_tag" && heading != "tag"
 		})
-		counted  = namesField(plain, supplyHeadings, "quantity")
-		minimum  = namesField(plain, supplyHeadings, "minimum")
-		describe = namesField(plain, ticketHeadings, "description") || slices.ContainsFunc(headings, IsBody)
+		counted  = namesField(normalised, supplyHeadings, "quantity")
+		minimum  = namesField(normalised, supplyHeadings, "minimum")
+		describe = namesField(normalised, ticketHeadings, "description") || slices.ContainsFunc(headings, IsBody)
 	)
 	switch {
 	case (tagged || serial) && titled && !named:
 		return []string{"incident", "asset"}
 	case tagged:
 		return []string{"asset"}
-	case hasAny(plain, "seats", "product key", "license key", "licence key") && !titled:
+	case hasAny(normalised, "seats", "product key", "license key", "licence key") && !titled:
 		return []string{"licence", "asset"}
 	case serial && counted:
 		return []string{"supply", "asset"}
-	case serial, slices.Contains(plain, "tag") && !named && !titled && !describe:
+	case serial, slices.Contains(normalised, "tag") && !named && !titled && !describe:
 		return []string{"asset"}
-	case counted && (minimum || !titled && hasAny(plain, "qty", "quantity", "remaining", "menge", "bestand")):
+	case counted && (minimum || !titled && hasAny(normalised, "qty", "quantity", "remaining", "menge", "bestand")):
 		return []string{"supply"}
-	case titled || namesField(plain, personHeadings, "login") || slices.ContainsFunc(headings, IsNamePart):
+	case titled || namesField(normalised, personHeadings, "login") || slices.ContainsFunc(headings, IsNamePart):
 		return nil
-	case hasAny(plain, "address", "city") && hasAny(plain, "manager username", "parent location", "location name"):
+	case hasAny(normalised, "address", "city") && hasAny(normalised, "manager username", "parent location", "location name"):
 		return []string{"location"}
-	case hasAny(plain, "address", "city") && hasAny(plain, "currency", "parent"):
+	case hasAny(normalised, "address", "city") && hasAny(normalised, "currency", "parent"):
 		return []string{"location", "supplier"}
-	case hasAny(plain, "contact name", "contact person", "url", "vat number") && !describe:
+	case hasAny(normalised, "contact name", "contact person", "url", "vat number") && !describe:
 		return []string{"supplier", "person"}
-	case hasAny(plain, "address", "city", "adresse") && !namesField(plain, personHeadings, "email"):
+	case hasAny(normalised, "address", "city", "adresse") && !namesField(normalised, personHeadings, "email"):
 		return []string{"location", "supplier", "person"}
 	}
 	return nil
@@ -68,18 +68,19 @@ func IsRegion(headings []string, column int) bool {
 }
 
 func normaliseAll(headings []string) []string {
-	plain := make([]string, len(headings))
+	normalised := make([]string, len(headings))
 	for i, heading := range headings {
-		plain[i] = Normalise(heading)
+		normalised[i] = Normalise(heading)
 	}
-	return plain
+	return normalised
 }
 
-func hasAny(plain []string, wanted ...string) bool {
-	return slices.ContainsFunc(plain, func(heading string) bool { return slices.Contains(wanted, heading) })
+// hasAny reports whether any of the normalised headings is among wanted.
+func hasAny(normalised []string, wanted ...string) bool {
+	return slices.ContainsFunc(normalised, func(heading string) bool { return slices.Contains(wanted, heading) })
 }
 
-// namesField reports whether any heading stands for one of the fields in a table of headings.
-func namesField(plain []string, known map[string]string, fields ...string) bool {
-	return slices.ContainsFunc(plain, func(heading string) bool { return slices.Contains(fields, known[heading]) })
+// namesField reports whether known, which maps headings to fields, maps any of the normalised headings to one of the fields.
+func namesField(normalised []string, known map[string]string, fields ...string) bool {
+	return slices.ContainsFunc(normalised, func(heading string) bool { return slices.Contains(fields, known[heading]) })
 }

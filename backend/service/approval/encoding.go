@@ -12,7 +12,7 @@ import (
 
 // Keys in the maps of a round, its groups and a vote.
 const (
-	itemTurn      = "turn"
+	itemSequence  = "turn"
 	itemUntil     = "until"
 	itemRequester = "requester"
 	itemFiler     = "filer"
@@ -38,7 +38,7 @@ func (r *Round) Encode() record.Value {
 		})
 	}
 	named := map[string]record.Value{
-		itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups),
+		itemSequence: record.Integer(r.Sequence), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups),
 	}
 	if r.Filer != (record.ID{}) {
 		named[itemFiler] = record.Ref(r.Filer)
@@ -86,7 +86,7 @@ func listValues(named map[string]record.Value) []record.Value {
 func CurrentRound(state *record.State) *Round {
 	var newest *Round
 	for _, item := range state.Fields[trait.FieldApprovals].Items {
-		if round := DecodeRound(item.ID, item.Value); newest == nil || round.Turn > newest.Turn {
+		if round := DecodeRound(item.ID, item.Value); newest == nil || round.Sequence > newest.Sequence {
 			newest = round
 		}
 	}
@@ -106,7 +106,9 @@ func RoundByID(state *record.State, id record.ID) *Round {
 // DecodeRound decodes a stored round.
 func DecodeRound(id record.ID, entry record.Value) *Round {
 	named := entry.AsNamed()
-	round := &Round{ID: id, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
+	round := &Round{
+		ID: id, Sequence: named[itemSequence].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef(),
+	}
 	round.Continues = decodeRefs(named[itemContinues])
 	if until := named[itemUntil]; len(until) > 0 {
 		round.Until = until.AsInstant()
@@ -117,6 +119,7 @@ func DecodeRound(id record.ID, entry record.Value) *Round {
 	return round
 }
 
+// decodeGroup decodes one stored approver group of a round.
 func decodeGroup(named map[string]record.Value) Group {
 	group := Group{Label: named[itemLabel].AsText(), Quorum: Quorum(named[itemQuorum].AsText()), Advisory: named[itemAdvisory].AsFlag()}
 	group.Seats = decodeRefs(named[itemSeats])

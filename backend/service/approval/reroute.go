@@ -16,9 +16,9 @@ type Substitutes struct {
 	Fallback func() []record.ID
 }
 
-// Reroute returns a round's groups with the pending seats of inactive people filled by others, and reports whether there were such
-// seats. Votes already cast keep their seats. A group needs as many approvals as before, unless nobody is left who could give them. No
-// groups remain if nobody is left to decide.
+// Reroute returns a round's groups with the inactive approvers who have not voted replaced by others, and reports whether there were
+// any. Votes already cast still count. A group needs as many approvals as before, unless nobody is left who could give them. No groups
+// remain if nobody is left to decide.
 func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, changed bool) {
 	open := result.PendingSeats()
 	vacant := func(seat record.ID) bool { return slices.Contains(open, seat) && s.Inactive(seat) }
@@ -36,13 +36,14 @@ func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, chang
 	return groups, changed
 }
 
-// CanDecide reports whether any of the groups has a binding vote.
+// CanDecide reports whether any of the groups is binding rather than advisory.
 func CanDecide(groups []Group) bool {
 	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
 }
 
-// refill returns the groups that replace a group with vacant seats. Approvals that its remaining people cannot give are requested from
-// the fallback in a separate group, so that the fallback cannot outvote them.
+// refill returns the groups that replace one whose vacant seats belong to inactive approvers; each such seat goes to a substitute if
+// there is one. Approvals that its people still cannot give are requested from s.Fallback in a separate group, so that the fallback
+// cannot outvote them.
 func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Substitutes) []Group {
 	group := status.Group
 	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
@@ -73,12 +74,13 @@ func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Su
 	return append([]Group{group}, added...)
 }
 
+// atLeast returns the quorum of n approvals.
 func atLeast(n int) Quorum { return Quorum(strconv.Itoa(n)) }
 
 // Amended returns the round that continues r with other groups. The votes cast in r still count.
 func (r *Round) Amended(id record.ID, groups []Group) Round {
 	amended := *r
-	amended.ID, amended.Turn, amended.Groups, amended.Continues = id, r.Turn+1, groups, append(slices.Clip(r.Continues), r.ID)
+	amended.ID, amended.Sequence, amended.Groups, amended.Continues = id, r.Sequence+1, groups, append(slices.Clip(r.Continues), r.ID)
 	return amended
 }
 

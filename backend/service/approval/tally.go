@@ -19,7 +19,7 @@ type Group struct {
 // Round is one request for approval. Editing a field that the approval covers starts a new round.
 type Round struct {
 	ID        record.ID
-	Turn      int64       // the round's sequence number within its record
+	Sequence  int64       // the round's sequence number within its record
 	Until     clock.Stamp // from this time others may decide in place of the approvers; zero means never
 	Requester record.ID   // the person whom the request is for, who may not approve it
 	Filer     record.ID   // the person who filed it on the requester's behalf, who may not approve it either; zero if there is none
@@ -148,7 +148,7 @@ func (r *Round) IsOwnRequest(person record.ID) bool {
 	return person != (record.ID{}) && (person == r.Requester || person == r.Filer)
 }
 
-// HasSeat reports whether a person has a seat in the round.
+// HasSeat reports whether a person is an approver in any group of the round.
 func (r *Round) HasSeat(person record.ID) bool {
 	return slices.ContainsFunc(r.Groups, func(g Group) bool { return slices.Contains(g.Seats, person) })
 }

@@ -19,7 +19,7 @@ func DryRun(
 	value := func(field string) []record.Value { return values[field] }
 	var touched clock.Stamp // when a person last edited the record
 	checkQuiet := func(next clock.Stamp) {
-		if touched == 0 || !slices.Contains(rule.On, Quiet) || !rule.Fires(kind, &Moment{Quiet: true, Value: value}, refers) {
+		if touched == 0 || !slices.Contains(rule.On, Quiet) || !rule.Fires(kind, &Moment{Inactive: true, Value: value}, refers) {
 			return
 		}
 		if due, err := sla.Due(rule.Calendar, touched.Time(), rule.After, nil); err == nil && clock.At(due.Due) <= next {
@@ -66,9 +66,9 @@ func (m *Moment) applyRow(kind *record.Kind, row *record.Change, values map[stri
 			return
 		}
 		if who := values[requesterField]; len(who) == 1 && who[0].AsRef() == row.Author {
-			m.Answered = true
+			m.RequesterReplied = true
 		} else {
-			m.Replied = true
+			m.AgentReplied = true
 		}
 		return
 	}

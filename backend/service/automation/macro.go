@@ -17,8 +17,8 @@ type Macro struct {
 // MaxDigit is the highest shortcut key of a macro.
 const MaxDigit = 9
 
-// MacrosFor returns the macros that apply to any of the kinds, sorted by digit. It assigns the free digits to macros that have none or
-// a duplicate, until they run out.
+// MacrosFor returns the macros that apply to any of the kinds, sorted by their shortcut digit. It assigns the free digits to macros
+// that have none or a duplicate, until they run out.
 func MacrosFor(all []Macro, kinds []string) []Macro {
 	var offered []Macro
 	taken := map[int]bool{}
@@ -45,7 +45,7 @@ func MacrosFor(all []Macro, kinds []string) []Macro {
 	return offered
 }
 
-// sortKey orders macros by digit, with those that have none last.
+// sortKey orders macros by shortcut digit, with those that have none last.
 func sortKey(m Macro) int {
 	if m.Digit == 0 {
 		return MaxDigit + 1

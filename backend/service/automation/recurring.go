@@ -26,7 +26,8 @@ const (
 	ShiftSkip   Shift = "left out"
 )
 
-// Shifts returns all shift modes as written in configuration files.
+// Shifts returns the ways to handle an occurrence on a closed day (move it later, move it earlier, or skip it), as written in
+// configuration files.
 func Shifts() []string { return []string{string(ShiftAfter), string(ShiftBefore), string(ShiftSkip)} }
 
 var periods = map[string]rrule.Frequency{"day": rrule.DAILY, "week": rrule.WEEKLY, "month": rrule.MONTHLY, "year": rrule.YEARLY}
@@ -81,7 +82,7 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 			fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every,
 		)
 	}
-	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: midnight(from)}
+	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: utcMidnight(from)}
 	for _, day := range r.Days {
 		if err := addDay(&options, r.Every, day); err != nil {
 			return Schedule{}, err
@@ -94,7 +95,10 @@ func NewSchedule(r Recurrence, calendar *sla.Calendar) (Schedule, error) {
 	return Schedule{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
 }
 
-func midnight(d sla.Date) time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
+// utcMidnight returns the start of a date in UTC, which is how the recurrence rule represents dates without a zone.
+func utcMidnight(d sla.Date) time.Time {
+	return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC)
+}
 
 var weekdays = map[string]rrule.Weekday{
 	"monday": rrule.MO, "tuesday": rrule.TU, "wednesday": rrule.WE, "thursday": rrule.TH, "friday": rrule.FR, "saturday": rrule.SA,
@@ -143,7 +147,7 @@ const maxShiftDays = 60
 func (s *Schedule) Last(now time.Time) time.Time {
 	today := sla.DateOf(now.In(s.calendar.Zone()))
 	var last time.Time
-	for _, day := range s.days.Between(midnight(today.Add(-maxShiftDays)), midnight(today.Add(maxShiftDays)), true) {
+	for _, day := range s.days.Between(utcMidnight(today.Add(-maxShiftDays)), utcMidnight(today.Add(maxShiftDays)), true) {
 		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue
@@ -168,7 +172,7 @@ func (s *Schedule) Next(now time.Time, count int) []time.Time {
 func (s *Schedule) Between(from, to time.Time) []time.Time {
 	first, last := sla.DateOf(from.In(s.calendar.Zone())), sla.DateOf(to.In(s.calendar.Zone()))
 	var next []time.Time
-	for _, day := range s.days.Between(midnight(first.Add(-maxShiftDays)), midnight(last.Add(maxShiftDays)), true) {
+	for _, day := range s.days.Between(utcMidnight(first.Add(-maxShiftDays)), utcMidnight(last.Add(maxShiftDays)), true) {
 		date, occurs := s.shiftToOpenDay(sla.DateOf(day))
 		if !occurs {
 			continue
@@ -181,7 +185,8 @@ func (s *Schedule) Between(from, to time.Time) []time.Time {
 	return slices.CompactFunc(next, time.Time.Equal)
 }
 
-// shiftToOpenDay returns the day on which an occurrence takes place if its own day may be closed. It returns false if it is skipped.
+// shiftToOpenDay returns d if the calendar is open on it, and otherwise the next or previous open day, as the schedule says. It returns
+// false if the schedule skips closed days, or no open day is within maxShiftDays.
 func (s *Schedule) shiftToOpenDay(d sla.Date) (sla.Date, bool) {
 	step := map[Shift]int{ShiftAfter: 1, ShiftBefore: -1}[s.shift]
 	for range maxShiftDays {

@@ -57,17 +57,17 @@ type Action struct {
 
 // Moment is what rules are evaluated against: one edit of a record, or a period of inactivity.
 type Moment struct {
-	Created  bool
-	Changed  []string // the fields whose value changed
-	Answered bool
-	Replied  bool
-	Quiet    bool
+	Created          bool
+	Changed          []string // the fields whose value changed
+	RequesterReplied bool
+	AgentReplied     bool
+	Inactive         bool
 	// Value returns a field's values afterwards: all members of a set, or nothing if the field is empty.
 	Value func(field string) []record.Value
 }
 
-// Fires reports whether a rule triggers at a moment and its conditions hold. refers reports whether a name in the rule denotes the
-// given record.
+// Fires reports whether a rule applies to the kind, one of its triggers occurs in m (an edit or a period of inactivity), and its
+// conditions hold. refers reports whether a name in the rule denotes the given record.
 func (r *Rule) Fires(kind *record.Kind, m *Moment, refers func(id record.ID, name string) bool) bool {
 	if !slices.Contains(r.Kinds, kind.Name) || !slices.ContainsFunc(r.On, func(on Event) bool { return r.isTriggered(on, m) }) {
 		return false
@@ -94,11 +94,11 @@ func (r *Rule) isTriggered(on Event, m *Moment) bool {
 		named := func(c record.Condition) bool { return slices.Contains(m.Changed, c.Field) }
 		return !m.Created && (slices.ContainsFunc(r.If, named) || slices.ContainsFunc(r.Unless, named))
 	case Answered:
-		return m.Answered
+		return m.RequesterReplied
 	case Replied:
-		return m.Replied
+		return m.AgentReplied
 	case Quiet:
-		return m.Quiet
+		return m.Inactive
 	}
 	return false
 }
@@ -122,6 +122,7 @@ func fieldMatches(definition record.Definition, values []record.Value, wanted []
 	})
 }
 
+// isFreeText reports whether a field holds Markdown, or plain text other than the members of a set such as tags.
 func isFreeText(definition record.Definition) bool {
 	return definition.Type == record.TypeMarkdown || definition.Type == record.TypeText && definition.Rule != record.RuleSet
 }

@@ -177,6 +177,7 @@ func (f *Form) FormatPrice(price Price) string {
 	return strings.Join(parts, ", ")
 }
 
+// formatMoney formats an amount in hundredths with the form's currency, as in "12.50 EUR".
 func (f *Form) formatMoney(amount int64) string {
 	return fmt.Sprintf("%d.%02d %s", amount/100, amount%100, f.Currency)
 }

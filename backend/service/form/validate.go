@@ -32,6 +32,7 @@ type validator struct {
 	findings []finding.Finding
 }
 
+// add records a defect at a path in the form definition.
 func (v *validator) add(path, format string, args ...any) {
 	v.findings = append(v.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
 }

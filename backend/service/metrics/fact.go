@@ -127,7 +127,7 @@ func (f *Fact) Add(p Point) {
 	}
 }
 
-// AddValue adds a point that has no weight.
+// AddValue adds a data point for an event at a time, with a value and no weight. Event says what the value means.
 func (f *Fact) AddValue(event Event, at time.Time, value int64) {
 	f.Add(Point{Event: event, At: at.UnixMilli(), Value: value})
 }

@@ -28,7 +28,7 @@ type Packed struct {
 	Bytes []byte
 }
 
-// PackFacts packs the given facts.
+// PackFacts returns a new collection that holds the given facts in their compact encoding.
 func PackFacts(all ...Fact) *Facts {
 	facts := &Facts{}
 	for i := range all {
@@ -78,7 +78,8 @@ func (fa *Facts) intern(text string) uint64 {
 	return code
 }
 
-// Key returns a fact's value in one of the stored dimensions, those before Customer.
+// Key returns a fact's value in a dimension, such as its team. d must be a dimension that facts store, which are those declared before
+// Customer.
 func (fa *Facts) Key(f *Packed, d Dimension) string {
 	at := 1
 	for ; d > 0; at++ {

@@ -27,7 +27,8 @@ type TicketHistory struct {
 	Clocks           []sla.Clock
 }
 
-// LastTransition returns the latest transition. Its To is Reopened for as long as the ticket is open.
+// LastTransition returns the latest transition. A ticket without any is treated as reopened at its creation, so To is Reopened whenever
+// the ticket is open.
 func (h *TicketHistory) LastTransition() Transition {
 	if len(h.Transitions) == 0 {
 		return Transition{h.Created, Reopened}
@@ -35,8 +36,8 @@ func (h *TicketHistory) LastTransition() Transition {
 	return h.Transitions[len(h.Transitions)-1]
 }
 
-// AddTransition records a transition, unless the ticket is already open or ended as the transition would leave it. Its time is never
-// before that of the previous transition.
+// AddTransition records that the ticket was resolved, cancelled or reopened. It ignores reopening an open ticket and ending one that
+// has ended. A time before that of the previous transition is raised to it.
 func (h *TicketHistory) AddTransition(to Event, at time.Time) {
 	if last := h.LastTransition(); (to == Reopened) != (last.To == Reopened) {
 		h.Transitions = append(h.Transitions, Transition{slices.MaxFunc([]time.Time{at, last.At}, time.Time.Compare), to})

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// evaluateCycle computes the clock of one cycle under each set of targets that applied during it. It returns false if no target applies
-// at its end and none was breached.
+// evaluateCycle computes one run of an SLA clock, with its deadline and breaches, under each set of targets that applied during it. It
+// returns false if no target applies at its end and none was breached.
 func (ti *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	clock := Clock{Metric: c.metric, PartyName: c.party.name, Status: Running, Start: c.from}
 	end := ti.now
@@ -45,7 +45,7 @@ func (ti *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	return clock, targeted || len(clock.Breaches) > 0, nil
 }
 
-// asOf returns the term with the policy version that was in force at the given time.
+// asOf returns a copy of the term with the targets of the SLA version that was in force at the given time.
 func (t term) asOf(at time.Time) term {
 	if t.event.TargetsAt != nil {
 		t.event.Targets, t.event.Policy = t.event.TargetsAt(at)
@@ -53,13 +53,14 @@ func (t term) asOf(at time.Time) term {
 	return t
 }
 
-// hasTarget reports whether the term has a target for a clock. For an agreement, it also sets the clock's Party.
-func (t term) hasTarget(clock *Clock, with party) bool {
+// hasTarget reports whether the term's targets include one for the clock's metric. For an agreement (an OLA or underpinning contract)
+// with a party, it also sets the clock's Party.
+func (t term) hasTarget(clock *Clock, assigned party) bool {
 	if t.event.Targets == nil {
 		return false
 	}
 	if clock.Metric == Agreement {
-		name, agreed := with.agreementName(t.event.Targets)
+		name, agreed := assigned.agreementName(t.event.Targets)
 		if !agreed {
 			return false
 		}
@@ -69,7 +70,8 @@ func (t term) hasTarget(clock *Clock, with party) bool {
 	return !target.IsZero()
 }
 
-// applyTerm computes the clock under one term, which is in force up to until, and records a breach that falls within it.
+// applyTerm updates the clock's deadline, status and elapsed and remaining time under one set of targets, which is in force from t.from
+// to until, and records a breach that falls within that period. end is when the clock stopped, or now.
 func (ti *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
 	target, calendar := t.event.Targets.TargetFor(clock.Metric, clock.Party)
 	start, pauses := ti.startAndPauses(clock.Start, t)
@@ -113,9 +115,11 @@ func (ti *timeline) applyDueOverride(clock *Clock, end time.Time) {
 	}
 }
 
+// isPaused reports whether the ticket is on hold or done after the events replayed so far.
 func (ti *timeline) isPaused() bool { return !ti.pausedSince.IsZero() }
 
-// startAndPauses returns the start and the pauses from which a term's deadline is computed, according to its ChangeRule.
+// startAndPauses returns the start and the pauses from which a clock's deadline is computed under a set of targets. If the targets
+// changed while the clock ran, their ChangeRule may restart it or drop the earlier pauses.
 func (ti *timeline) startAndPauses(start time.Time, t term) (time.Time, []Span) {
 	if t.initial || !start.Before(t.from) {
 		return start, ti.pauses

@@ -114,7 +114,7 @@ func Deadlines(events []Event, now time.Time) ([]Clock, error) {
 	return s.clocks()
 }
 
-// clocks computes the clock of each cycle, and leaves out those that have neither a target nor a breach.
+// clocks computes a Clock for each run of each metric, and leaves out those that have neither a target nor a breach.
 func (ti *timeline) clocks() ([]Clock, error) {
 	var clocks []Clock
 	for _, c := range ti.cycles {
@@ -228,7 +228,8 @@ func newTimeline(events []Event, now time.Time) *timeline {
 	return s
 }
 
-// add replays one event: it starts and stops the cycles that the event affects, and updates the terms and the pause.
+// add replays one ticket event: it starts and stops the clocks that the event affects, and notes changes of targets, party, pause and
+// manual due time.
 func (ti *timeline) add(e Event) {
 	switch e.Type {
 	case Created:
@@ -287,7 +288,7 @@ func (ti *timeline) restartNextUpdate(at time.Time) {
 	}
 }
 
-// beginAgreement starts the Agreement clock if the ticket is assigned to a party and is not done.
+// beginAgreement starts the clock of an OLA or underpinning contract if the ticket is assigned to a team or supplier and is not done.
 func (ti *timeline) beginAgreement(at time.Time) {
 	if ti.party.name != "" && !ti.done {
 		ti.begin(Agreement, at)
@@ -330,7 +331,7 @@ func (ti *timeline) updatePause(at time.Time) {
 	}
 }
 
-// begin starts a cycle unless one is running. FirstResponse and Resolution start only once.
+// begin starts a new run of a metric's clock unless one is running. FirstResponse and Resolution start only once.
 func (ti *timeline) begin(m Metric, at time.Time) {
 	once := m == FirstResponse || m == Resolution
 	if i, exists := ti.openCycles[m]; exists && (once || ti.cycles[i].to.IsZero()) {
@@ -344,21 +345,21 @@ func (ti *timeline) begin(m Metric, at time.Time) {
 	ti.cycles = append(ti.cycles, begun)
 }
 
-// end stops a metric's running cycle, if any, as met.
+// end stops a metric's clock, if it is running, as met.
 func (ti *timeline) end(m Metric, at time.Time) {
 	if i, exists := ti.openCycles[m]; exists && ti.cycles[i].to.IsZero() {
 		ti.cycles[i].to = at
 	}
 }
 
-// cancel stops a metric's running cycle, if any, without meeting it.
+// cancel stops a metric's clock, if it is running, without meeting it.
 func (ti *timeline) cancel(m Metric, at time.Time) {
 	if i, exists := ti.openCycles[m]; exists && ti.cycles[i].to.IsZero() {
 		ti.cycles[i].to, ti.cycles[i].unmet = at, true
 	}
 }
 
-// resume reopens the latest cycle of a metric.
+// resume makes the latest run of a metric's clock continue, as if it had not stopped.
 func (ti *timeline) resume(m Metric) {
 	if i, exists := ti.openCycles[m]; exists {
 		ti.cycles[i].to, ti.cycles[i].unmet = time.Time{}, false

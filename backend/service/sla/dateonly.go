@@ -17,8 +17,8 @@ const (
 	easternmost = 11 * time.Hour
 )
 
-// windowLead returns how long before midnight UTC a date's window opens for a reader in a zone. It differs from defaultLead only at
-// -11:00 and +14:00.
+// windowLead returns how long before a date's midnight UTC the 24 hours begin in which stored instants are read as that date. It
+// differs from defaultLead only for readers at UTC-11:00 and UTC+14:00.
 func windowLead(at time.Time, zone *time.Location) time.Duration {
 	_, seconds := at.In(zone).Zone()
 	switch offset := time.Duration(seconds) * time.Second; {
@@ -71,6 +71,7 @@ var fractionalMidnights = []string{
 	"02:30", "03:30", "09:30", "10:15", "11:15", "13:30", "14:30", "15:15", "17:30", "18:15", "18:30", "19:30", "20:30",
 }
 
+// isMidnightSomewhere reports whether an instant is exactly midnight in some time zone.
 func isMidnightSomewhere(at time.Time) bool {
 	return at.Equal(at.Truncate(time.Minute)) && (at.Minute() == 0 || slices.Contains(fractionalMidnights, at.UTC().Format("15:04")))
 }

@@ -43,14 +43,15 @@ func (e *Explanation) addUsed(s Span) {
 	e.Used = append(e.Used, s)
 }
 
-// addSkipped lists a special date, unless it repeats the last one.
+// addSkipped lists a holiday or other date with exceptional hours, unless it repeats the last one.
 func (e *Explanation) addSkipped(s Skipped) {
 	if n := len(e.Skipped); n == 0 || e.Skipped[n-1] != s {
 		e.Skipped = append(e.Skipped, s)
 	}
 }
 
-// close drops the special days after end and records the pauses before it.
+// close completes the explanation for a due time: it drops the exceptional dates after end, and lists the pauses that began before it
+// with the open time that they cover.
 func (e *Explanation) close(c *Calendar, end time.Time, pauses []Span) {
 	lastDay := DateOf(end.In(c.Zone()))
 	for len(e.Skipped) > 0 && lastDay.Before(e.Skipped[len(e.Skipped)-1].Date) {

@@ -15,7 +15,7 @@ const (
 	Restart ChangeRule = "restart"
 )
 
-// ChangeRules returns all rules as written in configuration files.
+// ChangeRules returns the ways to treat a running clock when a ticket's targets change, as written in configuration files.
 func ChangeRules() []string {
 	return []string{string(Retroactive), string(RetroactiveIgnoringPauses), string(Restart)}
 }
@@ -51,7 +51,8 @@ type ClockOptions struct {
 	Steps         []Reminder
 }
 
-// TargetFor returns the target for one metric, and its calendar. party selects the agreement.
+// TargetFor returns the target for one metric, and its calendar. For Agreement, party names the team or supplier; the target is zero if
+// there is no agreement with it.
 func (s *TargetSet) TargetFor(m Metric, party string) (Target, *Calendar) {
 	switch m {
 	case FirstResponse:

@@ -11,8 +11,8 @@ import (
 // zones caches locations by name, because loading one parses a file and every list request needs one.
 var zones sync.Map
 
-// ZoneNamed returns the IANA time zone with that name. "" and "Local" are refused: they would mean something different on each device.
-// Faults: fault.Invalid.
+// ZoneNamed returns the IANA time zone with that name, and caches it. It fails with fault.Invalid for an unknown name, and for "" and
+// "Local", which would mean something different on each device.
 func ZoneNamed(name string) (*time.Location, error) {
 	if zone, cached := zones.Load(name); cached {
 		return zone.(*time.Location), nil
