@@ -16,9 +16,14 @@ const (
 
 // Names of the lists in which the SLA clocks of a kind with HasSLA log what happened.
 const (
-	FieldBreaches  = "breaches"
+	// FieldBreaches is the append-only log of a ticket's SLA breaches. An entry either records a breach or retracts one that turned out
+	// not to have happened.
+	FieldBreaches = "breaches"
+	// FieldReminders lists the escalation steps that a ticket's SLA timers have reached, each once per cycle.
 	FieldReminders = "reminders"
-	FieldTerms     = "terms"
+	// FieldTerms lists the SLA terms that applied before each edit that altered them. The current terms follow from the ticket's other
+	// fields.
+	FieldTerms = "terms"
 )
 
 // SLALogFields are written as time passes, not by people, so an edit to them does not count as the last change of a record.

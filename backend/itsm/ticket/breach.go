@@ -12,11 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FieldBreaches is the append-only log of a ticket's SLA breaches. An entry either records a breach or retracts one that turned out not
-// to have happened.
-const FieldBreaches = trait.FieldBreaches
-
-// Keys in the map of a FieldBreaches item.
+// Keys in the map of a trait.FieldBreaches item.
 const (
 	itemMetric    = "metric"
 	itemStart     = "start"
@@ -45,7 +41,7 @@ func (b *Breach) key() string {
 // Same reports whether both breaches concern the same timer, cycle and target.
 func (b *Breach) Same(other Breach) bool { return b.key() == other.key() }
 
-// ParseBreach decodes an item of FieldBreaches. retracted is true if the item withdraws the breach.
+// ParseBreach decodes an item of trait.FieldBreaches. retracted is true if the item withdraws the breach.
 func ParseBreach(value record.Value) (b Breach, retracted, ok bool) {
 	named := value.AsNamed()
 	b = Breach{
@@ -67,7 +63,7 @@ type BreachLog struct {
 // ReadBreachLog builds the breach log of a ticket.
 func ReadBreachLog(state *record.State) *BreachLog {
 	n := &BreachLog{record: state.ID, counts: map[string]int{}, breach: map[string]Breach{}}
-	for _, item := range state.Fields[FieldBreaches].Items {
+	for _, item := range state.Fields[trait.FieldBreaches].Items {
 		b, _, ok := ParseBreach(item.Value)
 		if !ok {
 			continue
@@ -111,7 +107,7 @@ func (l *BreachLog) Toggle(b Breach) record.Mutation {
 		named[itemRetracted] = record.Flag(true)
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: l.record, Field: FieldBreaches, Value: record.Named(named),
+		Op: record.OpAppend, Record: l.record, Field: trait.FieldBreaches, Value: record.Named(named),
 		Item: uuid.NewSHA1(l.record, []byte("breach\x00"+key+"\x00"+strconv.Itoa(l.counts[key]))),
 	}
 }

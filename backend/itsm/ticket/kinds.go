@@ -82,10 +82,10 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: FieldDueOverride, Label: "Due time set by hand", Rule: record.RuleRegister, Type: record.TypeInstant},
 		{Name: FieldDueReason, Label: "Reason for the due time", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldAgreedLevel, Label: "Agreed service level", Rule: record.RuleRegister, Type: record.TypeChoice},
-		{Name: FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
-		{Name: FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldBreaches, Label: "Broken promises", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldReminders, Label: "Steps of the clocks", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldRatings, Label: "Answers to the survey", Rule: record.RuleList, Type: record.TypeEntry},
-		{Name: FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
+		{Name: trait.FieldTerms, Label: "Former terms", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 	}, sitemove.Fields(), kind.Fields)
 	return trait.Compose(

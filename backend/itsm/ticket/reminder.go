@@ -12,10 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FieldReminders lists the escalation steps that a ticket's SLA timers have reached, each once per cycle.
-const FieldReminders = trait.FieldReminders
-
-// itemStep is the key of the step in a FieldReminders item.
+// itemStep is the key of the step in a trait.FieldReminders item.
 const itemStep = "step"
 
 // Reminder is an escalation step that an SLA timer has reached, such as 75% of its target.
@@ -26,7 +23,7 @@ type Reminder struct {
 	Step   string
 }
 
-// ParseReminder decodes an item of FieldReminders.
+// ParseReminder decodes an item of trait.FieldReminders.
 func ParseReminder(value record.Value) (r Reminder, ok bool) {
 	named := value.AsNamed()
 	r = Reminder{Metric: named[itemMetric].AsText(), Party: named[itemTeam].AsText(), Step: named[itemStep].AsText()}
@@ -45,6 +42,6 @@ func (r *Reminder) Mutation(ticket record.ID) record.Mutation {
 		named[itemTeam] = record.Text(r.Party)
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: ticket, Field: FieldReminders, Value: record.Named(named), Item: uuid.NewSHA1(ticket, []byte(key)),
+		Op: record.OpAppend, Record: ticket, Field: trait.FieldReminders, Value: record.Named(named), Item: uuid.NewSHA1(ticket, []byte(key)),
 	}
 }

@@ -14,9 +14,6 @@ import (
 
 // Fields that determine a ticket's SLA targets.
 const (
-	// FieldTerms lists the SLA terms that applied before each edit that altered them. The current terms follow from the ticket's other
-	// fields.
-	FieldTerms = trait.FieldTerms
 	// FieldDueOverride is a manually set due time, which replaces the one computed from the service level.
 	FieldDueOverride = "due_set"
 	// FieldDueReason is the reason for the manual due time.
@@ -25,7 +22,7 @@ const (
 	FieldAgreedLevel = "agreed_sla"
 )
 
-// Keys in the map of a FieldTerms item.
+// Keys in the map of a trait.FieldTerms item.
 const (
 	itemChosen        = "chosen"
 	itemLevel         = "level"
@@ -54,7 +51,7 @@ func (t *Terms) Empty() bool { return !t.Chosen && t.Team == (record.ID{}) && t.
 
 // PastTerms returns the terms that applied to a ticket earlier, oldest first.
 func PastTerms(state *record.State) []Terms {
-	items := state.Fields[FieldTerms].Items
+	items := state.Fields[trait.FieldTerms].Items
 	if len(items) == 0 {
 		return nil
 	}
@@ -91,7 +88,7 @@ func (t *Terms) Mutation(state *record.State, e *record.Edit) record.Mutation {
 		named[itemApprovalSince] = record.Instant(clock.At(t.ApprovalSince))
 	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: state.ID, Field: FieldTerms, Value: record.Named(named),
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldTerms, Value: record.Named(named),
 		Item: uuid.NewSHA1(state.ID, []byte("terms "+e.ID.String())),
 	}
 }

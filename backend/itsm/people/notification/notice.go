@@ -111,7 +111,7 @@ func ForRecord(state *record.State, phase string) []Notice {
 	if phase == string(workflow.Open) {
 		all.add(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
 		warned := map[string]bool{}
-		for _, step := range state.Fields[ticket.FieldReminders].Items {
+		for _, step := range state.Fields[trait.FieldReminders].Items {
 			if reminder, _ := ticket.ParseReminder(step.Value); !warned[reminder.Metric] { // once per SLA timer
 				warned[reminder.Metric] = true
 				all.add(Notice{Origin: step.Origin, Occasion: SLAWarning, Item: step.ID}, assignee)

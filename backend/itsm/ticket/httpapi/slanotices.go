@@ -86,7 +86,7 @@ func actorsOpenTickets(v *api.Services) []query.Row {
 
 // latestSLANotices returns the newest reminder or breach of each running SLA clock of a ticket.
 func latestSLANotices(v *api.Services, state *record.State) []SLANotice {
-	reminders, breaches := state.Fields[ticket.FieldReminders].Items, state.Fields[ticket.FieldBreaches].Items
+	reminders, breaches := state.Fields[trait.FieldReminders].Items, state.Fields[trait.FieldBreaches].Items
 	if len(reminders)+len(breaches) == 0 {
 		return nil
 	}

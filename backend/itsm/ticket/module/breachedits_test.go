@@ -22,7 +22,7 @@ func pendingBreachEdits(h *desktest.Harness, id record.ID) []record.Draft {
 
 // describeBreaches lists the breaches and retractions that a ticket holds.
 func describeBreaches(h *desktest.Harness, id record.ID) (list []string) {
-	for _, item := range h.States[id].Fields[ticket.FieldBreaches].Items {
+	for _, item := range h.States[id].Fields[trait.FieldBreaches].Items {
 		breach, untrue, ok := ticket.ParseBreach(item.Value)
 		if !ok {
 			h.T.Fatalf("an entry cannot be read: %v", item)
@@ -61,7 +61,7 @@ func TestABreachIsRecordedOnceByAnyLeader(t *testing.T) {
 		len(pendingBreachEdits(h, id)) > 0 {
 		t.Errorf("noted are %v, and %d are left", got, len(pendingBreachEdits(h, id)))
 	}
-	if at := h.States[id].Fields[ticket.FieldBreaches].Items[0]; at.Author != (record.ID{}) {
+	if at := h.States[id].Fields[trait.FieldBreaches].Items[0]; at.Author != (record.ID{}) {
 		t.Errorf("it was noted by %s", at.Author)
 	}
 }
@@ -152,7 +152,7 @@ func TestBreachesAreRecordedOnceInEveryOrder(t *testing.T) {
 			r.Fatalf("%d entries are never noted: %s", len(left), left[0].Action)
 		}
 		seen := map[string]int{}
-		for _, item := range h.States[id].Fields[ticket.FieldBreaches].Items {
+		for _, item := range h.States[id].Fields[trait.FieldBreaches].Items {
 			breach, untrue, _ := ticket.ParseBreach(item.Value)
 			if seen[breach.Metric]%2 == 1 != untrue {
 				r.Fatalf("noted are %v", describeBreaches(h, id))

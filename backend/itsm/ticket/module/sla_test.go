@@ -74,8 +74,8 @@ func TestSLARemindersAreRecordedOnce(t *testing.T) {
 		t.Helper()
 		p.RunJobs(t, "sla-reminders")
 		state, err := p.Store().Committed(id)
-		if err != nil || len(state.Fields[ticket.FieldReminders].Items) != want {
-			t.Errorf("%d steps are noted, want %d; %v", len(state.Fields[ticket.FieldReminders].Items), want, err)
+		if err != nil || len(state.Fields[trait.FieldReminders].Items) != want {
+			t.Errorf("%d steps are noted, want %d; %v", len(state.Fields[trait.FieldReminders].Items), want, err)
 		}
 	}
 	p.Clock.Advance(6 * time.Hour)

@@ -98,7 +98,7 @@ func TestADueTimeSetByHandNeedsAReason(t *testing.T) {
 func TestOnlyTheSystemRecordsFormerTermsAndReminders(t *testing.T) {
 	h := desktest.WithSLA(t)
 	id := h.NewIncident().ID
-	for _, field := range []string{ticket.FieldTerms, ticket.FieldReminders} {
+	for _, field := range []string{trait.FieldTerms, trait.FieldReminders} {
 		h.Force("a", desktest.Ana, id, "edit", desktest.CommentMutation(field, "Nothing was ever promised", desktest.NewID(t)))
 		h.Expect(record.Parked, "not_system")
 	}
@@ -159,7 +159,7 @@ func TestEachReminderIsRecordedOnce(t *testing.T) {
 		if draft, _ := ticketservice.ReminderEdit(h.Desk, h, h.States[id], h.Clock); draft != nil {
 			h.CommitAsLeader(*draft, *draft) // two leaders, of which neither knows of the other
 		}
-		if got := len(h.States[id].Fields[ticket.FieldReminders].Items); got != count {
+		if got := len(h.States[id].Fields[trait.FieldReminders].Items); got != count {
 			t.Errorf("after %s there are %d steps, want %d", h.Clock.Sub(made), got, count)
 		}
 	}

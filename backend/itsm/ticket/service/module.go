@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/handover"
 	"holdfast/backend/itsm/ticket/visit"
@@ -26,7 +27,7 @@ func Module() desk.Module {
 			visit.Visit:     {Derived: visit.DerivedFields},
 		},
 		Fields: desk.FieldRules{
-			SystemOnly: []string{ticket.FieldBreaches, ticket.FieldReminders, ticket.FieldTerms},
+			SystemOnly: []string{trait.FieldBreaches, trait.FieldReminders, trait.FieldTerms},
 			Personal:   []string{ticket.FieldRatings},
 		},
 		Guards: []desk.Guard{

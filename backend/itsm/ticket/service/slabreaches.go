@@ -92,7 +92,7 @@ func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
 	if !d.Kinds().Has(state.Kind, trait.HasSLA) {
 		return false
 	}
-	if len(state.Fields[ticket.FieldBreaches].Items) > 0 {
+	if len(state.Fields[trait.FieldBreaches].Items) > 0 {
 		return state.Changed.Edit != state.Created.Edit
 	}
 	phase := d.PhaseOf(state)
