@@ -129,7 +129,8 @@ func overlap(a, b *Planned) time.Duration {
 	return max(to.Sub(from), 0)
 }
 
-// conflictsBetween returns the conflicts of two overlapping changes, at most one per reason.
+// conflictsBetween returns the conflicts of two changes that overlap for duration: one if they affect the same or related assets, and
+// one if they have the same implementer. near maps each related asset to the asset of planned that it is related to.
 func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, duration time.Duration) []Conflict {
 	var conflicts []Conflict
 	same := slices.IndexFunc(planned.Assets, func(asset record.ID) bool { return slices.Contains(other.Assets, asset) })
@@ -171,8 +172,8 @@ func (w *Window) blackoutConflicts(planned *Planned) []Conflict {
 	return []Conflict{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overridable: planned.Emergency}}
 }
 
-// windowConflicts returns how long a change runs outside the maintenance windows of its assets. If an asset has several windows, any of
-// them counts.
+// windowConflicts returns a conflict for each asset of a change that has maintenance windows, if the change runs partly or wholly
+// outside all of them. Assets with the same windows share one conflict. An emergency change may override it.
 func (s *Schedule) windowConflicts(planned *Planned) []Conflict {
 	var conflicts []Conflict
 	for _, asset := range planned.Assets {

@@ -24,7 +24,8 @@ const (
 	minHistory = 3
 )
 
-// SuggestedAnswer returns the safest answer to QuestionHistory that past results justify. It returns false if there are too few.
+// SuggestedAnswer returns the index of the answer to the risk question QuestionHistory that the success rate justifies: 0 for 100%, 1
+// from 80%, 2 from 50% and otherwise maxAnswer. It returns false for fewer than minHistory changes.
 func (t TrackRecord) SuggestedAnswer() (int, bool) {
 	switch {
 	case t.Done < minHistory:

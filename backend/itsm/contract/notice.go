@@ -15,8 +15,9 @@ type Notice struct {
 	Automatic func(row *record.Change) bool
 }
 
-// End returns the end of the first term for which notice given on that day was in time. It returns false if somebody set the end
-// manually after notice was given, as with a termination agreement; that end is kept.
+// End returns when a contract ends if notice is given on noticeDate: at the end of the first term whose notice deadline that date
+// meets. It takes the agreed end from history, ignoring automatic renewals. It returns false if there is no end, or if somebody set the
+// end manually with or after the notice, as in a termination agreement; that end is kept.
 func (n Notice) End(noticeDate record.Value, history []record.Change) (end record.Value, follows bool) {
 	notices := map[record.EditID]record.Value{}
 	for i := range history {

@@ -159,7 +159,7 @@ func (h *Harness) DeviceID(device string) record.DeviceID {
 	return record.DeviceOf(h.DeviceKey(device))
 }
 
-// backlinks returns the records that hold a link to one, as the lists do.
+// backlinks returns the ids of the records that hold a link to the given record.
 func (h *Harness) backlinks(to record.ID) []record.ID {
 	var ids []record.ID
 	for id, state := range h.States {

@@ -89,13 +89,13 @@ func (in Input) PastVersions(state *record.State) (versions []Version) {
 	return versions
 }
 
-// Text returns a text or choice.
+// Text returns the value of a text or choice field in this version, without surrounding space.
 func (v Version) Text(field string) string { return strings.TrimSpace(v.Values[field].AsText()) }
 
-// Integer returns an amount.
+// Integer returns the value of an integer field in this version, such as an amount in cents.
 func (v Version) Integer(field string) int64 { return v.Values[field].AsInteger() }
 
-// Day returns a day, or zero if the field is empty.
+// Day returns the value of a date field in this version, or zero if the field is empty.
 func (v Version) Day(field string) sla.Date {
 	day, _ := sla.ParseDate(v.Text(field))
 	return day

@@ -11,29 +11,29 @@ import (
 // Light is the traffic-light status of a control or of a part of its evidence.
 type Light string
 
-// Traffic lights. Unlit means that there is not enough data for a verdict.
+// Traffic lights. Unrated means that there is not enough data for a verdict.
 const (
-	Unlit Light = "none"
-	Green Light = "green"
-	Amber Light = "amber"
-	Red   Light = "red"
+	Unrated Light = "none"
+	Green   Light = "green"
+	Amber   Light = "amber"
+	Red     Light = "red"
 )
 
-// IsEffective reports whether the light is green or amber.
+// IsEffective reports whether a control with this traffic light counts as effective: it is green or amber.
 func (l Light) IsEffective() bool { return l == Green || l == Amber }
 
-// WorstFirst returns the lights in order of severity. Missing data ranks as worse than amber and green, because unknown does not mean
-// passed.
-func WorstFirst() []Light { return []Light{Red, Unlit, Amber, Green} }
+// WorstFirst returns the traffic lights in order of severity. Missing data ranks as worse than amber and green, because unknown does
+// not mean passed.
+func WorstFirst() []Light { return []Light{Red, Unrated, Amber, Green} }
 
-// Worst returns the worst of some lights, or Unlit if there are none.
+// Worst returns the worst of some lights, or Unrated if there are none.
 func Worst(lights []Light) Light {
 	for _, light := range WorstFirst() {
 		if slices.Contains(lights, light) {
 			return light
 		}
 	}
-	return Unlit
+	return Unrated
 }
 
 // Verdict is an indicator's result for one record.
@@ -58,8 +58,8 @@ func VerdictOf(fails, hasData bool) Verdict {
 	return Passes
 }
 
-// LightWithUnknown is like LightOf when some records have no data. These use up the 10% tolerance as failures do, but do not dilute the
-// failures among the others.
+// LightWithUnknown is like LightOf when unknown of all records have no data. These count as failures for green and amber. Above the 10%
+// tolerance, the result is red if more than 10% of the records with data fail, and otherwise Unrated.
 func LightWithUnknown(failing, unknown, all int) Light {
 	switch light := LightOf(failing+unknown, all); {
 	case light != Red:
@@ -67,14 +67,14 @@ func LightWithUnknown(failing, unknown, all int) Light {
 	case LightOf(failing, all-unknown) == Red:
 		return Red
 	}
-	return Unlit
+	return Unrated
 }
 
-// LightOf returns green if no record fails, amber for up to 10% and red above that. It is Unlit if there are no records.
+// LightOf returns green if no record fails, amber for up to 10% and red above that. It is Unrated if there are no records.
 func LightOf(failing, all int) Light {
 	switch {
 	case all == 0:
-		return Unlit
+		return Unrated
 	case failing == 0:
 		return Green
 	case failing*10 <= all:

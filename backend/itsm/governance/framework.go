@@ -24,7 +24,9 @@ type Requirement struct {
 	Kinds     []string `yaml:"kinds"` // the kinds of record that support it
 }
 
-// Tiers returns the levels at which Holdfast can support a requirement: three for practices, then three for objectives and controls.
+// Tiers returns the keys that say how far Holdfast supports a framework's requirement. A practice is supported in full ("core"), in
+// part ("supporting") or only by links ("linked"). An objective or control is evaluated from data ("data"), kept in a register
+// ("register") or listed for reference ("reference").
 func Tiers() []string {
 	return []string{"core", "supporting", "linked", "data", "register", "reference"}
 }

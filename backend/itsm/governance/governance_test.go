@@ -27,7 +27,8 @@ func TestCustomEntriesReplaceAndExtendAFramework(t *testing.T) {
 
 func TestUnknownRecordsNeitherPassNorDiluteFailures(t *testing.T) {
 	for counts, want := range map[[3]int]Light{
-		{0, 0, 10}: Green, {0, 1, 10}: Amber, {0, 9, 10}: Unlit, {0, 10, 10}: Unlit, {1, 1, 20}: Amber, {1, 9, 10}: Red, {1, 95, 100}: Red,
+		{0, 0, 10}: Green, {0, 1, 10}: Amber, {0, 9, 10}: Unrated, {0, 10, 10}: Unrated, {1, 1, 20}: Amber, {1, 9, 10}: Red,
+		{1, 95, 100}: Red,
 	} {
 		if got := LightWithUnknown(counts[0], counts[1], counts[2]); got != want {
 			t.Errorf("failing, unknown and all of %v give %s, want %s", counts, got, want)

@@ -16,6 +16,7 @@ type Grant struct {
 	Find func(record.ID) *record.State // returns nil if the record is not on this device
 }
 
+// findOrEmpty returns the record with an id, or an empty record if it is not on this device.
 func (g Grant) findOrEmpty(id record.ID) *record.State { return cmp.Or(g.Find(id), &record.State{}) }
 
 // Right returns the granted access right, or an empty record if it is not on this device.
@@ -89,7 +90,8 @@ func (g Grant) AutomaticTransition(now time.Time) (to, reason string) {
 	return "", ""
 }
 
-// ShouldJoin reports whether a running access review covers the grant and does not include it yet.
+// ShouldJoin reports whether the grant must be added to an access review campaign: it was granted before the campaign started, is for
+// the campaign's service if that names one, and is not part of it yet.
 func (g Grant) ShouldJoin(campaign *record.State) bool {
 	service := g.Right().Ref(trait.FieldService)
 	return g.Text(trait.FieldStatus) == Granted && g.Origin(trait.FieldStatus).When() <= campaign.Origin(trait.FieldStatus).When() &&

@@ -23,7 +23,7 @@ type Indicator struct {
 // anyDay is the filter value for a date that is filled in.
 const anyDay = "1971-01-01.."
 
-// Indicators returns all indicators.
+// Indicators returns the built-in automated control tests, which are evaluated against operational records.
 func Indicators() []Indicator {
 	return []Indicator{
 		{

@@ -20,7 +20,8 @@ type Passage struct {
 	By    record.ID // the author, for a list entry
 }
 
-// Passages returns all current content of a record.
+// Passages splits a record's current content into the pieces that can be searched and erased separately: field values, set members and
+// list entries. A set of texts is one piece.
 func Passages(kind *record.Kind, state *record.State) (all []Passage) {
 	for i := range kind.Fields {
 		definition := &kind.Fields[i]

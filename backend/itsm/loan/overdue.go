@@ -23,7 +23,8 @@ func isOverdue(state *record.State, now time.Time) bool {
 	return state.Text(trait.FieldStatus) == stateOut && !due.IsZero() && due.Before(now)
 }
 
-// needsOverdueTag skips imported loans, whose dates may be history.
+// needsOverdueTag reports whether a loan is overdue and not yet tagged as such. It is false for imported loans, whose dates may be long
+// past.
 func needsOverdueTag(state *record.State, now time.Time) bool {
 	return isOverdue(state, now) && state.Created.On == 0 && !slices.Contains(state.Texts(trait.FieldTags), tagOverdue)
 }

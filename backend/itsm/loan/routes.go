@@ -23,6 +23,7 @@ func registerRoutes(router huma.API, server *api.Server) {
 	)
 }
 
+// listOverdue returns the loans that are still out after they were due back.
 func listOverdue(_ context.Context, r *api.ReadContext, _ *api.None) (OverdueLoans, error) {
 	out := r.Cache.Find(Kind, map[string][]string{trait.FieldStatus: {stateOut}})
 	overdue := slices.DeleteFunc(out, func(state *record.State) bool { return !isOverdue(state, r.AsOf) })

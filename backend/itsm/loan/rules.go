@@ -6,7 +6,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// refuseNegativeDeposit is a guard. Guards see the edits of every kind, so it checks the field and not only the value.
+// refuseNegativeDeposit is a guard that refuses an edit which sets a loan's deposit below zero. Guards see the edits of every kind, so
+// it looks at that field only.
 func refuseNegativeDeposit(c *desk.GuardContext) (*record.Reason, error) {
 	if c.Edited[fieldDeposit].AsInteger() < 0 {
 		return desk.Invalid("A deposit cannot be negative. Enter the amount that the borrower paid."), nil

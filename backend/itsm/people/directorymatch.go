@@ -22,12 +22,15 @@ type matching struct {
 // candidates are the people who have an account's address and its login. Either may be nil.
 type candidates struct{ byAddress, byLogin *record.State }
 
+// all returns the distinct people who have the account's email address or login: none, one or two.
 func (c candidates) all() []*record.State {
 	return slices.Compact(slices.DeleteFunc([]*record.State{c.byAddress, c.byLogin}, func(p *record.State) bool { return p == nil }))
 }
 
+// addressClaim returns the key under which accounts with the same email address are found, ignoring case.
 func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts[identity.FieldEmail]) }
 
+// loginClaim returns the key under which accounts with the same login are found, ignoring case.
 func loginClaim(e *Entry) string { return "login " + strings.ToLower(e.Texts[identity.FieldLogin]) }
 
 // match pairs directory accounts with people: by the stored account id or, for people who are not linked to a directory yet, by email
@@ -77,9 +80,11 @@ func match(directory record.ID, entries []Entry, persons []*record.State) *match
 	return m
 }
 
+// isLinked reports whether a person is already linked to an account in any directory.
 func isLinked(person *record.State) bool { return person.Text(identity.FieldDirectoryID) != "" }
 
-// claimKeys returns the keys of the address, login and people that an account claims.
+// claimKeys returns a key for an account's email address, for its login and for each person that it could match. Accounts that share a
+// key compete for one person.
 func claimKeys(entry *Entry, found candidates) (keys []string) {
 	if entry.Texts[identity.FieldEmail] != "" {
 		keys = append(keys, addressClaim(entry))

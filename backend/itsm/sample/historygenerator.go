@@ -83,11 +83,13 @@ func agentKey(team string, site int) string {
 	return personKey(slices.Index(pastTeams, team)*pastSites + site)
 }
 
+// ago formats how long before g.now a time is, as a duration for a sample record.
 func (g *historyGenerator) ago(at time.Time) string { return g.now.Sub(at).String() }
 
+// daysAgo formats the given number of days before g.now as a duration for a sample record.
 func (g *historyGenerator) daysAgo(days int) string { return g.ago(g.now.AddDate(0, 0, -days)) }
 
-// branches returns the records of the additional sites, and fills c.sites with the codes of all sites.
+// branches returns the records of the additional sites, and fills g.sites with the codes of all sites.
 func (g *historyGenerator) branches() (records []sampleRecord) {
 	g.sites = []string{g.actor.Site}
 	for _, branch := range g.words.Branches {
@@ -141,6 +143,7 @@ func (g *historyGenerator) budgets() (records []sampleRecord) {
 	return records
 }
 
+// computerCount returns how many laptops to generate: one for each person, or one for every ten tickets if that is more.
 func (g *historyGenerator) computerCount() int { return max(pastPeople, g.tickets/10) }
 
 func (g *historyGenerator) computerName(n int) string {

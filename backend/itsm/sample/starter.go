@@ -207,6 +207,7 @@ func textValues(words []string) []record.Value {
 	return values
 }
 
+// starterFolder returns the embedded folder with the starter pack's translation for a language, or the English folder if there is none.
 func starterFolder(language string) string {
 	if slices.Contains(starterLanguages, language) {
 		return "starter/" + language

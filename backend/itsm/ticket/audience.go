@@ -16,7 +16,8 @@ const ItemAudience = "audience"
 // ownTicket stands for the ticket that holds the reply, whose id changes when it moves to another site.
 const ownTicket = "own"
 
-// EncodeAudience returns the value of ItemAudience for a reply that is stored on the ticket holder.
+// EncodeAudience returns the value of ItemAudience that restricts a reply to the requesters and watchers of the given merged tickets.
+// holder is the ticket that stores the reply; its id is written as a placeholder.
 func EncodeAudience(holder record.ID, tickets []record.ID) record.Value {
 	return record.Text(strings.ReplaceAll(strings.Join(uuid.UUIDs(tickets).Strings(), " "), holder.String(), ownTicket))
 }

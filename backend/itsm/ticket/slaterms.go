@@ -46,7 +46,7 @@ type Terms struct {
 	ApprovalSince time.Time
 }
 
-// Empty reports whether no input is set.
+// Empty reports whether the terms hold no SLA, priority, team or approval period, so that there is nothing to record.
 func (t *Terms) Empty() bool { return !t.Chosen && t.Team == (record.ID{}) && t.ApprovalSince.IsZero() }
 
 // PastTerms returns the terms that applied to a ticket earlier, oldest first.

@@ -35,10 +35,13 @@ func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
 // BookValue returns the value at the end of the month that contains day, even if the asset has been disposed of.
 func (p Plan) BookValue(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
 
-// prorate returns sum × months / all, rounded half up. Because it always starts from the whole sum, the monthly amounts add up
+// prorate returns sum × months / totalMonths, rounded half up. Because it always starts from the whole sum, the monthly amounts add up
 // exactly.
-func prorate(sum, months, all int64) int64 { return (2*sum*months + all) / (2 * all) }
+func prorate(sum, months, totalMonths int64) int64 {
+	return (2*sum*months + totalMonths) / (2 * totalMonths)
+}
 
+// monthsBetween returns the difference in calendar months, ignoring the days. It is negative if to lies in an earlier month.
 func monthsBetween(from, to sla.Date) int {
 	return (to.Year-from.Year)*monthsPerYear + int(to.Month) - int(from.Month)
 }

@@ -189,7 +189,7 @@ var unmergedFields = []string{
 
 // mergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and
 // sets.
-func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, fill []record.Mutation) {
+func mergeMutations(v *api.Services, duplicate, survivor *record.State) (clearDuplicate, fillSurvivor []record.Mutation) {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	for _, field := range kind.Fields {
 		if slices.Contains(unmergedFields, field.Name) {
@@ -199,7 +199,7 @@ func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, f
 			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool {
 				return own.Value.Equal(element.Value)
 			}) {
-				fill = append(fill, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
+				fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
 			}
 		}
 		value := duplicate.Shown(field.Name)
@@ -207,17 +207,17 @@ func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, f
 			continue
 		}
 		if field.Rule == record.RuleUnique {
-			free = append(free, record.Mutation{Op: record.OpSet, Field: field.Name})
+			clearDuplicate = append(clearDuplicate, record.Mutation{Op: record.OpSet, Field: field.Name})
 		}
 		switch {
 		case len(survivor.Shown(field.Name)) > 0:
 		case field.Rule == record.RuleText:
-			fill = append(fill, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
+			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
 		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
-			fill = append(fill, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
+			fillSurvivor = append(fillSurvivor, record.Mutation{Op: record.OpSet, Field: field.Name, Value: value})
 		}
 	}
-	return free, fill
+	return clearDuplicate, fillSurvivor
 }
 
 // mergeAsset merges a duplicate asset into another. The survivor gets the duplicate's links, the values that it lacks and a note; the

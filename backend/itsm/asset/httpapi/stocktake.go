@@ -122,27 +122,28 @@ type stocktakeTally struct {
 	found          map[record.ID][]string // who scanned an asset before it was known on this device
 }
 
-// loadTally loads a round together with the other rounds of the same stock-take.
-func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
-	if of.Kind != stocktake.Round {
+// loadTally loads a round, which is one person's count at a location, together with the other rounds of the same stock-take. It fails
+// with fault.Invalid for any other kind of record.
+func loadTally(v *api.Services, round *record.State) (*stocktakeTally, error) {
+	if round.Kind != stocktake.Round {
 		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
 	}
 	c := &stocktakeTally{
-		Services: v, place: of.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
+		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
 		found: map[record.ID][]string{},
 	}
-	states := map[record.ID]*record.State{of.ID: of}
-	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(of)}
+	states := map[record.ID]*record.State{round.ID: round}
+	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(round)}
 	for _, id := range v.Tables.For(stocktake.Round).Matching(nil) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && !state.Archived && id != of.ID {
+		if state != nil && !state.Archived && id != round.ID {
 			states[id], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
 		}
 	}
-	for _, info := range stocktake.RelatedRounds(of.ID, roundInfos) {
+	for _, info := range stocktake.RelatedRounds(round.ID, roundInfos) {
 		state := states[info.ID]
 		c.rounds = append(c.rounds, state)
 		if who := v.Ref(state.Created.Author); who != nil {
@@ -153,7 +154,8 @@ func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 	return c, nil
 }
 
-// resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime.
+// resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime. It
+// adds each code to t.found or t.unknown and saves nothing.
 func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
 		code := element.Value.AsText()
@@ -271,6 +273,8 @@ func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 	return view
 }
 
+// getStocktake returns the combined result of all rounds of the stock-take to which a round belongs, with up to maxAssetsPerOutcome
+// assets for each outcome.
 func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stocktake], error) {
 	v, state, err := s.LoadRecord(ctx, "api.seeStocktake", in.ID)
 	if err != nil {
@@ -328,12 +332,14 @@ func (t *stocktakeTally) view(maxAssets int) Stocktake {
 	return view
 }
 
+// isLent reports whether an asset is in use and has a date on which it is due back.
 func isLent(v *api.Services, device *CountedAsset, id record.ID) bool {
 	table := v.Tables.For(asset.Asset)
 	row, listed := table.Row(id)
 	return listed && device.Status == asset.InUse && table.Date(&row, asset.FieldLentUntil) != 0
 }
 
+// isRoundOpen reports whether a round, which is one person's count at a location, has not been marked as finished.
 func isRoundOpen(v *api.Services, round *record.State) bool {
 	return round.Shown(trait.FieldStatus).AsText() != stocktake.Finished
 }
@@ -368,7 +374,8 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[ScanRes
 	return api.Respond(c.recordScan(ctx, round, code, seen))
 }
 
-// ensureOwnRound returns the actor's open round at this location, and starts one if there is none.
+// ensureOwnRound returns the id of the actor's open round in this stock-take, and creates one if there is none. Creating fails with
+// fault.Invalid if opened, the round that the request names, is finished.
 func (t *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
 	for _, round := range append([]*record.State{opened}, t.rounds...) {
 		if round.Created.Author == t.Actor.Person && isRoundOpen(t.Services, round) {

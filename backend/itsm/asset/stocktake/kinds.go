@@ -35,7 +35,7 @@ func Kinds() []record.Kind {
 	}, trait.HasWorkflow)}
 }
 
-// Workflows returns the workflow of a round.
+// Workflows returns the workflow of a stock-take round: in progress or finished.
 func Workflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Round,

@@ -93,6 +93,7 @@ func (s routes) registerForms(router huma.API) {
 	api.Handle(router, http.MethodPost, "/forms/{key}/request", "request-form", "Ask for it", s.submitForm)
 }
 
+// listForms returns the request forms of the service in.Service, or none if it cannot be ordered.
 func (s routes) listForms(ctx context.Context, in *formsInput) (*api.Body[RequestForms], error) {
 	v, service, err := s.LoadRecord(ctx, "api.forms", in.Service)
 	if err != nil {

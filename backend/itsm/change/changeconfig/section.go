@@ -44,7 +44,7 @@ func Section() config.Section {
 			return rules
 		},
 		Choices:          map[string]config.ChoiceSource{change.FieldProcedure: procedureChoices},
-		CompleteTemplate: nameProcedure,
+		CompleteTemplate: setProcedureField,
 	}
 }
 
@@ -58,8 +58,9 @@ func isProcedure(t *config.Template) bool {
 	return t.Kind == change.Change && t.Fields[change.FieldType] == change.Standard
 }
 
-// nameProcedure makes the template of a standard change record itself as the procedure that the change follows.
-func nameProcedure(t *config.Template) {
+// setProcedureField sets the procedure field of a standard change's template to the template's key, so that each change records the
+// template from which it was created. It leaves other templates unchanged.
+func setProcedureField(t *config.Template) {
 	if isProcedure(t) {
 		t.Fields[change.FieldProcedure] = t.Key
 	}

@@ -132,6 +132,7 @@ func (s routes) readPeriodTimes(_ context.Context, in *periodTimesInput) (*api.B
 	return api.Respond(view, err)
 }
 
+// periodTimeOf formats the start and end of a span as local times in zone, such as "2026-03-01 22:00".
 func periodTimeOf(span sla.Span, zone *time.Location) PeriodTime {
 	const layout = "2006-01-02 15:04"
 	return PeriodTime{From: span.From.In(zone).Format(layout), To: span.To.In(zone).Format(layout)}

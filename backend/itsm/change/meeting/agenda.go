@@ -25,7 +25,7 @@ type Topic struct {
 	OnHold                 bool
 }
 
-// TopicOf returns the topic for a change record.
+// TopicOf reads the fields of a change that decide its place on a CAB agenda.
 func TopicOf(state *record.State) *Topic {
 	return &Topic{
 		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(),

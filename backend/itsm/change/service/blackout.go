@@ -50,6 +50,7 @@ func reschedules(m record.Mutation) bool {
 	return slices.Contains([]string{trait.FieldStart, trait.FieldEnd, change.FieldAssets, change.FieldType}, m.Field)
 }
 
+// approves reports whether a mutation casts a vote in favour.
 func approves(m record.Mutation) bool {
 	return m.Field == trait.FieldVotes && approval.DecodeVote(m.Value, record.ID{}, 0).Yes
 }
@@ -119,11 +120,13 @@ func windowsInForce(d *desk.Desk) []change.Window {
 	return WindowsOf(d, d.Tables(), changeRules(d))
 }
 
+// guardBlackout adapts refuseBlackout to a desk guard.
 func guardBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, c.Mutations)
 }
 
-// guardImportedBlackout checks an import's edits of the schedule and the status against the blackouts. Imported votes are history.
+// guardImportedBlackout applies refuseBlackout to an import's edits of the schedule and the status. It ignores imported votes, which
+// were cast in the past.
 func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	planning := slices.DeleteFunc(slices.Clone(c.Mutations), func(m record.Mutation) bool {
 		return !reschedules(m) && m.Op != record.OpTransition
@@ -131,8 +134,8 @@ func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, planning)
 }
 
-// unscheduleWhenDue is unschedule as a timer. It names no next due time, because it cannot know in advance when a blackout will be
-// published.
+// unscheduleWhenDue adapts unschedule to a desk timer. The next due time is always zero, because nobody knows in advance when a
+// blackout will be published.
 func unscheduleWhenDue(d *desk.Desk, _ record.Reader, state *record.State, now time.Time) (record.Draft, bool, clock.Stamp) {
 	draft, due := unschedule(d, state, now)
 	return draft, due, 0

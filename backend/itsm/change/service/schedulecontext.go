@@ -70,15 +70,15 @@ func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 	return planned
 }
 
-// relatedItems returns the assets and services within conflictDistance of one, upstream and downstream.
-func relatedItems(tables *query.Tables, of record.ID) []record.ID {
+// relatedItems returns the assets and services within conflictDistance relations of an item, both its dependants and its dependencies.
+func relatedItems(tables *query.Tables, item record.ID) []record.ID {
 	var all []record.ID
 	for _, direction := range []impact.Direction{impact.Breaks, impact.Needs} {
-		graph := impact.Walk([]record.ID{of}, direction, tables.Relations, impact.Limits{
+		graph := impact.Walk([]record.ID{item}, direction, tables.Relations, impact.Limits{
 			Steps: conflictDistance, Records: impact.RecordsMax,
 		})
 		for _, node := range graph.Nodes {
-			if node.ID != of {
+			if node.ID != item {
 				all = append(all, node.ID)
 			}
 		}

@@ -51,7 +51,7 @@ func Objectives(analyses, services []*record.State) map[record.ID]Objective {
 	return all
 }
 
-// minNonZero returns the shorter of two durations, where 0 means never.
+// minNonZero returns the smaller of two numbers, ignoring a zero. It is 0 only if both are.
 func minNonZero(a, b int) int { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
 // MaxTolerableDowntime returns the minutes after which the first impact becomes unbearable, or 0 if none does.
@@ -86,14 +86,15 @@ type Contradiction struct {
 	Required, Actual int       // minutes
 }
 
-// Contradictions checks an analysis against its own maximum tolerable downtime and against the objectives of its dependencies.
-func Contradictions(analysis *record.State, needs []record.ID, objectives map[record.ID]Objective) (found []Contradiction) {
+// Contradictions returns where a business impact analysis cannot be met: its RTO exceeds its maximum tolerable downtime, or a
+// dependency has a longer RTO or RPO than it requires.
+func Contradictions(analysis *record.State, dependencies []record.ID, objectives map[record.ID]Objective) (found []Contradiction) {
 	own, tolerable := ObjectiveOf(analysis), MaxTolerableDowntime(analysis)
 	if tolerable > 0 && own.RTO > tolerable {
 		found = append(found, Contradiction{Kind: ExceedsTolerableDowntime, Required: tolerable, Actual: own.RTO})
 	}
 	wanted := cmp.Or(own.RTO, tolerable)
-	for _, id := range needs {
+	for _, id := range dependencies {
 		theirs := objectives[id]
 		if wanted > 0 && theirs.RTO > wanted {
 			found = append(found, Contradiction{Kind: DependencyRTOTooLong, Dependency: id, Required: wanted, Actual: theirs.RTO})

@@ -66,9 +66,9 @@ func rpoOf(objective bia.Objective) *int {
 }
 
 // objectiveConflicts returns the recovery objectives of an analysis that its dependencies or its own tolerable downtime contradict.
-func objectiveConflicts(r *api.ReadContext, analysis *record.State, needs []record.ID) []ObjectiveConflict {
+func objectiveConflicts(r *api.ReadContext, analysis *record.State, dependencies []record.ID) []ObjectiveConflict {
 	views := []ObjectiveConflict{}
-	for _, found := range bia.Contradictions(analysis, needs, continuityservice.RecoveryObjectives(r.Cache)) {
+	for _, found := range bia.Contradictions(analysis, dependencies, continuityservice.RecoveryObjectives(r.Cache)) {
 		views = append(views, ObjectiveConflict{
 			Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.Dependency), Wanted: found.Required, Promised: found.Actual,
 		})

@@ -55,7 +55,7 @@ func (s routes) registerEmergencies(router huma.API) {
 func listEmergencies(_ context.Context, r *api.ReadContext, _ *api.None) (Emergencies, error) {
 	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: packStatus(r.Services).Trouble}
 	for _, state := range r.Cache.Find(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
-		view.Majors = append(view.Majors, openMajor(r, state))
+		view.Majors = append(view.Majors, openMajorView(r, state))
 	}
 	me := r.Actor.Person
 	for _, state := range r.Cache.Referring(plan.KindPlan, trait.FieldOwner, me) {

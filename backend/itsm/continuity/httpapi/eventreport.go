@@ -23,7 +23,7 @@ var eventLabels = map[string]string{
 	plan.Noted: "Note", string(plan.LeftOut): "Not needed", string(plan.Ready): "Not ticked", string(plan.Waiting): "Not ticked",
 }
 
-// eventPDF prints the report of an event in place of its fields.
+// eventPDF returns eventReport as the PDF export of a continuity event, instead of the generic list of a record's fields.
 func eventPDF(ctx context.Context, r *api.ReadContext, in *api.PDFInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, LocaleParams: in.LocaleParams}, localizer)
 }

@@ -83,9 +83,9 @@ func (s routes) registerMajors(router huma.API) {
 	)
 }
 
-// openMajor returns a major incident's summary, the deadlines of its next update and its review, and whether it is the user's
+// openMajorView returns a major incident's summary, the deadlines of its next update and its review, and whether it is the user's
 // responsibility.
-func openMajor(r *api.ReadContext, state *record.State) OpenMajor {
+func openMajorView(r *api.ReadContext, state *record.State) OpenMajor {
 	published := r.Config.Published()
 	view := OpenMajor{
 		Major: r.RecordSummary(state.ID), UpdateDue: continuityconfig.MajorIncidentRules(published.Configuration()).UpdateDue(state),
@@ -109,7 +109,7 @@ func getMajor(ctx context.Context, r *api.ReadContext, in *api.ByID) (MajorView,
 		return other.ID == state.ID
 	})
 	view := MajorView{
-		OpenMajor: openMajor(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{},
+		OpenMajor: openMajorView(r, state), Incident: r.RecordSummary(incident), Others: r.RecordSummaries(others), Updates: []MajorUpdate{},
 	}
 	view.Public = slices.ContainsFunc(r.Cache.Linked(outage.Kind, state), func(linked *record.State) bool {
 		return !outage.FromRecord(linked).HasEnded(r.AsOf)

@@ -86,6 +86,7 @@ type packInput struct {
 	Role string `query:"role" doc:"an emergency role's id; defaults to all"`
 }
 
+// downloadPackPDF renders a one-off emergency pack for a site and role as a PDF. It is never encrypted.
 func downloadPackPDF(ctx context.Context, r *api.ReadContext, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	files, err := renderPack(ctx, r, emergencypack.State{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, localizer)
 	return api.DownloadBytes(api.MediaPDF, emergencypack.PDFName, files.PDF), err
@@ -111,8 +112,8 @@ func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.
 	return renderPack(ctx, v.NewReadContext(), settings, localizer)
 }
 
-// renderPack renders the emergency pack as a PDF and an HTML page. If the settings have a lock, it returns only the encrypted page,
-// which embeds the PDF.
+// renderPack renders the emergency pack as a PDF and an HTML page. If settings.Lock is set, it returns only the page, encrypted and
+// with the PDF embedded.
 func renderPack(
 	ctx context.Context, r *api.ReadContext, settings emergencypack.State, localizer api.Localizer,
 ) (emergencypack.Files, error) {

@@ -53,6 +53,7 @@ func (s routes) registerReadiness(router huma.API) {
 	)
 }
 
+// plansInUse returns the recovery plans that can be activated.
 func plansInUse(r *api.ReadContext) []*record.State {
 	return slices.DeleteFunc(r.Cache.Find(plan.KindPlan, nil), func(state *record.State) bool { return !plan.IsUsable(state) })
 }

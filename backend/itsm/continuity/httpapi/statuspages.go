@@ -113,6 +113,7 @@ func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bo
 	d.Table(past)
 }
 
+// downloadStatusHTML returns the status page as an HTML file, with the availability and the outages of the last in.Days days.
 func downloadStatusHTML(_ context.Context, r *api.ReadContext, in *statusInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {

@@ -13,8 +13,9 @@ type Rules struct {
 // DefaultRules returns the rules that apply unless the configuration overrides them.
 func DefaultRules() Rules { return Rules{Priorities: []string{"1"}, Parts: 5, UpdateMinutes: 30} }
 
-// Reasons returns the rules by which an incident is proposed: "priority", "service" and "parts".
-func (r *Rules) Reasons(priority, class string, parts int) []string {
+// Reasons returns the rules by which an incident qualifies as a major incident: "priority" for its priority, "service" for the
+// continuity class of its service, and "parts" for its number of child incidents.
+func (r *Rules) Reasons(priority, class string, childCount int) []string {
 	reasons := []string{}
 	if slices.Contains(r.Priorities, priority) {
 		reasons = append(reasons, "priority")
@@ -22,7 +23,7 @@ func (r *Rules) Reasons(priority, class string, parts int) []string {
 	if slices.Contains(r.Classes, class) {
 		reasons = append(reasons, "service")
 	}
-	if r.Parts > 0 && parts >= r.Parts {
+	if r.Parts > 0 && childCount >= r.Parts {
 		reasons = append(reasons, "parts")
 	}
 	return reasons

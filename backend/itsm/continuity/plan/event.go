@@ -29,8 +29,8 @@ type Event struct {
 	Timeline           []TimelineEntry // oldest first
 }
 
-// GroupEventRecords groups a plan's event records, given oldest first, into events. A record joins an event if it has the same occasion
-// and was created while that event was active.
+// GroupEventRecords groups a plan's event records, given oldest first, into events. People who activate a plan while disconnected each
+// create a record. A record joins an event if both are exercises or both real emergencies, and it was created before that event ended.
 func GroupEventRecords(states []*record.State) (events [][]*record.State) {
 	for _, state := range states {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {

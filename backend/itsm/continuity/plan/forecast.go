@@ -65,7 +65,7 @@ func (f *Forecast) RecoveryMinutes() int {
 	return Minutes(last.Sub(f.Start))
 }
 
-// IsOpen reports whether a step is neither finished nor left out.
+// IsOpen reports whether a step still has to be done: it is neither finished nor left out of this event.
 func (p *Progress) IsOpen() bool { return p.Status != Finished && p.Status != LeftOut }
 
 // IdlePeople returns, in no particular order, the holders and deputies of the roles who have no ready or running step.
@@ -169,7 +169,8 @@ func (p *Progress) applyTimeline(entries []TimelineEntry, now time.Time) {
 	}
 }
 
-// deriveStatus sets the status of a step without timeline entries from its predecessors. The successors of a step that is left out
+// deriveStatus sets the status of a step that has none from the timeline: left out if a decision ruled it out, ready if its
+// predecessors are complete, and otherwise waiting. It also sets when the step is ready. The successors of a step that is left out
 // still wait for its predecessors.
 func (p *Progress) deriveStatus(earlier map[string]*Progress, start time.Time) {
 	free := !slices.ContainsFunc(p.predecessors, func(before *Progress) bool { return !before.complete })
@@ -209,7 +210,7 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	for i := range f.Steps {
 		p := &f.Steps[i]
 		if p.Status == UnderWay {
-			f.occupy(p)
+			f.reservePerson(p)
 		}
 		if len(p.predecessors) == 0 {
 			due = append(due, p)
@@ -262,7 +263,7 @@ func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 	case p.isNotStarted():
 		p.Begin = p.earliestStart(now)
 		p.End = p.Begin.Add(p.plannedDuration())
-		f.occupy(p)
+		f.reservePerson(p)
 	case p.Status == LeftOut:
 		p.End = maxTime(p.End, p.Ready)
 		p.Begin = p.End
@@ -289,8 +290,8 @@ func (f *Forecast) assignTimes(p *Progress, now time.Time) {
 	}
 }
 
-// occupy blocks the other steps of a step's person until it ends.
-func (f *Forecast) occupy(p *Progress) {
+// reservePerson delays the unscheduled steps of the person who performs p until p ends, and records p as what blocks them.
+func (f *Forecast) reservePerson(p *Progress) {
 	for i := range f.Steps {
 		other := &f.Steps[i]
 		theirs := p.Person != record.ID{} && (other.Person == p.Person || slices.Contains(p.By, other.Person))

@@ -111,7 +111,8 @@ func (e *expander) add(state *record.State, step Step, ancestors []*record.State
 	return []string{step.Key}
 }
 
-// finalSteps returns the keys of the steps that nothing waits for, and makes them restore the services that no step names.
+// finalSteps returns the keys of the steps that no other step waits for. It also adds to their Restores, in place, those of the
+// services that no step restores yet.
 func finalSteps(steps []Step, services []record.ID) (last []string) {
 	awaited := map[string]bool{}
 	for i := range steps {
@@ -156,6 +157,7 @@ func (e *expander) readStep(state *record.State, including *Step, ends map[recor
 	return step
 }
 
+// boundedMinutes returns a stored duration in minutes, clamped to between 0 and MaxStepMinutes.
 func boundedMinutes(value record.Value) int {
 	return int(min(max(value.AsInteger(), 0), MaxStepMinutes))
 }

@@ -27,21 +27,21 @@ func RecoveryObjectives(s *desk.RecordCache) map[record.ID]bia.Objective {
 
 type objectivesKey struct{}
 
-// StartEvent activates a plan for an outage that began at start, or returns the event that is already running for the same occasion.
-// Any plan with at least one step can be activated, because an outage is no time to correct it. It fails with fault.Invalid or
-// fault.Forbidden.
+// StartEvent activates a recovery plan for an outage that began at start. occasion is plan.Exercise or plan.Real; if such an event is
+// already running, it returns that. Any plan with at least one step can be activated, because an outage is no time to correct it. It
+// fails with fault.Invalid or fault.Forbidden.
 func StartEvent(
-	ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time,
+	ctx context.Context, d *desk.Desk, actor desk.Actor, planRecord *record.State, occasion string, start time.Time,
 ) (*record.State, error) {
 	records := d.Records()
-	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, of.ID)) {
+	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, planRecord.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
 			return event[slices.IndexFunc(event, func(state *record.State) bool {
 				return plan.EndOf([]*record.State{state}).IsZero()
 			})], nil
 		}
 	}
-	steps, _ := plan.ExpandSteps(records, of)
+	steps, _ := plan.ExpandSteps(records, planRecord)
 	services, objectives := plan.RestoredServices(steps), RecoveryObjectives(records)
 	if records.Err() != nil {
 		return nil, records.Err()
@@ -52,10 +52,11 @@ func StartEvent(
 	event := desk.Creation{
 		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldStepSnapshot: plan.EncodeSteps(steps)},
 		Fields: map[string]record.Value{
-			trait.FieldTitle: of.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(of.ID), plan.FieldOccasion: record.Text(occasion),
-			trait.FieldStart: record.Instant(clock.At(start)), plan.FieldAcknowledgeMinutes: of.Shown(plan.FieldAcknowledgeMinutes),
-			trait.FieldDescription: of.Shown(trait.FieldDescription),
-			bia.FieldRTO:           record.Integer(int64(plan.RTO(of, services, objectives))),
+			trait.FieldTitle: planRecord.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(planRecord.ID),
+			plan.FieldOccasion: record.Text(occasion),
+			trait.FieldStart:   record.Instant(clock.At(start)), plan.FieldAcknowledgeMinutes: planRecord.Shown(plan.FieldAcknowledgeMinutes),
+			trait.FieldDescription: planRecord.Shown(trait.FieldDescription),
+			bia.FieldRTO:           record.Integer(int64(plan.RTO(planRecord, services, objectives))),
 		},
 	}
 	for _, service := range services {

@@ -150,21 +150,22 @@ func renewalChain(v *api.Services, state *record.State) (chain []api.RecordSumma
 	return slices.Concat(before, []api.RecordSummary{v.RecordSummary(state.ID)}, after), len(after) == 0, err
 }
 
-// linkedContract returns the contract with the given link to state, or nil. It skips archived contracts and terminated renewals.
-func linkedContract(v *api.Services, state *record.State, as string) (*record.State, error) {
+// linkedContract returns the first contract to which state has a link of the given type, or nil. It skips archived contracts and
+// terminated renewals.
+func linkedContract(v *api.Services, state *record.State, linkType string) (*record.State, error) {
 	links, err := v.Desk.Links(state)
 	if err != nil {
 		return nil, err
 	}
 	for _, l := range links {
-		if l.As != as {
+		if l.As != linkType {
 			continue
 		}
 		other, err := v.Store.View(l.To)
 		if err != nil {
 			return nil, err
 		}
-		terminated := other != nil && as == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
+		terminated := other != nil && linkType == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
 		if other != nil && other.Kind == contract.Contract && !other.Archived && !terminated {
 			return other, nil
 		}

@@ -183,18 +183,20 @@ func findExpiries(v *api.Services, in *ExpiriesInput) (ExpiryList, error) {
 	return list, nil
 }
 
-// expiryView returns a record's expiry, or nil if the record is closed or needs no decision.
-func expiryView(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Expiry {
+// expiryView returns the expiry of a record by its date in dateField. expiryType is "contract", "licence", "warranty", or "expiry" for
+// an asset such as a certificate. It returns nil for a missing, archived or closed record, and for a contract that is neither active
+// nor approved.
+func expiryView(v *api.Services, state *record.State, expiryType, dateField string, today sla.Date, zone *time.Location) *Expiry {
 	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
 		return nil
 	}
-	last := sla.FieldDate(state, date, zone)
+	last := sla.FieldDate(state, dateField, zone)
 	expiry := &Expiry{
-		Record: v.RecordSummary(state.ID), What: what, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last),
+		Record: v.RecordSummary(state.ID), What: expiryType, On: api.FormatDate(last), DaysLeft: today.DaysUntil(last),
 		Owner: v.Ref(state.Shown(trait.FieldOwner).AsRef()),
 		Cost:  state.Shown("price").AsInteger(),
 	}
-	switch what {
+	switch expiryType {
 	case "contract":
 		status := state.Shown(trait.FieldStatus).AsText()
 		if status != contract.Active && status != contract.Approved {

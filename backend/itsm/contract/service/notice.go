@@ -10,8 +10,9 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// endAfterNotice returns the mutation that moves a running contract's end to where the notice in an edit puts it. It takes back automatic
-// renewals that happened only because the notice had not been entered or synced yet. before is the contract without the edit.
+// endAfterNotice returns the mutation that sets the end of an automatically renewing contract when an edit enters a notice date but no
+// end. That takes back renewals that happened only because the notice had not been entered or synced yet. before is the contract
+// without the edit, and tentative makes uncommitted edits in its history count.
 func endAfterNotice(d *desk.Desk, r record.Reader, before *record.State, edited map[string]record.Value, tentative bool) []record.Mutation {
 	notice := edited[contract.FieldNoticeGiven]
 	_, setsEnd := edited[contract.FieldEnd]

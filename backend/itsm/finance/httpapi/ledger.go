@@ -30,7 +30,7 @@ func loadBudgets(r *api.ReadContext, zone *time.Location) (all []finance.Budget)
 	return all
 }
 
-// CostModels returns the budgets, archived ones too, with their hourly rates and splits over time.
+// CostModels returns all budgets, including archived ones, each with the history of its hourly rate and cost allocation method.
 func CostModels(r *api.ReadContext, zone *time.Location) (all []finance.Budget) {
 	for _, state := range r.AllWithArchived(finance.KindBudget) {
 		budget := finance.BudgetOf(state, zone)

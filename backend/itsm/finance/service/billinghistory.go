@@ -110,14 +110,15 @@ func (b billingEdit) settlesConflict(input finance.Input) bool {
 	})
 }
 
-// paidServices returns the services among a contract's or licence's links and some further records, oldest first.
-func paidServices(s *desk.RecordCache, state *record.State, further []record.ID) (services []record.ID) {
+// paidServices returns the services that bear the cost of a contract or licence, oldest first: those that it is linked with, and those
+// among extraIDs. It returns nil for other kinds.
+func paidServices(s *desk.RecordCache, state *record.State, extraIDs []record.ID) (services []record.ID) {
 	if !finance.PaysForServices(state.Kind) {
 		return nil
 	}
 	links, err := s.Desk().Links(state)
 	s.Fail(err)
-	ids := slices.Clone(further)
+	ids := slices.Clone(extraIDs)
 	for _, linked := range links {
 		ids = append(ids, linked.To)
 	}

@@ -100,13 +100,14 @@ func (b *dossierBuilder) addControls(ctx context.Context, auditRecord *record.St
 
 // auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
 func auditorRating(light governance.Light) string {
-	if light == governance.Unlit {
+	if light == governance.Unrated {
 		return "not enough evidence"
 	}
 	return string(light)
 }
 
-// addRecord adds a sheet with a record's values, approvals, files and history.
+// addRecord adds a section to the exported document with the given facts and a record's values, approvals, files and history. It does
+// nothing for a nil record.
 func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, facts ...audit.Fact) {
 	if state == nil {
 		return

@@ -40,6 +40,7 @@ func (s routes) registerAudits(router huma.API) {
 	)
 }
 
+// getAudit returns an audit's record samples and its findings.
 func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, localizer api.Localizer) (AuditView, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
@@ -51,7 +52,8 @@ func getAudit(ctx context.Context, r *api.ReadContext, in *api.LocalizedByID, lo
 	}, nil
 }
 
-// drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.
+// drawSamples draws a reproducible sample for each of an audit's list queries, among the records created in the audited period. It
+// returns none if the audit has no seed.
 func drawSamples(ctx context.Context, r *api.ReadContext, auditRecord *record.State, localizer api.Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, auditRecord.Text(governance.FieldSeed)
 	if seed == "" {

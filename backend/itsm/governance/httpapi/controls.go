@@ -57,6 +57,7 @@ type evaluationCache struct {
 	controls   map[record.ID]ControlView
 }
 
+// evaluationCacheOf returns the request's cache of evaluated controls and indicators, and creates it on first use.
 func evaluationCacheOf(r *api.ReadContext) evaluationCache {
 	return api.Memo(r, func() evaluationCache {
 		return evaluationCache{indicators: map[string]ControlResult{}, controls: map[record.ID]ControlView{}}
@@ -81,7 +82,7 @@ func evaluateControl(ctx context.Context, r *api.ReadContext, state *record.Stat
 		Level: state.Text(governance.FieldMaturity), Aim: state.Text(governance.FieldTargetMaturity),
 		Proofs: automatedTests(ctx, r, state, localizer),
 	}
-	if test.Light != governance.Unlit {
+	if test.Light != governance.Unrated {
 		view.Proofs = append(view.Proofs, manualTestResult(r, test, localizer))
 	}
 	var lights []governance.Light

@@ -41,10 +41,10 @@ type coverageInput struct {
 	api.LocaleParams
 }
 
-func (localizer routes) registerCoverage(router huma.API) {
+func (s routes) registerCoverage(router huma.API) {
 	api.Handle(
 		router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework",
-		api.WithReadContext(localizer.Server, api.Localized(getCoverage)),
+		api.WithReadContext(s.Server, api.Localized(getCoverage)),
 	)
 }
 

@@ -40,11 +40,13 @@ func isErasable(kind string, p *governance.Passage) bool {
 	return desk.IsErasable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
+// canErase reports whether the user has the permission to erase content permanently.
 func canErase(r *api.ReadContext) (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
 }
 
+// erasePersonalData permanently erases the texts and files that the request names, in order, and stops at the first error.
 func erasePersonalData(ctx context.Context, r *api.ReadContext, in *erasureInput) (ErasureResult, error) {
 	return eraseAll(ctx, r, in.Body.Places, in.Body.Why)
 }
@@ -114,8 +116,8 @@ func sharedFiles(ctx context.Context, r *api.ReadContext, targets []ErasureTarge
 	return shared, err
 }
 
-// pendingErasures returns the entries whose erasure is still tentative. If they counted as staying, two records could each keep a file
-// for the other.
+// pendingErasures returns the entries whose erasure is not committed yet. sharedFiles must treat them as gone, or a file that is erased
+// from two records would stay on disk.
 func pendingErasures(r *api.ReadContext) map[listEntry]bool {
 	entries := map[listEntry]bool{}
 	for _, space := range r.Store.Spaces() {

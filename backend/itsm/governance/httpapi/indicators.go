@@ -82,14 +82,14 @@ func evaluateIndicator(ctx context.Context, r *api.ReadContext, key string, loca
 	}
 	at := slices.Index(governance.IndicatorKeys(), key)
 	if at < 0 {
-		return ControlResult{Label: key, Light: governance.Unlit}
+		return ControlResult{Label: key, Light: governance.Unrated}
 	}
 	indicator := governance.Indicators()[at]
 	result, err := computeIndicator(ctx, r, indicator, localizer)
 	if err != nil {
 		result = ControlResult{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
+	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unrated && result.Unknown == 0 {
 		result.Text = localizer.Translate("nothing to judge yet")
 	}
 	evaluationCacheOf(r).indicators[key] = result
@@ -194,18 +194,18 @@ func emptyListResult(ctx context.Context, r *api.ReadContext, list string, local
 	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && hasCompletedAudit(r) {
 		result.Light = governance.Green
 	} else {
-		result.Light, result.Text = governance.Unlit, localizer.Translate("nothing to judge yet")
+		result.Light, result.Text = governance.Unrated, localizer.Translate("nothing to judge yet")
 	}
 	return result
 }
 
-// gaugeResult rates a metric's target: green if it is reached, red if it is missed or misconfigured, and unlit without data.
+// gaugeResult rates a metric's target: green if it is reached, red if it is missed or misconfigured, and unrated without data.
 func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) ControlResult {
 	if g.Mistake != "" {
 		return ControlResult{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
 	result := ControlResult{
-		Label: g.Report.Label, Light: governance.Unlit,
+		Label: g.Report.Label, Light: governance.Unrated,
 		Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period),
 	}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)

@@ -126,10 +126,10 @@ func inspectRecord(
 		live := cmp.Or(
 			state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldMetric),
 		) != ""
-		if light == governance.Unlit && live {
+		if light == governance.Unrated && live {
 			return governance.NotApplicable // it relies on automated evidence and needs no manual tests
 		}
-		fails, hasData = light == governance.Red, light != governance.Unlit
+		fails, hasData = light == governance.Red, light != governance.Unrated
 	case "policies_read":
 		fails = governance.CurrentPolicyVersion(state).ID == (record.ID{}) || len(pendingReaders(r, state)) > 0
 		hasData = len(governance.Acknowledgements(state)) > 0

@@ -213,7 +213,9 @@ func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.Fil
 	return searched
 }
 
-// matchType returns how a passage relates to the person, or "" if it does not. It also returns the passage's attachment, if any.
+// matchType returns how a field value or list entry relates to the person: "own" on their own record, "linked", "named", "wrote",
+// "filed" for a file on their ticket, "unread" for a file that could not be searched, or "". If it is an attachment, matchType searches
+// the file, counts it in s and returns it.
 func (s *personalDataSearch) matchType(
 	ctx context.Context, state *record.State, p *governance.Passage,
 ) (how string, file *attachment.File) {

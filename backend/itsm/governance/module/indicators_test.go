@@ -103,7 +103,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 		a.importTable("change", "Number,Title,Type,Status,Opened,Closed\nCHG2,Unasked,Normal,Closed,"+a.day(-3)+","+a.day(-2)+"\n")
 		a.assertRed("true of 1 of 2", "Unasked")
 		a.advanceDays(89)
-		a.assertLight(governance.Unlit)
+		a.assertLight(governance.Unrated)
 	},
 	"backups_restored": func(a indicatorSite) {
 		a.assertRed("no node has made one")
@@ -193,7 +193,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	"suppliers_reliable": func(a indicatorSite) {
 		a.create("supplier", apptest.Fields{"title": "Slowpost"})
 		a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered")
-		a.assertLight(governance.Unlit, "no data for 1")
+		a.assertLight(governance.Unrated, "no data for 1")
 		a.create(
 			"asset", apptest.Fields{"name": "LT-2", "class": "laptop", "supplier": "Slowpost", "expected_on": a.day(0)}, "ordered",
 			"in_stock",

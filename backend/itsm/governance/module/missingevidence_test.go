@@ -54,11 +54,11 @@ func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
 		"findings_closed", "policies_read",
 	} {
 		a.control = a.create("control", apptest.Fields{"title": key, "indicator": key})
-		a.assertLight(governance.Unlit, "true of 0 of 1, no data for 1")
+		a.assertLight(governance.Unrated, "true of 0 of 1, no data for 1")
 	}
 	a.control = a.createTestedControl(apptest.Fields{"title": "Patching", "indicator": "assets_patched"})
-	a.assertLight(governance.Unlit, "true of 1 of 10, no data for 9", "PC-3")
-	if light := a.lightOf(a.control); light != governance.Unlit {
+	a.assertLight(governance.Unrated, "true of 1 of 10, no data for 9", "PC-3")
+	if light := a.lightOf(a.control); light != governance.Unrated {
 		t.Errorf("a passed test makes the control %s", light)
 	}
 	a.p.Edit(t, audit, apptest.Fields{"op": "add", "field": "controls", "value": a.control})

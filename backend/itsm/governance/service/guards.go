@@ -125,7 +125,8 @@ func recordObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldV
 	return nil, transitionObjection(d, state, to)
 }
 
-// riskObjection checks a risk's alternatives, and then its own fields against today's date.
+// riskObjection returns why a risk cannot enter a state: acceptance needs a treatment alternative and a review date that has not
+// passed, and treatment needs a chosen alternative. It never requires fields.
 func riskObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why string) {
 	if why := transitionObjection(d, state, to); why != "" || d.Tables() == nil {
 		return nil, why
@@ -133,7 +134,8 @@ func riskObjection(d *desk.Desk, state *record.State, to string, value desk.Fiel
 	return nil, governance.RiskTransitionRefusal(to, value, d.Now())
 }
 
-// breachObjection checks the notification times of a data breach against the present time.
+// breachObjection returns why a data breach cannot enter a state now, by governance.BreachTransitionRefusal. It checks nothing while
+// the lists are not loaded, and never requires fields.
 func breachObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
 	if d.Tables() == nil {
 		return nil, ""

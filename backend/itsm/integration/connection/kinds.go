@@ -126,9 +126,9 @@ func Kinds() []record.Kind {
 	}, bookkeepingKinds()...)
 }
 
-// connectionKind defines a kind of connection whose own fields are followed by those in last.
-func connectionKind(name, label string, last, fields []record.Definition) record.Kind {
-	kind := record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Fields: append(fields, last...)}
+// connectionKind defines a privileged, organisation-wide record kind for a connection, with its own fields followed by trailingFields.
+func connectionKind(name, label string, trailingFields, fields []record.Definition) record.Kind {
+	kind := record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Fields: append(fields, trailingFields...)}
 	return trait.Compose(kind, trait.Titled, trait.Privileged)
 }
 
@@ -174,7 +174,7 @@ func Jobs(state *record.State) (jobs []string) {
 	return jobs
 }
 
-// ServedKinds returns the kinds of connection that nodes serve.
+// ServedKinds returns the kinds of connection that run on server nodes: mailboxes, portals, directories and webhooks.
 func ServedKinds() []string { return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook} }
 
 // MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.

@@ -160,6 +160,7 @@ func (r *mailRouter) markBounced(person *record.State, address string) {
 	}
 }
 
+// title returns the mail's subject, or a placeholder in the mailbox's language if it has none.
 func (r *mailRouter) title() string {
 	return cmp.Or(r.Subject, desk.InLanguage(r.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
 }

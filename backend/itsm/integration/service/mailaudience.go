@@ -14,8 +14,9 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// audience returns the tickets whose people may read a mail that becomes a reply on a merge target. An agent's mail is for the
-// requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its author's tickets.
+// audience returns which of several merged tickets a mail's reply is for; only their requesters and watchers may read it. An agent's
+// mail is for the requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its
+// author's tickets. It returns nil, meaning no restriction, for a ticket without merges.
 func (r *mailRouter) audience(t thread, author record.ID) []record.ID {
 	if len(ticketservice.MergedTickets(r.records, t.about)) == 0 {
 		return nil

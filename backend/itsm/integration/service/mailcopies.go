@@ -19,12 +19,13 @@ import (
 // A mail to several mailboxes is received once for each queue, which is the team and the site that a mailbox names. The id of the first
 // copy's record follows from the Message-ID alone, and those of further copies also from their mailbox.
 
-// furtherCopyID returns the id of the record of a mail that another queue has received first.
+// furtherCopyID returns the id under which a mailbox records its copy of a mail that another queue's mailbox has already received.
 func furtherCopyID(messageID string, mailbox record.ID) record.ID {
 	return uuid.NewSHA1(connection.MailID(messageID), mailbox[:])
 }
 
-// ReceivedMail returns the record of the mail if the mailbox's queue has it already, and nil otherwise.
+// ReceivedMail detects a duplicate: it returns the record of the mail if this mailbox, or one with the same address or the same team
+// and site, has received it already, and nil otherwise.
 func ReceivedMail(d *desk.Desk, a *IncomingMail) (*record.State, error) {
 	s := &mailRouter{IncomingMail: a, desk: d, records: d.Records()}
 	copies := slices.DeleteFunc(s.copiesOf(a.ID), func(one *record.State) bool { return !s.cameByThisQueue(one) })
@@ -46,7 +47,8 @@ func (r *mailRouter) copiesOf(messageID string) []*record.State {
 	return copies
 }
 
-// cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or queue.
+// cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or the same
+// team and site. It is also true if that mailbox is unknown.
 func (r *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
 	other := r.records.Get(mailRecord.Ref(connection.FieldConnection))
 	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), r.Mailbox.Text(identity.FieldEmail)) ||

@@ -17,8 +17,8 @@ func (r *mailRouter) isAgent(address mail.Address) bool {
 	return person != nil && r.desk.IsAgent(person.ID)
 }
 
-// sentByAgent reports whether an agent sent the mail, directly or through a mailing list. It restricts who reads a mail and grants
-// nothing.
+// sentByAgent reports whether an agent sent the mail, directly or through a mailing list. The addresses are not verified, so use the
+// result only to restrict who reads a mail, never to grant access.
 func (r *mailRouter) sentByAgent() bool {
 	return r.isAgent(r.From) || r.Relayed && r.isAgent(r.OnBehalfOf)
 }
@@ -32,7 +32,8 @@ func (r *mailRouter) isLoop() bool {
 	return r.isMailboxAddress(r.requester()) || r.Relayed && r.isMailboxAddress(r.OnBehalfOf)
 }
 
-// requester returns for whom the mail would open a ticket.
+// requester returns the address for which the mail would open a ticket: the one on whose behalf it was sent, unless that is empty or a
+// mailbox's own, and otherwise From.
 func (r *mailRouter) requester() mail.Address {
 	if r.isMailboxAddress(r.OnBehalfOf) {
 		return r.From
@@ -40,7 +41,8 @@ func (r *mailRouter) requester() mail.Address {
 	return cmp.Or(r.OnBehalfOf, r.From)
 }
 
-// sender returns whose access the mail has: that of From, or of the original author if a group in a mailbox's own domain relayed it.
+// sender returns the address whose permissions apply to the mail: From, or the original author if a mailing list in a mailbox's own
+// domain relayed it and that author is not an agent.
 func (r *mailRouter) sender() mail.Address {
 	ownDomain := slices.ContainsFunc(r.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(r.From.Email) })
 	if r.Relayed && ownDomain && !r.isAgent(r.OnBehalfOf) {
@@ -49,8 +51,9 @@ func (r *mailRouter) sender() mail.Address {
 	return r.From
 }
 
-// author returns in whose name the mail is recorded on a thread; the zero thread stands for a new ticket. Only its recipient knows the
-// Message-ID of a delivery, so an answer to one confirms the address that the mail claims.
+// author returns the address to record as the mail's author. That is the requester for a new ticket (the zero thread) and for an answer
+// to a mail that was sent to that requester, since only the recipient knows its Message-ID. Otherwise, or if the requester or From is
+// an agent, it is the sender.
 func (r *mailRouter) author(t thread) mail.Address {
 	claimed := r.requester()
 	person := r.Book.ByAddress(claimed.Email)

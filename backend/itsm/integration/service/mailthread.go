@@ -32,8 +32,9 @@ func (t thread) occasion() string {
 	return notification.OccasionOfKey(t.answered.Text(connection.FieldTopic))
 }
 
-// findThread returns the conversation that the mail continues. It follows the references, nearest first, and then the ticket number in
-// the subject, which counts only if the sender may write on that ticket. Otherwise a ticket that it finds is only related.
+// findThread returns the conversation that the mail continues. It follows the mail's References header, nearest first, and then the
+// ticket number in the subject. If the sender may not write on the ticket in the subject, or the referenced one is another mailbox's,
+// the result only names that ticket as related.
 func (r *mailRouter) findThread() thread {
 	var nearest thread
 	for _, reference := range r.References {
@@ -161,6 +162,7 @@ func letters(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(char rune) bool { return !unicode.IsLetter(char) && !unicode.IsDigit(char) }), "")
 }
 
+// isRequester reports whether an address belongs to the requester of a ticket, or of one that was merged into it.
 func (r *mailRouter) isRequester(state *record.State, address mail.Address) bool {
 	person := r.Book.ByAddress(address.Email)
 	return person != nil && ticketservice.IsRequester(r.records, state, person.ID)

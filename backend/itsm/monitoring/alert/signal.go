@@ -48,7 +48,8 @@ func (c Classification) Or(other Classification) Classification {
 	}
 }
 
-// SeriesID returns the id of the signal's series, unique to its origin.
+// SeriesID returns an id that is the same for all signals about one monitored condition from one origin, which is an alert source or a
+// check.
 func (s *Signal) SeriesID(origin record.ID) record.ID { return uuid.NewSHA1(origin, []byte(s.Series)) }
 
 // GroupID returns the id of the signal's group, unique to its origin.

@@ -42,7 +42,8 @@ type History struct {
 	Hours [24]int
 }
 
-// HoursUntil returns Hours shifted so that they end with the hour of now.
+// HoursUntil returns the hourly summary of the 24 hours that end with the hour of now, oldest first. Each is the slowest response in
+// milliseconds, FailedHour, or 0 if no probe ran.
 func (h *History) HoursUntil(now time.Time) (hours [24]int) {
 	passed := int(now.Truncate(time.Hour).Sub(h.Last.At.Truncate(time.Hour)) / time.Hour)
 	copy(hours[:], h.Hours[min(max(passed, 0), len(hours)):])

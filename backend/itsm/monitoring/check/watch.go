@@ -63,6 +63,7 @@ func (w *Watch) Observe(r Result) (signals []alert.Signal, report bool) {
 // MarkReported records that the latest result has been saved.
 func (w *Watch) MarkReported() { w.reported = w.Last }
 
+// certificateSeries returns the alert.Signal.Series of this site's warnings about the check's expiring certificate.
 func (w *Watch) certificateSeries() string { return w.Site + " certificate" }
 
 // ClearSignals returns the signals that clear the check's alerts when it is no longer run.

@@ -90,7 +90,7 @@ func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error
 	return m, records.Err()
 }
 
-// hasChanged reports whether a list has changed since the last call for it.
+// hasChanged reports whether a table has changed since the last call for it, and remembers its current version.
 func (in *alertIntake) hasChanged(table *query.Table) bool {
 	if in.revisions == nil {
 		in.revisions = map[string]query.Version{}

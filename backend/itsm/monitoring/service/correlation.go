@@ -55,7 +55,8 @@ func correlateAlerts(d *desk.Desk, params Correlation) ([]record.Draft, error) {
 	return nil, nil
 }
 
-// nextAlerts returns at most maxAlertsPerPass alerts with a handling and a status, the most severe first.
+// nextAlerts returns at most maxAlertsPerPass alerts with the given status and processing stage (alert.FieldHandling), the most severe
+// first.
 func (c *correlationPass) nextAlerts(handling, status string) (found []*record.State) {
 	for _, severity := range alert.Severities() {
 		for _, id := range c.desk.Having(alert.Kind, map[string][]string{
@@ -78,6 +79,7 @@ func (c *correlationPass) propose(space record.Space, mutations ...record.Mutati
 	c.drafts = append(c.drafts, record.Draft{Space: space, Action: actionCorrelate, Mutations: mutations})
 }
 
+// setHandling returns the mutation that records how far the leader has processed an alert, such as alert.Silenced.
 func setHandling(state *record.State, handling string) record.Mutation {
 	return state.SetMutation(alert.FieldHandling, record.Text(handling))
 }
@@ -119,7 +121,8 @@ func (c *correlationPass) assignNewAlerts() error {
 	return nil
 }
 
-// settleClearedAlerts marks cleared alerts as settled, and updates their incident when the last one has cleared.
+// settleClearedAlerts proposes marking the cleared alerts of incidents as fully processed. When an incident's last alert has cleared,
+// the same edit resolves the incident or adds a note to it.
 func (c *correlationPass) settleClearedAlerts() error {
 	byIncident := map[*record.State][]*record.State{}
 	var incidents []*record.State
@@ -134,7 +137,7 @@ func (c *correlationPass) settleClearedAlerts() error {
 		}
 	}
 	for _, incident := range incidents {
-		mutations, err := afterClearing(c.desk, incident, len(byIncident[incident]))
+		mutations, err := mutationsForClearedAlerts(c.desk, incident, len(byIncident[incident]))
 		if err != nil {
 			return err
 		}
@@ -164,8 +167,9 @@ func (c *correlationPass) isUnresolved(incident *record.State) bool {
 	return phase != string(workflow.Resolved) && phase != string(workflow.Closed)
 }
 
-// sweep reports alerts again that outlast their change window, or that their tool repeats after their incident has ended. It clears
-// stale ones.
+// sweep proposes the edits that time alone makes necessary for firing alerts without an unresolved incident. It queues an alert for
+// correlation again if its change window is over or its tool repeated it after the incident ended, and clears one without a signal for
+// staleAlertAge.
 func (c *correlationPass) sweep() error {
 	for _, state := range c.records.Find(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
 		incident, lastSignal := c.followMerges(c.records.Get(state.Shown(alert.FieldIncident).AsRef())), state.Changed.At

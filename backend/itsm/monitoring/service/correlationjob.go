@@ -27,7 +27,8 @@ type correlator struct {
 	sweepDue bool            // a sweep was asked for and has not run yet
 }
 
-// run correlates alerts, unless proposals of the last run are still undecided. A sweep also handles what only time brings about.
+// run appends the edits that turn alerts into incidents, unless those of the last run are not decided yet. With sweep, it also handles
+// stale alerts and ended change windows; a skipped sweep is made up for in the next run.
 func (c *correlator) run(ctx context.Context, env *scheduler.Env, sweep bool) (err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -58,7 +58,7 @@ func (c *correlationPass) groupFor(state *record.State, mayCreate bool) *alertGr
 	if !mayCreate {
 		return nil
 	}
-	site := c.siteOf(state.Space)
+	site := c.incidentsAt(state.Space)
 	if site.count++; site.count > stormIncidents {
 		return site.storm
 	}
@@ -78,7 +78,7 @@ func (c *correlationPass) openIncidents() []string {
 		if c.Now.Sub(incident.Created.At.Time()) >= stormTime || !c.isUnresolved(incident) {
 			continue
 		}
-		site := c.siteOf(incident.Space)
+		site := c.incidentsAt(incident.Space)
 		site.count++
 		if slices.ContainsFunc(desk.ElementsOf(incident)(trait.FieldTags), record.Text(stormTag).Equal) {
 			site.storm.incident = incident
@@ -87,8 +87,8 @@ func (c *correlationPass) openIncidents() []string {
 	return c.open
 }
 
-// siteOf returns the count of a site's recent incidents, and starts it on first use.
-func (c *correlationPass) siteOf(space record.Space) *siteIncidents {
+// incidentsAt returns a site's count of recent incidents and its group for an alert storm, and creates both on first use.
+func (c *correlationPass) incidentsAt(space record.Space) *siteIncidents {
 	if c.sites[space] == nil {
 		c.sites[space] = &siteIncidents{storm: &alertGroup{storm: true}}
 	}
@@ -173,9 +173,10 @@ func escalate(d *desk.Desk, incident, state *record.State) (mutations []record.M
 	return mutations
 }
 
-// afterClearing returns the mutations of an incident after cleared of its alerts, including those of merged incidents, have cleared. If
-// they were the last ones, it is resolved if nobody has edited it; otherwise a note mentions those who have.
-func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.Mutation, error) {
+// mutationsForClearedAlerts returns the mutations for an incident whose last alerts have just cleared; clearedCount is their number. It
+// resolves an incident that nobody has edited, and otherwise adds a note that mentions its editors and assignee. It returns none while
+// the incident, or one merged into it, has further alerts.
+func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCount int) ([]record.Mutation, error) {
 	const message = "All its alerts have cleared."
 	family, err := ticketservice.MergedFrom(d, incident)
 	family = append(family, incident)
@@ -185,7 +186,7 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 	}
 	if err != nil || len(d.Having(alert.Kind, map[string][]string{
 		alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported},
-	})) > cleared {
+	})) > clearedCount {
 		return nil, err
 	}
 	people := editorsOf(family...)

@@ -67,6 +67,7 @@ func (s routes) registerOnCall(router huma.API) {
 	)
 }
 
+// getOnCall returns the on-call shifts of all rotas for the next 28 days, with their gaps and overlaps.
 func getOnCall(_ context.Context, r *api.ReadContext, _ *api.None) (OnCall, error) {
 	return onCallBetween(r, r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
 }

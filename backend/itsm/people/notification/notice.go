@@ -52,11 +52,12 @@ type Notice struct {
 // Key identifies a notice among those of its record and person.
 func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.Item.String() }
 
-// isExternalAnswerInNote reports whether somebody who is not an agent answered in an internal thread. The occasion is a mention, so that an
-// answer to the notification stays internal too.
+// isExternalAnswerInNote reports whether somebody who is not an agent answered in an internal thread. Such a notice has the type
+// Mention, so that an answer to the notification stays internal too.
 func (n *Notice) isExternalAnswerInNote() bool { return n.Occasion == Mention && n.Outside }
 
-// Category returns the occasion under which a person sees the notice and can switch it off.
+// Category returns the notification type under which a person sees the notice and can switch it off. That is its Occasion, except that
+// an external answer in an internal thread counts as a reply.
 func (n *Notice) Category() string {
 	if n.isExternalAnswerInNote() {
 		return Reply
@@ -72,13 +73,14 @@ func (n *Notice) Template() string {
 	return n.Occasion
 }
 
-// OccasionOfKey returns the occasion in a notice's Key.
+// OccasionOfKey returns the notification type, such as Reply or Mention, that a notice's Key contains.
 func OccasionOfKey(key string) string {
 	occasion, _, _ := strings.Cut(key, " ")
 	return occasion
 }
 
-// IsForRequester reports whether an occasion is part of the conversation with a requester, which is never delayed or put in a digest.
+// IsForRequester reports whether a notification type is one for requesters, such as a receipt or a resolution. These are never delayed
+// or put in a digest.
 func IsForRequester(occasion string) bool {
 	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected, Survey}, occasion)
 }

@@ -42,13 +42,13 @@ func (p Preferences) Value() record.Value {
 	})
 }
 
-// IsEnabled reports whether an occasion is delivered on a channel. A page is always delivered.
+// IsEnabled reports whether the person wants a type of notification on a channel. An on-call page is always delivered.
 func (p Preferences) IsEnabled(channel, occasion string) bool {
 	return occasion == Page || !slices.Contains(p.Off, channel+":"+occasion)
 }
 
-// IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight. Pages and messages
-// to requesters are never delayed.
+// IsHeldBack reports whether quiet hours delay a type of notification at now. They follow the wall clock and may span midnight. On-call
+// pages and messages to requesters are never delayed.
 func (p Preferences) IsHeldBack(occasion string, now time.Time) bool {
 	if p.QuietFrom == "" || p.QuietUntil == "" || occasion == Page || IsForRequester(occasion) {
 		return false

@@ -64,7 +64,8 @@ func CustomizableTemplates() []string {
 // Placeholders are the values that a template can use, each written in lower case and in braces.
 type Placeholders struct{ Name, Number, Title, By, Text string }
 
-// Render returns the custom or default text for an occasion with its placeholders filled in.
+// Render returns the custom or default mail text for a type of notification, with its placeholders filled in. Any language other than
+// German means English.
 func (t Templates) Render(language, occasion string, f Placeholders) string {
 	text := cmp.Or(t["en"][occasion], defaultTemplates[occasion].english)
 	if language == identity.German {

@@ -27,7 +27,7 @@ func Section() config.Section {
 	}
 }
 
-// Wording returns the custom mail texts by language and occasion. Callers must not modify them.
+// Wording returns the custom mail texts by language and type of notification. Callers must not modify them.
 func Wording(c *config.Configuration) notification.Templates {
 	return config.SectionValue[notification.Templates](c, sectionName)
 }

@@ -63,8 +63,8 @@ func settingsOf(state *record.State, former []record.ID, person PersonLookup) Se
 	)
 }
 
-// newSettings builds rotation settings from stored values. The defaults are turns of 7 days, 24 hours a day, and UTC for an unknown
-// zone.
+// newSettings builds rotation settings from stored values. By default each member is on call for 7 days, 24 hours a day. An unknown
+// zone means UTC.
 func newSettings(members []record.ID, first time.Time, zoneName string, days, hours int64) Settings {
 	zone, _ := time.LoadLocation(zoneName)
 	return Settings{

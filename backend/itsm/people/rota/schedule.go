@@ -16,6 +16,7 @@ type Settings struct {
 	Hours   int         // on-call hours per day, 1 to 24
 }
 
+// sameStart reports whether both settings have the same first handover and time zone.
 func (s *Settings) sameStart(other *Settings) bool {
 	return s.First.Equal(other.First) && s.First.Location().String() == other.First.Location().String()
 }
@@ -24,13 +25,15 @@ func (s *Settings) equal(other *Settings) bool {
 	return slices.Equal(s.Members, other.Members) && s.sameStart(other) && s.Days == other.Days && s.Hours == other.Hours
 }
 
-// wallTime returns the time that is the given wall-clock hours after the handover time of a day. Days are counted from First.
+// wallTime returns the instant at which the local clock shows the daily handover time plus hours, on the given day. Day 0 is the day of
+// the first handover.
 func (s *Settings) wallTime(day, hours int) time.Time {
 	hours += s.First.Hour()
 	return sla.AlwaysOpen(s.First.Location()).At(sla.DateOf(s.First).Add(day+hours/24), hours%24*3600+s.First.Minute()*60)
 }
 
-// dayOf returns the last day whose handover time is not after instant.
+// dayOf returns the number of the on-call day that contains instant. Such a day begins at the daily handover time, and day 0 begins at
+// the first handover.
 func (s *Settings) dayOf(instant time.Time) int {
 	day := sla.DateOf(s.First).DaysUntil(sla.DateOf(instant.In(s.First.Location())))
 	if s.wallTime(day, 0).After(instant) {
@@ -52,11 +55,13 @@ type Version struct {
 	Affected   []record.ID // the members whose upcoming shifts this version altered
 }
 
-// turnOn returns the index of the turn that contains day, counted from Day.
+// turnOn returns the index of the turn that contains day. A turn is the v.Days days for which one member is on call; turn 0 begins on
+// v.Day, and earlier days count as turn 0 too.
 func (v *Version) turnOn(day int) int { return max(day-v.Day, 0) / v.Days }
 
-// scheduled returns the members in rotation order, starting with the one who has the given turn.
-func (v *Version) scheduled(turn int) []record.ID {
+// membersFrom returns the members in rotation order, starting with the one who is on call in the given turn. A turn is one member's
+// v.Days days on call, counted from 0.
+func (v *Version) membersFrom(turn int) []record.ID {
 	if len(v.Members) == 0 {
 		return nil
 	}
@@ -64,20 +69,22 @@ func (v *Version) scheduled(turn int) []record.ID {
 	return slices.Concat(v.Members[at:], v.Members[:at])
 }
 
-// available is like scheduled but omits absent members.
-func (v *Version) available(turn int) []record.ID {
-	return slices.DeleteFunc(v.scheduled(turn), func(id record.ID) bool { return slices.Contains(v.Absent, id) })
+// activeMembersFrom returns the members in rotation order, starting with the one who is on call in the given turn (see turnOn), without
+// the deactivated ones.
+func (v *Version) activeMembersFrom(turn int) []record.ID {
+	return slices.DeleteFunc(v.membersFrom(turn), func(id record.ID) bool { return slices.Contains(v.Absent, id) })
 }
 
-// shifts returns the unclipped shifts around a period, in order. Some may lie outside it.
+// shifts returns this version's shifts around [from, to) in order, at their full length; some may lie outside the period. With 24 hours
+// a day, one shift lasts from handover to handover, and otherwise there is one a day.
 func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
-	if len(v.available(0)) == 0 {
+	if len(v.activeMembersFrom(0)) == 0 {
 		return nil
 	}
 	if v.Hours == 24 {
 		for turn := v.turnOn(v.dayOf(from)); ; turn++ {
 			day := v.Day + turn*v.Days
-			shift := Shift{v.available(turn)[0], v.wallTime(day, 0), v.wallTime(day+v.Days, 0)}
+			shift := Shift{v.activeMembersFrom(turn)[0], v.wallTime(day, 0), v.wallTime(day+v.Days, 0)}
 			if turn == 0 && v.Continues {
 				shift.From = minTime(shift.From, v.From)
 			}
@@ -92,7 +99,7 @@ func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
 		day = max(day, v.Day)
 	}
 	for ; v.wallTime(day, 0).Before(to); day++ {
-		shifts = append(shifts, Shift{v.available(v.turnOn(day))[0], v.wallTime(day, 0), v.wallTime(day, v.Hours)})
+		shifts = append(shifts, Shift{v.activeMembersFrom(v.turnOn(day))[0], v.wallTime(day, 0), v.wallTime(day, v.Hours)})
 	}
 	return shifts
 }
@@ -138,8 +145,8 @@ func (s Schedule) Shifts(from, to time.Time) (shifts []Shift) {
 	return overlapping(shifts, from, to)
 }
 
-// Updated returns the schedule with the versions that lead to the wanted settings. They apply from the next handover, or immediately if
-// the rotation is not running. The rest of a deactivated member's turn passes to the next member immediately.
+// Updated returns the schedule with new versions appended so that it has the wanted settings. They apply from the next handover, or
+// immediately if the rotation is not running. If the member on call was deactivated, the next member takes over immediately.
 func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time.Time) Schedule {
 	now = maxTime(now, s[len(s)-1].Created)
 	current := *s.versionAt(now)
@@ -175,7 +182,7 @@ func (v *Version) nextVersion(wanted Settings, now time.Time) Version {
 			next.Day += wanted.Days
 		}
 	}
-	for i, member := range v.scheduled(turn) {
+	for i, member := range v.membersFrom(turn) {
 		if at := slices.Index(wanted.Members, member); at >= 0 {
 			if next.Start = at; i == 0 {
 				next.Start = (at + 1) % len(wanted.Members)

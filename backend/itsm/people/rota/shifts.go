@@ -68,7 +68,7 @@ func activityChanged(person *record.State, now time.Time) time.Time {
 // Latest returns the version that applies once all edits have taken effect.
 func (r *Rota) Latest() *Version { return &r.Schedule[len(r.Schedule)-1] }
 
-// Shifts returns the unclipped shifts that overlap a period, in order and with covers applied.
+// Shifts returns the shifts that overlap a period, in order and at their full length, with temporary overrides (covers) applied.
 func (r *Rota) Shifts(from, to time.Time) []Shift {
 	shifts := r.Schedule.Shifts(from, to)
 	for _, cover := range r.Covers {
@@ -77,7 +77,7 @@ func (r *Rota) Shifts(from, to time.Time) []Shift {
 	return overlapping(shifts, from, to)
 }
 
-// applyCover hands the parts of shifts that fall within a cover to the covering person.
+// applyCover applies a temporary override: it hands the parts of shifts that fall within cover to the person who stands in.
 func applyCover(shifts []Shift, cover Shift) (after []Shift) {
 	for _, s := range shifts {
 		from, to := maxTime(s.From, cover.From), minTime(s.To, cover.To)

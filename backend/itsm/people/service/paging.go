@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// RotaOf reads an on-call rota together with its covers.
+// RotaOf reads an on-call rota together with its temporary overrides (covers).
 func RotaOf(s *desk.RecordCache, state *record.State, now time.Time) rota.Rota {
 	return rota.FromRecord(state, s.Referring(rota.KindCover, rota.FieldRota, state.ID), s.Get, now)
 }
@@ -50,14 +50,14 @@ func PagingEdits(d *desk.Desk, now time.Time) (drafts []record.Draft, err error)
 }
 
 // pagingFilter returns the list filter for the open, unassigned incidents that a rota pages for.
-func pagingFilter(d *desk.Desk, of *record.State) map[string][]string {
+func pagingFilter(d *desk.Desk, rotaRecord *record.State) map[string][]string {
 	wanted := map[string][]string{query.FacetPhase: {string(workflow.Open)}, trait.FieldAssignee: {query.None}}
 	for i, level := range d.Rulebook().Priorities.Priorities() {
-		if int64(i) < max(of.Integer(rota.FieldPriority), 1) {
+		if int64(i) < max(rotaRecord.Integer(rota.FieldPriority), 1) {
 			wanted[trait.FieldPriority] = append(wanted[trait.FieldPriority], level.Key)
 		}
 	}
-	if team := of.Ref(trait.FieldTeam); team != (record.ID{}) {
+	if team := rotaRecord.Ref(trait.FieldTeam); team != (record.ID{}) {
 		wanted[trait.FieldTeam] = []string{team.String()}
 	}
 	return wanted
@@ -73,14 +73,14 @@ func pagesOn(incident *record.State) (pages int, last time.Time) {
 	return pages, last
 }
 
-// pageDraft returns the note that pages a person. Its id is derived from the number of earlier pages, so that two leaders page only
-// once.
-func pageDraft(incident, person, of *record.State, before int) record.Draft {
+// pageDraft returns the system edit that pages a person for a rota by adding a note to the incident. The note's id is derived from the
+// number of earlier pages, so that two leaders page only once.
+func pageDraft(incident, person, rotaRecord *record.State, earlierPages int) record.Draft {
 	text := fmt.Sprintf(
 		desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle),
-		of.Text(trait.FieldTitle),
+		rotaRecord.Text(trait.FieldTitle),
 	)
-	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(before))), text, person.ID)
+	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(earlierPages))), text, person.ID)
 	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemPaged: record.Ref(person.ID)})
 	return record.Draft{Space: incident.Space, Action: desk.ActionPage, Mutations: mutations}
 }

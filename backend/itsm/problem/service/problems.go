@@ -17,8 +17,8 @@ import (
 )
 
 // OpenIncidents returns the open and paused incidents that a problem causes.
-func OpenIncidents(d *desk.Desk, of *record.State) ([]*record.State, error) {
-	links, err := d.Links(of)
+func OpenIncidents(d *desk.Desk, cause *record.State) ([]*record.State, error) {
+	links, err := d.Links(cause)
 	if err != nil {
 		return nil, err
 	}

@@ -60,7 +60,8 @@ type Proposer struct {
 	All   Proposals
 }
 
-// NewProposer starts an empty list of proposals. The same proposal is made once a year within a scope.
+// NewProposer starts an empty list of suggested records, such as improvements or risks. Their ids derive from scope, the year and their
+// key, so an accepted one is not suggested again that year.
 func NewProposer(r *api.ReadContext, localizer api.Localizer, scope string) *Proposer {
 	return &Proposer{ReadContext: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }

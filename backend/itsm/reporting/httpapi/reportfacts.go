@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// factsFor returns the cached facts. Availability, cost and charges depend on the period and on many records, so their facts are
-// computed.
+// factsFor returns the data points over which a query runs. For availability, cost and charges it computes them, since they depend on
+// the period and on many records; for any other metric it returns cached.
 func (b *reportBuilder) factsFor(q *metrics.Query, cached *metrics.Facts) *metrics.Facts {
 	switch q.Event {
 	case metrics.Uptime:

@@ -80,7 +80,7 @@ func (b *reportBuilder) isPerService() bool {
 	return slices.Contains([]metrics.Event{metrics.Uptime, metrics.Measured, metrics.ChangeClosed}, b.q.Event)
 }
 
-// applyFilters parses FIELD=VALUE conditions into query filters and their labels, and restricts the query to k.Sites if that is set.
+// applyFilters parses FIELD=VALUE conditions into query filters and their labels, and restricts the query to b.Sites if that is set.
 // For a per-service metric, a customer stands for its services.
 func (b *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
 	wanted := map[metrics.Dimension][]string{}

@@ -169,7 +169,7 @@ func ComputeReport(
 	return k.report, cmp.Or(cacheErr, k.historyErr, err)
 }
 
-// compute applies the grouping and filters, runs the query, and fills k.report with the total, the rows and the previous period's
+// compute applies the grouping and filters, runs the query, and fills b.report with the total, the rows and the previous period's
 // total. With drillDown.Explain, it adds the definition and the contributing records.
 func (b *reportBuilder) compute(cached *metrics.Facts, params ReportParams, drillDown DrillDown) error {
 	if b.q.Unit == metrics.Money {

@@ -31,6 +31,7 @@ func addMergeInfo(v *api.Services, state *record.State, view *TicketView) error 
 	return err
 }
 
+// mergedTicket returns the summary of a merged ticket with the names of its requester and watchers.
 func mergedTicket(v *api.Services, state *record.State) MergedTicket {
 	view := MergedTicket{RecordSummary: v.RecordSummary(state.ID), Caller: requesterName(v, state)}
 	for _, watcher := range state.Fields[trait.FieldWatchers].Elements {

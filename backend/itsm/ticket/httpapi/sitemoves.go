@@ -132,7 +132,7 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 // tentativeReader is a record.Reader that includes tentative edits, so that rules see what users see.
 type tentativeReader struct{ store api.Store }
 
-// Committed implements record.Reader.
+// Committed implements record.Reader, but despite its name returns the record with this device's uncommitted edits applied.
 func (r tentativeReader) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
 
 // movedTo returns where a ticket was moved, or nil if it was not.

@@ -307,6 +307,7 @@ func visitViews(v *api.Services, reports []visit.Report, pending map[record.ID]b
 	return views
 }
 
+// listVisits returns the on-site visits of a ticket or task, with their totals, parts and signatures.
 func (s routes) listVisits(ctx context.Context, in *api.ByID) (*api.Body[JobVisits], error) {
 	v, state, err := s.LoadRecord(ctx, "api.listVisits", in.ID)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 )
 
 // ChildTickets returns the child tickets of a record, such as a major incident, in the order in which they were linked.
-func ChildTickets(d *desk.Desk, of *record.State) ([]*record.State, error) {
-	links, err := d.Links(of)
+func ChildTickets(d *desk.Desk, parent *record.State) ([]*record.State, error) {
+	links, err := d.Links(parent)
 	if err != nil {
 		return nil, err
 	}

@@ -63,7 +63,7 @@ func systemActions() map[string]desk.SystemAction {
 		desk.ActionFulfil: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return isFulfilmentObsolete(c.Desk, c.Reader, c.State, c.Edit)
 		}},
-		desk.ActionArrive: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return hasArrived(c.Reader, c.Edit) }},
+		desk.ActionArrive: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isArrivalObsolete(c.Reader, c.Edit) }},
 		desk.ActionMoveTasks: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || sitemove.MovedTo(c.State) != "", nil
 		}},

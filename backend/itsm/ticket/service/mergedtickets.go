@@ -11,12 +11,12 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// MergeAudience returns the ids of a merge target and the tickets merged into it that selects accepts. It returns none for a ticket
-// without merges.
-func MergeAudience(s *desk.RecordCache, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
+// MergeAudience returns the ids of those tickets, among a merge target and the tickets merged into it, for which include is true. It
+// returns none for a ticket without merges.
+func MergeAudience(s *desk.RecordCache, target *record.State, include func(*record.State) bool) (tickets []record.ID) {
 	family := WithMerged(s, target)
 	for _, member := range family {
-		if len(family) > 1 && selects(member) {
+		if len(family) > 1 && include(member) {
 			tickets = append(tickets, member.ID)
 		}
 	}

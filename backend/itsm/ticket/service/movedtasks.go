@@ -38,8 +38,9 @@ func childRecords(d *desk.Desk, r record.Reader, kind, field string, to, recent 
 	return found, nil
 }
 
-// moveChildren returns the system edits that move the tasks of a record after it has arrived, and that add a note about each of its
-// finished visits at the new site. The visits stay in the timesheet of the site that made them.
+// moveChildren returns the system edits that follow a record's move to another site: they move its tasks, and add a note about each
+// finished visit to here, its record at the new site. The visits stay in the timesheet of the site that made them. recent is a task or
+// visit that the lists may not have yet.
 func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent record.ID) ([]record.Draft, error) {
 	tasks, err := childRecords(d, r, task.Task, task.FieldFor, old.ID, recent)
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// mayRate allows the first rating, a correction by whoever entered it, and a new rating by the requester. Somebody who became the
-// requester after the rating was given does not count.
+// mayRate reports whether author may rate a ticket: anybody may enter the first rating, and only its author or the requester may
+// replace it. Somebody who became the requester after the rating was given does not count.
 func mayRate(state *record.State, author record.ID) bool {
 	rating, origin := ticket.LatestRating(state)
 	if rating == nil || origin.Author == author {

@@ -17,8 +17,9 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// hasArrived reports whether an arrival is obsolete: the ticket already exists at the new site, or must arrive under another id.
-func hasArrived(r record.Reader, e *record.Edit) (bool, error) {
+// isArrivalObsolete reports whether the edit that creates a moved ticket at its new site is obsolete: the ticket already exists there,
+// or must be created under another id.
+func isArrivalObsolete(r record.Reader, e *record.Edit) (bool, error) {
 	from, id := desk.ArrivalOrigin(e)
 	if here, err := r.Committed(id); err != nil || here != nil || from == (record.ID{}) {
 		return true, err
@@ -216,17 +217,17 @@ func copyField(name string, field *record.Field) []record.Mutation {
 	return mutations
 }
 
-// missingEntries returns the mutations that copy the list entries which here lacks, as many as fit into an edit that already holds
-// beside. here may be nil.
-func missingEntries(old, here *record.State, beside []record.Mutation) []record.Mutation {
+// missingEntries returns the mutations that copy a moved ticket's list entries from old to here, its record at the new site, which may
+// be nil. It skips the entries that here has, and returns as many as fit into one edit together with otherMutations.
+func missingEntries(old, here *record.State, otherMutations []record.Mutation) []record.Mutation {
 	var names []string
 	for name := range old.Fields {
 		names = append(names, name)
 	}
 	slices.Sort(names)
 	room := maxCopyBytes
-	for i := range beside {
-		room -= len(beside[i].Value)
+	for i := range otherMutations {
+		room -= len(otherMutations[i].Value)
 	}
 	var mutations []record.Mutation
 	for _, name := range names {
@@ -240,7 +241,7 @@ func missingEntries(old, here *record.State, beside []record.Mutation) []record.
 			if known[item.ID] {
 				continue
 			}
-			if room -= len(item.Value); len(mutations) == maxCopyItems || room < 0 && len(beside)+len(mutations) > 0 {
+			if room -= len(item.Value); len(mutations) == maxCopyItems || room < 0 && len(otherMutations)+len(mutations) > 0 {
 				return mutations
 			}
 			mutations = append(mutations, record.Mutation{

@@ -85,9 +85,9 @@ func wasUnderTarget(events []sla.Event, b ticket.Breach) bool {
 	})
 }
 
-// MayNeedBreachEntries reports whether a ticket that has just changed may need breach entries that its next due time does not reveal:
-// it is finished, perhaps late, or already has some. Tickets that were imported finished get none, and overdue imported ones get theirs
-// on arrival.
+// MayNeedBreachEntries reports whether a ticket that was just edited must be checked for SLA breaches to record or retract, regardless
+// of its next due time. That is so if it is resolved or closed and was not imported, or if it has breach entries and was edited after
+// its creation.
 func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
 	if !d.Kinds().Has(state.Kind, trait.HasSLA) {
 		return false

@@ -72,8 +72,8 @@ func isCancelled(d *desk.Desk, state *record.State) bool {
 	return outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Cancelled
 }
 
-// markCancelled turns the last ending of a ticket into a cancellation. A ticket records only its phases, and those do not tell closing
-// from cancelling.
+// markCancelled changes, in place, the sla.Done events since the last reopening to sla.Withdrawn. A ticket records only its phases, and
+// those do not distinguish closing from cancelling.
 func markCancelled(events []sla.Event) {
 	for i := len(events) - 1; i >= 0 && events[i].Type != sla.Reopened; i-- {
 		if events[i].Type == sla.Done {

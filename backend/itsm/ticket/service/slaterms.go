@@ -14,6 +14,7 @@ import (
 // slaChoice determines a ticket's SLA targets: the name of its SLA, and its priority.
 type slaChoice struct{ level, priority string }
 
+// slaChoiceOf returns the SLA name and the priority that select a ticket's SLA targets.
 func slaChoiceOf(r record.Reader, value func(field string) record.Value) slaChoice {
 	return slaChoice{slaNameOf(r, value), value(trait.FieldPriority).AsText()}
 }
@@ -133,6 +134,7 @@ func awaitingApprovalSince(d *desk.Desk, r record.Reader, state *record.State) t
 	return status[0].When().Time()
 }
 
+// currentTargets returns the SLA targets that the configuration in force sets for a ticket's kind, SLA and priority, or nil.
 func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.TargetSet {
 	if d.Rulebook().SLATargets == nil {
 		return nil

@@ -16,7 +16,8 @@ const (
 	maxSyncFirstPages = 20
 )
 
-// ticketsToSyncFirst returns the tickets of a space that people of a new device want to see first.
+// ticketsToSyncFirst returns the tickets of a space that a new device downloads first: the most recently edited ones, then the most
+// recently edited open ones. A ticket may occur twice.
 func ticketsToSyncFirst(tables *query.Tables, space record.Space) []record.ID {
 	open := map[string][]string{query.FacetPhase: {string(workflow.Open)}}
 	return append(recentlyChanged(tables, space, nil, newestFirst), recentlyChanged(tables, space, open, openFirst)...)

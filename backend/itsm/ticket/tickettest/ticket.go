@@ -48,6 +48,7 @@ type generator struct {
 
 func (g *generator) pick(of []string) string { return of[g.IntN(len(of))] }
 
+// fillTemplate formats a sentence template with the current ticket's random words.
 func (g *generator) fillTemplate(sentence string) string {
 	text := fmt.Sprintf(sentence, g.words...)
 	filled, _, _ := strings.Cut(text, "%!(EXTRA") // drops fmt's complaint about unused arguments
@@ -64,7 +65,7 @@ func (g *generator) id(at time.Time) record.ID {
 	return id
 }
 
-// Make returns the n-th ticket, counting from 0.
+// Make generates the n-th synthetic ticket for tests, counting from 0. The same n always yields the same ticket.
 func Make(n int) Ticket {
 	m := &generator{Rand: rand.New(rand.NewPCG(seed, uint64(n)))}
 	thing, fault, beginning := m.pick(faultyItems), m.pick(faults), m.pick(onsets)

@@ -31,6 +31,7 @@ func ParsePart(text string) Part {
 // String returns the stored form of a part.
 func (p Part) String() string { return formatAmount(p.Amount) + " × " + p.Name }
 
+// formatAmount formats a quantity with up to three decimals, without trailing zeros.
 func formatAmount(amount *big.Rat) string {
 	text := amount.FloatString(3)
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
