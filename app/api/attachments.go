@@ -184,7 +184,7 @@ func attachmentList(v *Services, state *record.State) Attachments {
 	for _, f := range attachment.Of(state) {
 		status := v.Files.Status(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
-			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: OriginTime(f.Origin),
+			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: f.Origin.When().Time(),
 			Device: v.deviceName(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
 			State: status.State, Received: status.Received, Picture: attachment.IsSafeImage(f.Media), Signer: f.Signer,
 			Internal: entries.Internal(f.ID),

@@ -59,7 +59,7 @@ func (se *Services) Conversation(state *record.State) []ConversationEntry {
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
 				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: se.RenderMarkdown(text), By: se.Ref(item.Author),
-				At: OriginTime(item.Origin), Pending: tentative[item.Edit], Device: se.deviceName(item.Edit.Device).Name,
+				At: item.Origin.When().Time(), Pending: tentative[item.Edit], Device: se.deviceName(item.Edit.Device).Name,
 				TakenBack: takenBack, Quoted: markdown.Unescape(quoted), QuotedHTML: se.RenderMarkdown(quoted),
 			})
 		}

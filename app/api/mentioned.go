@@ -70,7 +70,7 @@ func mentionView(v *Services, state *record.State) MentionView {
 	}
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
-			at := OriginTime(item.Origin)
+			at := item.Origin.When().Time()
 			if slices.Contains(by, item.Edit) && (view.At == nil || at.After(*view.At)) {
 				view.Text, view.By, view.At = markdown.Unescape(item.Value.AsNamed()[trait.ItemText].AsText()), v.Ref(item.Author), &at
 			}

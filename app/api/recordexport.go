@@ -191,7 +191,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	zone := localizer.Location
 	switch column {
 	case query.OrderCreated:
-		return tabular.Cell{At: OriginTime(state.Created).In(zone)}
+		return tabular.Cell{At: state.Created.When().Time().In(zone)}
 	case query.OrderChanged:
 		return tabular.Cell{At: state.LastChange(trait.SLALogFields...).Time().In(zone)}
 	case "due":

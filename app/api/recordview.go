@@ -70,7 +70,7 @@ func (se *Services) RecordView(state *record.State) RecordView {
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: se.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: OriginTime(state.Created), CreatedBy: se.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
+		CreatedAt: state.Created.When().Time(), CreatedBy: se.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
 	}
@@ -131,7 +131,7 @@ func (se *Services) fieldView(kind string, definition record.Definition, field *
 			return view
 		}
 		shown := field.Values[0]
-		at := OriginTime(shown.Origin)
+		at := shown.Origin.When().Time()
 		view.Value, view.Display = jsonValue(definition.Type, shown.Value), se.display(kind, definition, shown.Value)
 		view.By, view.At = se.Ref(shown.Author), &at
 		if definition.Type == record.TypeText && definition.Target != "" {
@@ -163,7 +163,7 @@ func (se *Services) concurrentValue(kind string, definition record.Definition, w
 	return ConcurrentValue{
 		Base: se.baseText(definition, written),
 		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: se.display(kind, definition, written.Value),
-		By: se.Ref(written.Author), At: OriginTime(written.Origin),
+		By: se.Ref(written.Author), At: written.Origin.When().Time(),
 		Device: cmp.Or(se.deviceName(written.Edit.Device).Name, written.Edit.Device.String()),
 	}
 }
@@ -198,14 +198,6 @@ func (se *Services) baseText(definition record.Definition, written record.Held) 
 		}
 	}
 	return nil
-}
-
-// OriginTime returns the original time of imported data, and otherwise the time of the edit.
-func OriginTime(origin record.Origin) time.Time {
-	if origin.On != 0 {
-		return origin.On.Time()
-	}
-	return origin.At.Time()
 }
 
 // isReadOnly reports whether the program maintains a field, so that users cannot set it.

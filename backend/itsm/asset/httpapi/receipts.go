@@ -144,7 +144,7 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
 	p.Title(localizer.Translate(what), person)
 	facts := []pdf.Field{
-		{Name: localizer.Translate("Date"), Value: localizer.Date(api.OriginTime(state.Created))},
+		{Name: localizer.Translate("Date"), Value: localizer.Date(state.Created.When().Time())},
 		{Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldReturnBy).AsInstant(); until != 0 {
@@ -159,7 +159,7 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 	p.Markdown(localizer.Translate(confirmed), false)
 	signed := slices.DeleteFunc(attachment.Of(state), func(f attachment.File) bool { return f.Signer == "" })
 	for _, file := range signed {
-		p.Signature(v.Picture(&file, file.Signer+", "+localizer.DateTime(api.OriginTime(file.Origin)), localizer))
+		p.Signature(v.Picture(&file, file.Signer+", "+localizer.DateTime(file.Origin.When().Time()), localizer))
 	}
 	if len(signed) == 0 {
 		p.SignHere(person)

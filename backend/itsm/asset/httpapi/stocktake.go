@@ -293,7 +293,7 @@ func (t *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
 	for _, round := range t.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: api.OriginTime(round.Created),
+			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(),
 			Open: isRoundOpen(t.Services, round),
 			Seen: len(t.assetsSeenIn(round.ID)),
 		})

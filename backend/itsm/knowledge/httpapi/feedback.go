@@ -83,7 +83,7 @@ func feedbackViews(v *api.Services, article *record.State) []ArticleFeedback {
 	for _, feedback := range knowledge.FeedbackOf(article) {
 		view := ArticleFeedback{
 			Item: feedback.ID.String(), Text: feedback.Text, Helped: feedback.Helped, By: v.Ref(feedback.Author),
-			At:       api.OriginTime(feedback.Origin),
+			At:       feedback.Origin.When().Time(),
 			Answered: feedback.Answer != nil, Answer: feedback.AnswerText(),
 		}
 		if feedback.Answer != nil {

@@ -96,7 +96,7 @@ func (s routes) listHandovers(context.Context, *struct{}) (*api.Body[HandoverLis
 		}
 		list.Notes = append(list.Notes, HandoverView{
 			ID: id.String(), HTML: v.RenderMarkdown(state.Shown(trait.FieldDescription).AsText()),
-			Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), By: v.Ref(state.Created.Author), At: api.OriginTime(state.Created),
+			Team: v.Ref(state.Shown(trait.FieldTeam).AsRef()), By: v.Ref(state.Created.Author), At: state.Created.When().Time(),
 			Pending: state.Pending > 0,
 		})
 	}

@@ -158,7 +158,7 @@ func printPhotos(v *api.Services, p *pdf.Document, state *record.State, visits *
 		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(view VisitView) bool {
 			at := visitStart(&view)
 			return at != nil && view.Technician != nil && view.Technician.ID == f.Origin.Author.String() &&
-				!api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
+				!f.Origin.When().Time().Before(at.Truncate(time.Minute))
 		})
 	}
 	var photos []pdf.Picture

@@ -370,7 +370,7 @@ func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	for _, f := range attachment.Of(state) {
 		if f.Signer != "" && !isSignedAtFormerSite(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
-				Item: f.ID.String(), Signer: f.Signer, At: api.OriginTime(f.Origin), Valid: visit.StatementMatches(f.Signed, reports),
+				Item: f.ID.String(), Signer: f.Signer, At: f.Origin.When().Time(), Valid: visit.StatementMatches(f.Signed, reports),
 			})
 		}
 	}
