@@ -87,6 +87,7 @@ func awaitCommit(ctx context.Context, v *Services, timeout time.Duration) (commi
 	}
 }
 
+// isPending reports whether an edit is still tentative: stored on this device, but neither committed nor parked.
 func isPending(v *Services, id record.EditID) bool {
 	_, pending := v.Store.PendingEdit(id)
 	return pending

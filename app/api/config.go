@@ -170,14 +170,17 @@ func withConfiguration[T any](s *Server, op string, act func(Configuration) (T, 
 	return Respond(act(v.Config))
 }
 
+// configStatus responds with the state of the published configuration and of this device's draft.
 func (s configRoutes) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
 	return withConfiguration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
+// listStarterUpdates responds with the files of the built-in starter configuration that the draft lacks or that have additions.
 func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[StarterUpdates], error) {
 	return withConfiguration(s.Server, "api.starterNews", func(c Configuration) (StarterUpdates, error) { return c.StarterUpdates(ctx) })
 }
 
+// applyStarterUpdates adds the files that listStarterUpdates lists to the draft. It does not publish them.
 func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEditResult], error) {
 	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEditResult, error) {
 		return c.ApplyStarterUpdates(ctx)
@@ -189,6 +192,7 @@ type configFileInput struct {
 	Commit string `query:"commit"`
 }
 
+// configFile responds with one configuration file from the requested commit, or from the draft if none is named.
 func (s configRoutes) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
 	return withConfiguration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) {
 		return c.File(ctx, in.Path, in.Commit)
@@ -199,6 +203,7 @@ type configFileSchemaInput struct {
 	Path string `query:"path" required:"true"`
 }
 
+// configFileSchema responds with the purpose, outline and initial text of the configuration file at a path.
 func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigFileSchema], error) {
 	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigFileSchema, error) {
 		return c.FileSchema(in.Path), nil
@@ -213,6 +218,8 @@ type editConfigInput struct {
 	}
 }
 
+// editConfig saves one file in this device's configuration draft, or deletes it if the text is empty, and responds with the draft's
+// problems. It fails with fault.Conflict if the file has changed since the commit that the author saw.
 func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEditResult], error) {
 	return withConfiguration(s.Server, "api.editConfig", func(c Configuration) (ConfigEditResult, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
@@ -223,6 +230,7 @@ type configLogInput struct {
 	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
+// configLog responds with the commits that led to the configuration draft, newest first.
 func (s configRoutes) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
 	return withConfiguration(s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
 		commits, err := c.Log(ctx, in.Limit)
@@ -235,6 +243,7 @@ type configDiffInput struct {
 	To   string `query:"to"`
 }
 
+// configDiff responds with the differences between two configuration versions, by default the published one and the draft.
 func (s configRoutes) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
 	return withConfiguration(s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
 		files, err := c.Diff(ctx, in.From, in.To)
@@ -248,6 +257,8 @@ type publishInput struct {
 	}
 }
 
+// publish validates the configuration draft and submits it to the cluster. The response says whether it was published, is still
+// tentative, or has errors or merge conflicts.
 func (s configRoutes) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
 	return withConfiguration(s.Server, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
 }
@@ -258,12 +269,14 @@ type versionInput struct {
 	}
 }
 
+// revertConfig adds a commit to the draft that undoes the named one. It does not publish the draft.
 func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEditResult], error) {
 	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEditResult, error) {
 		return c.Revert(ctx, in.Body.Commit)
 	})
 }
 
+// mergeConfig merges an unpublished configuration version, which another publication overtook, into the draft.
 func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
 	return withConfiguration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) {
 		return c.Merge(ctx, in.Body.Commit)

@@ -206,7 +206,8 @@ type RecentActivity struct {
 	Changes []ActivityEntry `json:"changes"`
 }
 
-// kindsHiddenFromActivity returns the kinds whose edits are of no interest to users.
+// kindsHiddenFromActivity returns the kinds that the list of recent activity leaves out: internal kinds, the configuration repository,
+// devices, invites and those that an area hides.
 func kindsHiddenFromActivity(v *Services) []string {
 	kinds := append(v.Kinds.Having(trait.Internal), desk.Repository, identity.Device, identity.Invite)
 	for kind, presenter := range v.Extensions.kinds {

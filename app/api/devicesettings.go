@@ -62,6 +62,7 @@ type nameInput struct {
 	Body RenameDeviceRequest
 }
 
+// renameDevice changes the name under which a device is shown, and responds with the device list.
 func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devices], error) {
 	v, err := s.Services("api.rename")
 	if err != nil {

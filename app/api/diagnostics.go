@@ -29,6 +29,8 @@ func (s deviceRoutes) registerDiagnostics(router huma.API) {
 	Handle(router, http.MethodGet, "/diagnostics", "diagnostics", "How this device is doing, without personal data", s.diagnostics)
 }
 
+// diagnostics responds with a support report without personal data: the version, status, last crash and end of the log. If the status
+// cannot be read, the report says why and the request still succeeds.
 func (s deviceRoutes) diagnostics(ctx context.Context, _ *None) (*Body[Diagnostics], error) {
 	statusLines, err := s.anonymousStatus(ctx)
 	return Respond(Diagnose(s.program.Version(), s.program.DataFolder(), statusLines, err), nil)

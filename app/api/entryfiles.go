@@ -12,6 +12,7 @@ type EntryFile struct {
 	Media string `json:"media"`
 }
 
+// entryFiles returns the id, name and media type of each file that is attached to a reply or note.
 func entryFiles(files []attachment.File) (views []EntryFile) {
 	for _, f := range files {
 		views = append(views, EntryFile{f.ID.String(), f.Name, f.Media})

@@ -321,6 +321,7 @@ func (se *Services) rowView(table *query.Table, row *query.Row) Row {
 	return view
 }
 
+// withoutNone returns a copy of the facet keys without query.None, the key for "no value".
 func withoutNone(keys []string) []string {
 	return slices.DeleteFunc(append([]string{}, keys...), func(key string) bool { return key == query.None })
 }

@@ -61,8 +61,10 @@ func (l Localizer) Translate(word string) string {
 // Override applies only the requested overrides and does not translate, because programs read exported tables back.
 func (l Localizer) Override(word string) string { return cmp.Or(l.Overrides[word], word) }
 
+// DateTime formats an instant as a date and time in the reader's time zone and language.
 func (l Localizer) DateTime(at time.Time) string { return pdf.FormatTime(at.In(l.Location), l.German) }
 
+// Date formats the day on which an instant falls in the reader's time zone. Use StoredDate for date-only fields.
 func (l Localizer) Date(at time.Time) string { return pdf.FormatDate(at.In(l.Location), l.German) }
 
 // TimeOfDay formats a time of day. It adds the date if that differs from day, and returns a dash for no time.

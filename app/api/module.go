@@ -100,6 +100,7 @@ func NewExtensions(modules []Module) Extensions {
 	return e
 }
 
+// fieldHas reports whether any module has set an option, such as Computed, for the field with that name.
 func (e *Extensions) fieldHas(name string, option FieldOptions) bool {
 	return e.fields[name]&option != 0
 }

@@ -77,7 +77,8 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	return views, nil
 }
 
-// addProposal adds a mutation to the proposals. state is nil for a record that does not exist.
+// addProposal applies a mutation to the proposed values of its field, and returns the proposals. It appends a proposal for a field's
+// first mutation and for each list entry, and ignores create and settle operations. state is nil for a record that does not exist.
 func addProposal(proposals []*fieldProposal, kind *record.Kind, state *record.State, m *record.Mutation) []*fieldProposal {
 	if m.Op == record.OpCreate || m.Op == record.OpSettle {
 		return proposals

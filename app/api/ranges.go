@@ -43,7 +43,8 @@ func parseDateRange(word string, now time.Time, start func(sla.Date) time.Time) 
 
 var relativeDayPattern = regexp.MustCompile(`^today(?:([+ -])(\d{1,4}))?$`) // an unescaped plus in a URL arrives as a space
 
-// parseDateBounds returns the start and end of a day. For an instant, both are equal.
+// parseDateBounds parses a date or a relative day such as today-7, and returns the start of that day and of the next, as start computes
+// them. For an RFC 3339 instant or "now", both results are that instant.
 func parseDateBounds(word string, now time.Time, start func(sla.Date) time.Time) (from, to clock.Stamp, err error) {
 	if at, err := time.Parse(time.RFC3339, word); err == nil {
 		return clock.At(at), clock.At(at), nil

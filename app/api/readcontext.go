@@ -96,8 +96,8 @@ func (r *ReadContext) FindAny(ctx context.Context, text string) (*record.State, 
 	return r.Cache.Get(id), err
 }
 
-// ArchivedAmong returns the records in facts.Packed, which are the archived ones, whose facts contain the given event. No list holds
-// them, but metrics of past months depend on them.
+// ArchivedAmong returns the records whose facts contain event, which is one that marks archiving, such as metrics.PersonArchived. No list
+// holds archived records, but metrics of past months depend on them.
 func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, event metrics.Event) (states []*record.State) {
 	for i := range facts.Packed {
 		if f := &facts.Packed[i]; f.Tells&(1<<event) != 0 && r.Cache.Get(f.ID) != nil {
@@ -107,7 +107,7 @@ func (r *ReadContext) ArchivedAmong(facts *metrics.Facts, event metrics.Event) (
 	return states
 }
 
-// AllWithArchived returns all records of a kind, followed by those in Archived, whose timelines end when they were archived.
+// AllWithArchived returns all listed records of a kind, followed by the archived ones of that kind that the caller has put in r.Archived.
 func (r *ReadContext) AllWithArchived(kind string) []*record.State {
 	states := r.Cache.Find(kind, nil)
 	for _, state := range r.Archived {

@@ -70,8 +70,9 @@ func (se *Services) RecordView(state *record.State) RecordView {
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: se.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
-		CreatedAt: state.Created.When().Time(), CreatedBy: se.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
-		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
+		CreatedAt: state.Created.When().Time(), CreatedBy: se.Ref(openedBy(state)),
+		ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
+		Fields:    make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
 	}
 	if number := state.Shown("number").AsText(); number != "" {

@@ -55,6 +55,7 @@ func cannedResponses(v *Services, kind string) []CannedResponse {
 	return replies
 }
 
+// InPhase reports whether a record's current workflow state belongs to a phase.
 func (se *Services) InPhase(state *record.State, phase workflow.Phase) bool {
 	return se.Desk.PhaseOf(state) == string(phase)
 }

@@ -6,8 +6,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// As returns services that act for a person who has signed in to a node. On other devices, the leader rejects edits made through
-// them.
+// As returns a copy of the services that acts for another person, such as a portal visitor. Use it only on a node: the leader rejects
+// edits that other devices make in somebody else's name.
 func (se *Services) As(person record.ID) *Services {
 	other := *se
 	other.Actor.Person, other.Kinds = person, se.Desk.Kinds()

@@ -116,11 +116,13 @@ func (s deviceRoutes) currentSetup() (Setup, error) {
 	return setup, err
 }
 
+// getUnconfirmedSecrets responds with the recovery code and recovery key that nobody has confirmed writing down yet, if any.
 func (s deviceRoutes) getUnconfirmedSecrets(context.Context, *None) (*Body[Secrets], error) {
 	secrets, err := s.program.UnconfirmedSecrets()
 	return Respond(Secrets(secrets), err)
 }
 
+// confirmSecrets deletes this device's stored copy of the recovery code and recovery key, because the user has written them down.
 func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[emptyResponse], error) {
 	return Respond(emptyResponse{}, s.program.Drafts().ConfirmSecrets())
 }

@@ -236,8 +236,8 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	return status, err
 }
 
-// appendDecisionCount adds the number of open decisions to the sync message, since a device that is up to date can still have
-// conflicts.
+// appendDecisionCount adds the number of sync conflicts and parked edits to the sync status message, unless it is zero. It replaces the
+// message of a device that is up to date, which can still have conflicts.
 func appendDecisionCount(state, sentence string, decisions int) string {
 	if decisions == 0 {
 		return sentence
@@ -303,6 +303,7 @@ func (s syncRoutes) createRecoveryKey(ctx context.Context, in *recoveryKeyInput)
 	return Respond(RecoveryKey{key}, err)
 }
 
+// syncPause stops synchronisation until it is resumed, across restarts too, and responds with the sync status.
 func (s syncRoutes) syncPause(ctx context.Context, _ *None) (*Body[SyncStatus], error) {
 	return s.switchSync(ctx, "api.syncPause", Sync.Pause)
 }
@@ -336,10 +337,12 @@ type memberInput struct {
 	ID string `path:"id"`
 }
 
+// promoteMember makes a node a Raft voter, and responds with the members.
 func (s syncRoutes) promoteMember(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Promote)
 }
 
+// removeMember revokes a node and removes it from the Raft cluster, and responds with the remaining members.
 func (s syncRoutes) removeMember(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Remove)
 }

@@ -36,7 +36,8 @@ func FormatDate(day sla.Date) string {
 	return day.String()
 }
 
-// DateValue returns the stored value of a date-only field.
+// DateValue returns the value to store for a day in a date-only field: its midnight in zone, moved by up to three hours near the date
+// line (see sla.Date.Stored).
 func DateValue(day sla.Date, zone *time.Location) record.Value {
 	return record.Instant(clock.At(day.Stored(zone)))
 }
@@ -68,6 +69,7 @@ func (f *TableFile) Download(name string, headings []string, rows [][]tabular.Ce
 	})
 }
 
+// MediaType returns the Content-Type of the requested format: XLSX, or otherwise CSV.
 func (f *TableFile) MediaType() string {
 	if f.Format == "xlsx" {
 		return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

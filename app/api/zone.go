@@ -36,7 +36,8 @@ func (se *Services) ZoneByName(name string) (*time.Location, error) {
 	return sla.ZoneNamed(name)
 }
 
-// parseInstant reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
+// parseInstant parses the value of a date or time field from an RFC 3339 instant or a plain date such as 2026-03-10, which means that
+// day's start in the site's time zone. Other text, and a date before 1970, is fault.Invalid.
 func (se *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
 	if isBefore1970(text) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes no date before 1970. Check the year.", definition.Label)
@@ -64,7 +65,8 @@ func isBefore1970(text string) bool {
 	return err == nil && !day.IsZero() && day.Year() < 1970
 }
 
-// DateValueFrom returns the value of a date-only field for which a client sent an instant.
+// DateValueFrom returns the value to store in a date-only field for which a client sent an instant. sla.StoredFrom decides which day the
+// instant means.
 func (se *Services) DateValueFrom(at time.Time) record.Value {
 	return record.Instant(clock.At(sla.StoredFrom(at, se.Zone())))
 }
@@ -78,8 +80,8 @@ func checkSiteZone(kind, field string, value record.Value) error {
 	return err
 }
 
-// dayStartFunc returns the function that says where a day begins among the values of a date: a date-only field has the same days in every
-// zone, whereas times belong to the days of the given zone.
+// dayStartFunc returns a function that gives the earliest value of the named date field that belongs to a day, for use as a filter bound.
+// For a field with a time that is midnight in zone; for a date-only field it is sla.Date.WindowStart.
 func dayStartFunc(kind *record.Kind, date string, zone *time.Location) func(sla.Date) time.Time {
 	if definition, _ := kind.Field(date); definition.Day {
 		return func(day sla.Date) time.Time { return day.WindowStart(zone) }
@@ -87,6 +89,7 @@ func dayStartFunc(kind *record.Kind, date string, zone *time.Location) func(sla.
 	return midnightIn(zone)
 }
 
+// midnightIn returns a function that gives the start of a day in zone.
 func midnightIn(zone *time.Location) func(sla.Date) time.Time {
 	return func(day sla.Date) time.Time { return day.Midnight(zone) }
 }
@@ -100,7 +103,7 @@ func withZoneHeader(zone *time.Location, file *huma.StreamResponse) *huma.Stream
 	}}
 }
 
-// StoredDate formats the stored value of a date-only field.
+// StoredDate formats the day that the stored value of a date-only field stands for, in the reader's language.
 func (l Localizer) StoredDate(stored time.Time) string {
 	return l.Date(sla.DateFromStored(stored, l.Location).Midnight(l.Location))
 }

@@ -16,6 +16,7 @@ import (
 // several Holdfasts may run on one computer. The bare name, which earlier releases used, is accepted too.
 const cookiePrefix = "holdfast_token"
 
+// cookieName returns the name of the token cookie. It includes the port, because browsers share cookies between the ports of a host.
 func (g *authGuard) cookieName() string { return cookiePrefix + "_" + g.port }
 
 // authGuard only passes on requests that carry the token, use a loopback host name and come from Holdfast's own pages.

@@ -92,14 +92,17 @@ func New(c Config) (*Bundles, error) {
 	return b, nil
 }
 
+// path returns a path inside the working folder for bundles.
 func (b *Bundles) path(parts ...string) string {
 	return filepath.Join(append([]string{b.config.Dir}, parts...)...)
 }
 
+// removeTemporaryFiles deletes the folders of uploaded files and exported parts. The inbox stays.
 func (b *Bundles) removeTemporaryFiles() error {
 	return folderFault(errors.Join(os.RemoveAll(b.path(uploadDir)), os.RemoveAll(b.path(exportDir))), "bundles.sweep")
 }
 
+// folderFault wraps a file error with the advice to check the data folder's permissions and free space. It returns nil for nil.
 func folderFault(err error, op string) error {
 	return fault.Wrap(
 		err, diskfile.Code(err), op, "The data folder cannot be written. Check its permissions and that its disk has room, then try again.",

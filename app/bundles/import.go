@@ -186,6 +186,7 @@ func (i *importer) recordRefusal(ctx context.Context, a *upload, err error) erro
 	return nil
 }
 
+// fileView returns the API result for an uploaded file that was accepted as a part of a bundle.
 func fileView(a *upload, part *bundle.Part) api.BundleFileResult {
 	return api.BundleFileResult{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
 }

@@ -93,6 +93,7 @@ func frontiersDiffer(mine, theirs *record.Frontier) bool {
 	return mine.Commit > 0 && theirs.Commit > 0 && mine.Generation == theirs.Generation && !sameCommit(mine, theirs)
 }
 
+// sameCommit reports whether two frontiers have the same commit number and chain hash.
 func sameCommit(a, b *record.Frontier) bool { return a.Commit == b.Commit && a.Chain == b.Chain }
 
 // watchDivergence periodically checks whether nodes have diverged from this device and whether a recovery has renumbered records. It

@@ -12,9 +12,9 @@ import (
 // embeddedLogPrefix starts the name under which an embedded node's Raft log is set aside when it opens up to other nodes.
 const embeddedLogPrefix = "raft.alone-"
 
-// leaveEmbeddedMode lets a site that was founded on a desktop accept other nodes. Its single-node Raft cluster starts a new log, which
-// others can follow, at the store's current state; nobody else has read the old log. That log is set aside first, so a crash before the
-// place is saved leaves an embedded node that starts a log of its own again.
+// leaveEmbeddedMode lets a site that was founded on a desktop accept other nodes. It sets the Raft log aside, which no other node has
+// read, and marks the device to found a new Raft cluster from the store's current state. After a crash between the two steps the node is
+// still embedded and starts a new log of its own.
 func (s *Service) leaveEmbeddedMode() error {
 	const op = "program.openToNodes"
 	log := s.folder.Path("raft")

@@ -11,8 +11,8 @@ import (
 	"holdfast/sync/generation"
 )
 
-// OpenGenerations loads the history of the cluster's recoveries into Book, and adds the recovery statement that came with this device's
-// membership, if any.
+// OpenGenerations loads the history of the cluster's recoveries into r.Generations, and adds the recovery statement that came with this
+// device's membership, if any.
 func (r *Replica) OpenGenerations(ctx context.Context) error {
 	var err error
 	r.recovered = make(chan struct{}, 1)
@@ -203,9 +203,9 @@ func (a Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 }
 
 // FormerNodes returns the nodes that recoveries have left behind. They must never vote again under the same ids.
-func FormerNodes(book *generation.History) map[record.DeviceID]bool {
+func FormerNodes(history *generation.History) map[record.DeviceID]bool {
 	former := map[record.DeviceID]bool{}
-	for _, statement := range book.Lineage() {
+	for _, statement := range history.Lineage() {
 		for _, device := range statement.Former {
 			former[device] = true
 		}

@@ -26,9 +26,9 @@ func newPresenceService(service *Service) *presenceService {
 	return c
 }
 
-// Say records that the user has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
+// Announce records that the user has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
 // who have the record open.
-func (s *presenceService) Say(state *record.State, signal presence.Signal) []api.Viewer {
+func (s *presenceService) Announce(state *record.State, signal presence.Signal) []api.Viewer {
 	now := s.service.wall()
 	s.announce(state.Space, state.ID, s.tracker.HandleLocal(state.ID, signal, now))
 	people := map[record.ID]bool{}

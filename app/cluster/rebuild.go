@@ -31,7 +31,8 @@ const checkRebuilding = "rebuilding"
 
 const rebuildingMessage = "This node's data was damaged. It takes everything over from the other nodes, and has no vote until it is whole. Nothing is lost."
 
-// needsEmptyStore reports whether the store must be opened empty.
+// needsEmptyStore reports whether the store must be opened empty: the Raft cluster has removed this node, and its data is not set aside
+// yet.
 func (r rebuildState) needsEmptyStore() bool { return r.Free && !r.Begun }
 
 func (r *Replica) rebuildStateFile() string { return r.folder.Path("device", "rebuilding.json") }

@@ -133,7 +133,8 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 	return s, nil
 }
 
-// loadPlace reads the device's place. A new desktop starts as embedded, which applies if it founds a site.
+// loadPlace reads the device's saved listen address, Raft generation and clock lag (see datafolder.Place), and applies the lag to the
+// clock. A desktop without that file starts as embedded: if it founds a site, it is a single-node Raft cluster that accepts no others.
 func (s *Service) loadPlace() error {
 	at, err := s.folder.LoadPlace()
 	if errors.Is(err, fs.ErrNotExist) {
@@ -145,6 +146,7 @@ func (s *Service) loadPlace() error {
 	return err
 }
 
+// savePlace writes the device's listen address, Raft generation and clock lag to the data folder (see datafolder.Place).
 func (s *Service) savePlace() error { return s.folder.SavePlace(s.place) }
 
 // listenAddress returns the address to listen on. So that peers find this device again, it reuses the last address if the default was
@@ -293,7 +295,8 @@ func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 // work depends on it.
 const leadershipTimeout = 2 * time.Second
 
-// awaitLeadership waits for an embedded node to lead, so that its first reported status is the settled one.
+// awaitLeadership waits up to leadershipTimeout for this node to become the Raft leader. A desktop that is its site's only node calls it,
+// so that its first reported status is the settled one.
 func (s *Service) awaitLeadership(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, leadershipTimeout)
 	defer cancel()
@@ -335,6 +338,7 @@ func (s *Service) startIssuer(_, serviceCtx context.Context) error {
 	return nil
 }
 
+// onClose registers a function for Close to call.
 func (s *Service) onClose(closer func() error) { s.closers = append(s.closers, closer) }
 
 // Close stops the sessions, the Raft member and the port, in that order, and then waits for the background work.

@@ -37,7 +37,7 @@ type SignedGeneration struct {
 // Sign returns the signed statement of a generation that continues from the store's current state and leaves all other nodes behind. It
 // does not save it.
 func (g *NewGeneration) Sign(
-	ctx context.Context, book *generation.History, abandoned []record.Frontier,
+	ctx context.Context, history *generation.History, abandoned []record.Frontier,
 ) (signed SignedGeneration, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(g.Folder.Random, salt[:]); err != nil {
@@ -48,7 +48,7 @@ func (g *NewGeneration) Sign(
 	statement := generation.Statement{
 		Cluster: g.Cluster, Founder: g.Folder.Device.ID(), Begun: g.Folder.Wall().Unix(), Abandoned: abandoned,
 	}
-	newest, remaining, all := max(book.Generation(), 1), generation.TailsMax, g.Store.Frontiers()
+	newest, remaining, all := max(history.Generation(), 1), generation.TailsMax, g.Store.Frontiers()
 	for i, f := range all {
 		newest = max(newest, f.Generation)
 		tail, err := g.chainTail(ctx, f, remaining/(len(all)-i), remaining)

@@ -75,7 +75,7 @@ func (s *Service) watchSyncStatus(serviceCtx context.Context) {
 }
 
 // markCompleteIfCaughtUp marks a rebuilt database as complete once it has caught up with a node or, on a node, with its Raft cluster. A
-// single node has nobody to compare with: it is complete if, before any new edit, it stands where it stood.
+// single node has nobody to compare with, so it is checked once, before any new edit, against its position before the damage.
 func (s *Service) markCompleteIfCaughtUp(ctx context.Context) {
 	status := s.syncer.Status()
 	if status.State != syncer.UpToDate {
@@ -125,8 +125,8 @@ func (s *Service) knownPeers() []enrol.Peer {
 }
 
 // commitHeldBy returns the newest commit of a space that a node has reported holding.
-func (s *Service) commitHeldBy(device record.DeviceID, settings record.Space) uint64 {
-	return s.syncer.PeerCommit(device, settings)
+func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
+	return s.syncer.PeerCommit(device, space)
 }
 
 // Status returns the sync status for the interface, with peers and notices. Its message puts a revocation, a recovery, damage or an
@@ -241,6 +241,7 @@ func waitingMessage(n int) string {
 	return strconv.Itoa(n) + " changes waiting"
 }
 
+// clockTime formats the time of day in zone, such as "14:05".
 func clockTime(at time.Time, zone *time.Location) string { return at.In(zone).Format("15:04") }
 
 // Pause stops syncing until Resume, across restarts too.

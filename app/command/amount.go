@@ -11,8 +11,8 @@ const amountMax = 1e13
 
 var germanThousands = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}\.\d{3}$`)
 
-// parseAmount reads an amount with a decimal point as hundredths. The form is the same in every language, so that scripts are portable;
-// on a German computer "1.800" is refused, because whoever typed it there means 1800.
+// parseAmount parses an amount of money with a decimal point, such as 12.50, and returns it in cents. The form is the same in every
+// language, so that scripts are portable; for the language "de", "1.800" is refused, because whoever typed it means 1800.
 func parseAmount(word, language string) (cents int64, ok bool) {
 	amount, err := strconv.ParseFloat(word, 64)
 	if err != nil || !(math.Abs(amount) < amountMax) || language == "de" && germanThousands.MatchString(word) {

@@ -583,7 +583,7 @@ func matchesShortNumber(number, word string) bool {
 }
 
 // splitNumber splits a record number into its prefix and its trailing digits.
-func splitNumber(number string) (begin, digits string) {
-	begin = strings.TrimRight(number, "0123456789")
-	return begin, number[len(begin):]
+func splitNumber(number string) (prefix, digits string) {
+	prefix = strings.TrimRight(number, "0123456789")
+	return prefix, number[len(prefix):]
 }

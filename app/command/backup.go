@@ -84,9 +84,9 @@ func (e *environment) restoreCommand() *cobra.Command {
 			})
 		},
 	}
-	encryptFlag(c, &encrypt)
-	deviceFlag(c, &device)
-	anywayFlag(c, &anyway)
+	addEncryptFlag(c, &encrypt)
+	addDeviceNameFlag(c, &device)
+	addAnywayFlag(c, &anyway)
 	c.Flags().StringVar(
 		&key, "recovery-key", "", "the recovery key of the time of the backup, or the file that holds it; also "+recoveryKeyVariable,
 	)

@@ -273,6 +273,7 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 	return c
 }
 
+// atLeastOneFile returns a usage error if a command has no arguments. It does not check that the files exist.
 func atLeastOneFile(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return usageError{fmt.Errorf("%s needs a file", c.Name())}

@@ -336,6 +336,7 @@ func printImported(w io.Writer, info *api.BundleInfo) {
 	printMissingParts(w, info)
 }
 
+// hasSkippedEdits reports whether importing a bundle skipped any tentative or committed edits.
 func hasSkippedEdits(info *api.BundleInfo) bool {
 	return slices.ContainsFunc(info.Taken, func(t api.BundleSpaceResult) bool { return t.Skipped+t.CommittedSkipped > 0 })
 }

@@ -83,6 +83,7 @@ func webViewFolders() []string {
 var webViewEntryPattern = regexp.MustCompile(`^(WebKitCache|CacheStorage|applications|databases|deviceidhashsalts|hsts-storage\.sqlite.*|itp|localstorage|mediakeys|` +
 	`serviceworkers|storage)$`)
 
+// hasOnlyWebViewEntries reports whether a folder is readable and every name in it is one that the web view creates.
 func hasOnlyWebViewEntries(folder string) bool {
 	entries, err := os.ReadDir(folder)
 	return err == nil && !slices.ContainsFunc(entries, func(entry fs.DirEntry) bool {
@@ -90,6 +91,7 @@ func hasOnlyWebViewEntries(folder string) bool {
 	})
 }
 
+// isPlainFolder reports whether path is a folder, and not a symbolic link to one.
 func isPlainFolder(path string) bool {
 	info, err := os.Lstat(path)
 	return err == nil && info.IsDir()

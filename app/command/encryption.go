@@ -38,7 +38,8 @@ func (e *environment) keys() datafolder.Keys {
 	return keys
 }
 
-func encryptFlag(c *cobra.Command, encrypt *bool) {
+// addEncryptFlag defines --encrypt, which encrypts a new data folder.
+func addEncryptFlag(c *cobra.Command, encrypt *bool) {
 	c.Flags().BoolVar(
 		encrypt, "encrypt", false, "encrypt the data folder, with this computer's keyring or with the passphrase in "+passphraseVariable,
 	)

@@ -24,7 +24,7 @@ var gatewayEndpoints = []struct {
 	name, purpose string
 	serve         func(*program.Program) http.Handler
 }{
-	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.TakeInventories) }},
+	{"inventory", "Agents post inventories to", func(p *program.Program) http.Handler { return gateway.Agents(p.ImportInventories) }},
 	{"changes.ics", "Calendars subscribe to changes at", func(p *program.Program) http.Handler {
 		return gateway.ChangeCalendar(p.Handler())
 	}},
@@ -52,8 +52,8 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 		return nil, err
 	}
 	config := gateway.Config{Address: g.address, Certificate: g.certificate, Secret: secret, Endpoints: map[string]http.Handler{}, Log: log}
-	config.Alerts = gateway.Alerts(p.AlertsOf)
-	config.Scripts = gateway.Scripts(p.ScriptOf)
+	config.Alerts = gateway.Alerts(p.AuthenticateAlertSource)
+	config.Scripts = gateway.Scripts(p.AuthenticateScript)
 	config.Portal = func(address string) http.Handler {
 		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
 	}
@@ -65,7 +65,7 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 
 // watchInventories imports from the inventory folder until stop is called.
 func (g *gatewayFlags) watchInventories(ctx context.Context, p *program.Program, log *slog.Logger) (stop func() error, err error) {
-	folder, err := gateway.OpenFolder(g.inventories, p.TakeInventories)
+	folder, err := gateway.OpenFolder(g.inventories, p.ImportInventories)
 	if err != nil {
 		return nil, err
 	}

@@ -80,9 +80,10 @@ func splitLinkType(typed string) (linkType, word string) {
 	return "", typed
 }
 
-// defaultLinkType returns the usual link type from a record of a kind to the record that offers these meanings.
-func defaultLinkType(kind *api.KindDetail, meanings []api.LinkType) string {
-	for _, meaning := range meanings {
+// defaultLinkType returns the link type to use when the user names none: the usual one from a record of kind to the target record, or
+// else "relates to". targetTypes are the link types that the target offers, from its own point of view.
+func defaultLinkType(kind *api.KindDetail, targetTypes []api.LinkType) string {
+	for _, meaning := range targetTypes {
 		if slices.Contains(meaning.UsualWith, kind.Name) {
 			return inverseLinkType(meaning.As)
 		}

@@ -34,7 +34,7 @@ func fetchLocalizer(ctx context.Context, conn *client) (localizer, error) {
 	return labels, err
 }
 
-// detectLanguage chooses German if most incident states have their default German labels.
+// detectLanguage returns a German localizer if most incident states have their default German labels, and otherwise an English one.
 func detectLanguage(kinds []api.KindDetail) localizer {
 	german, states := 0, 0
 	for i := range kinds {

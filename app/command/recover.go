@@ -57,11 +57,12 @@ func (e *environment) recoverCommand() *cobra.Command {
 	c.Flags().BoolVar(
 		&incomplete, "incomplete", false, "go on although the database of this folder was damaged and may lack what other devices hold",
 	)
-	anywayFlag(c, &anyway)
+	addAnywayFlag(c, &anyway)
 	return c
 }
 
-func anywayFlag(c *cobra.Command, anyway *bool) {
+// addAnywayFlag defines --anyway, which lets a recovery continue although other nodes answer.
+func addAnywayFlag(c *cobra.Command, anyway *bool) {
 	c.Flags().BoolVar(anyway, "anyway", false, "go on although other nodes answer; they stand down as soon as they meet this one")
 }
 
@@ -102,7 +103,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices; the one that it had when left out")
-	advertiseFlag(c, &advertise)
+	addAdvertiseFlag(c, &advertise)
 	return c
 }
 
@@ -162,11 +163,12 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 			return e.withWritingClient(c.Context(), func(conn *client) error { return e.makeRecoveryKey(c.Context(), conn, file) })
 		},
 	}
-	recoveryKeyFlag(c, &file)
+	addRecoveryKeyFileFlag(c, &file)
 	return c
 }
 
-func recoveryKeyFlag(c *cobra.Command, file *string) {
+// addRecoveryKeyFileFlag defines --recovery-key as the file to which a new recovery key is written instead of being printed.
+func addRecoveryKeyFileFlag(c *cobra.Command, file *string) {
 	c.Flags().StringVar(file, "recovery-key", "", "file to write the cluster's recovery key to, instead of showing it")
 }
 

@@ -21,6 +21,7 @@ import (
 	"holdfast/sync/enrol"
 )
 
+// noArgs returns a usage error if a command has any positional argument.
 func noArgs(c *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return usageError{fmt.Errorf("%s takes no %q", c.Name(), args[0])}
@@ -128,9 +129,9 @@ func (e *environment) initCommand() *cobra.Command {
 	c.Flags().StringVar(&site, "site", "", "the site's code, such as LYO: it stands in ticket numbers")
 	c.Flags().StringVar(&name, "name", "", "the site's name")
 	c.Flags().StringVar(&person, "person", "", "your name")
-	deviceFlag(c, &device)
-	languageFlag(c, &language, "in which the site's configuration, starter pack and sample organisation are written: en or de")
-	zoneFlags(c, &zone, &berlin, "")
+	addDeviceNameFlag(c, &device)
+	addLanguageFlag(c, &language, "in which the site's configuration, starter pack and sample organisation are written: en or de")
+	addZoneFlags(c, &zone, &berlin, "")
 	c.Flags().BoolVar(&starter, "starter", false, "add the starter pack of services, teams and articles")
 	c.Flags().
 		BoolVar(
@@ -142,8 +143,8 @@ func (e *environment) initCommand() *cobra.Command {
 		"add the sample organisation with three sites, 120 people and so many tickets in three years, up to 1000000",
 	)
 	c.Flags().Uint32Var(&seed, "seed", 0, "with --tickets: the same seed makes the same people and tickets")
-	encryptFlag(c, &encrypt)
-	recoveryKeyFlag(c, &keyFile)
+	addEncryptFlag(c, &encrypt)
+	addRecoveryKeyFileFlag(c, &keyFile)
 	return c
 }
 
@@ -202,17 +203,18 @@ func (e *environment) joinCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&person, "person", "", "your name, when the invite does not say it")
 	c.Flags().BoolVar(&someoneNew, "new-person", false, "you are new here, although somebody has a name like yours")
-	deviceFlag(c, &device)
-	encryptFlag(c, &encrypt)
+	addDeviceNameFlag(c, &device)
+	addEncryptFlag(c, &encrypt)
 	return c
 }
 
-// languageFlag adds --language to a command that creates a site. The default is the system's language if that is supported.
-func languageFlag(c *cobra.Command, language *string, usage string) {
+// addLanguageFlag adds --language to a command that creates a site. The default is the system's language if that is supported.
+func addLanguageFlag(c *cobra.Command, language *string, usage string) {
 	c.Flags().StringVar(language, "language", supportedLanguage(systemLocale()), usage)
 }
 
-func deviceFlag(c *cobra.Command, name *string) {
+// addDeviceNameFlag defines --device, the name under which others see this device.
+func addDeviceNameFlag(c *cobra.Command, name *string) {
 	c.Flags().StringVar(name, "device", "", "a name for this device, as others see it; the computer's own when left out")
 }
 
@@ -244,7 +246,7 @@ func (e *environment) serveCommand() *cobra.Command {
 	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "the address to serve on")
 	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, "the address on which other devices of the site reach this one")
-	advertiseFlag(c, &advertise)
+	addAdvertiseFlag(c, &advertise)
 	gatewayOptions.addTo(c)
 	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid"} to once it can be used`)
 	return c
@@ -309,7 +311,7 @@ func (e *environment) withBrowserHint(err error, url string) error {
 	)
 }
 
-// closeInto calls end and stores its error in err, unless err is already set. It is meant to be deferred.
+// closeInto calls closeFunc and stores its error in err, unless err is already set. It is meant to be deferred.
 func closeInto(closeFunc func() error, err *error) {
 	if failed := closeFunc(); *err == nil {
 		*err = failed
@@ -381,23 +383,24 @@ func (e *environment) nodeCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices")
-	advertiseFlag(c, &advertise)
+	addAdvertiseFlag(c, &advertise)
 	gatewayOptions.addTo(c)
 	c.Flags().StringVar(&console, "console", "127.0.0.1:0", "the address on this computer for the interface and scripts")
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, "start a new cluster with this node")
 	c.Flags().StringVar(&clusterName, "cluster", "", "with --bootstrap: the cluster's name")
 	c.Flags().StringVar(&site, "site", "", "with --bootstrap: the code of the node's site")
-	languageFlag(c, &language, "with --bootstrap: in which the cluster's configuration is written: en or de")
-	zoneFlags(c, &zone, &berlin, "with --bootstrap: ")
+	addLanguageFlag(c, &language, "with --bootstrap: in which the cluster's configuration is written: en or de")
+	addZoneFlags(c, &zone, &berlin, "with --bootstrap: ")
 	c.Flags().StringVar(&invite, "join", "", "join the cluster of this invite")
-	deviceFlag(c, &device)
-	encryptFlag(c, &encrypt)
-	recoveryKeyFlag(c, &keyFile)
+	addDeviceNameFlag(c, &device)
+	addEncryptFlag(c, &encrypt)
+	addRecoveryKeyFileFlag(c, &keyFile)
 	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid","address"} to once it can be used`)
 	return c
 }
 
-func advertiseFlag(c *cobra.Command, into *[]string) {
+// addAdvertiseFlag defines --advertise, the addresses that peers are told to use instead of the listen address.
+func addAdvertiseFlag(c *cobra.Command, into *[]string) {
 	c.Flags().StringSliceVar(
 		into, "advertise", nil, "host:port that others are told to reach this device at, in place of the address it listens on",
 	)

@@ -200,6 +200,7 @@ func parseDays(text string) (days int, ok bool) {
 	return days, err == nil && days > 0 && days <= daysMax
 }
 
+// hasDayUnit reports whether an SLA target such as "2d" is given in days, judging only by the letter d.
 func hasDayUnit(text string) bool { return strings.Contains(text, "d") }
 
 // explanationJSON is the JSON output of "sla explain".

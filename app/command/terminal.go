@@ -56,6 +56,7 @@ func (p *progress) show(now time.Time, format string, args ...any) {
 	}
 }
 
+// clear erases the progress line from the terminal, if one is shown.
 func (p *progress) clear() {
 	if p.width > 0 {
 		fmt.Fprintf(p.to, "\r%s\r", strings.Repeat(" ", p.width))

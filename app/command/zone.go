@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// zoneFlags adds the flags for a new site's time zone and office calendar.
-func zoneFlags(c *cobra.Command, zone *string, berlin *bool, prefix string) {
+// addZoneFlags adds the flags for a new site's time zone and office calendar.
+func addZoneFlags(c *cobra.Command, zone *string, berlin *bool, prefix string) {
 	c.Flags().StringVar(zone, "zone", "", prefix+"the site's time zone, such as Pacific/Auckland (default: this computer's)")
 	c.Flags().BoolVar(berlin, "berlin-calendar", false, prefix+"begin with Berlin office hours and German holidays")
 }
@@ -54,7 +54,8 @@ func formatDateOrMinute(instant string, zone *time.Location) string {
 	return formatMinute(&at, zone)
 }
 
-// formatDate formats the value of a date-only field, as the day's midnight in zone.
+// formatDate formats the day that a date-only field's RFC 3339 value stands for. layout is applied to that day's midnight in zone. Other
+// texts are returned unchanged.
 func formatDate(stored, layout string, zone *time.Location) string {
 	at, err := time.Parse(time.RFC3339, stored)
 	if err != nil {

@@ -371,8 +371,8 @@ func (se *Service) unpack(ctx context.Context, item record.Value) error {
 	return se.repository.Unpack(ctx, named[desk.ItemPack].AsBytes())
 }
 
-// fastForwardDraft moves a draft without changes of its own to the published commit. After a crash between the two branch moves, the
-// draft may be older than before.
+// fastForwardDraft moves the draft to the published commit if it has no changes of its own: it is at before, the previously published
+// commit, or at any ancestor of published, as after a crash between the two branch moves.
 func (se *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil || draft == published {
@@ -394,7 +394,7 @@ func (se *Service) InForce() *Version { return se.current.Load() }
 // Commit returns the hash of the version in force.
 func (se *Service) Commit() string { return string(se.current.Load().Commit) }
 
-// Changed holds a value after another version has come into force. It is meant for one receiver.
+// Changed returns a channel that receives a value after another configuration version has come into force. It is meant for one receiver.
 func (se *Service) Changed() <-chan struct{} { return se.changed }
 
 // Repository returns the Git repository. Its branches must be moved only through the Service.

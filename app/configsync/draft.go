@@ -138,7 +138,7 @@ func (se *Service) File(ctx context.Context, name, commit string) (api.ConfigFil
 	return file, nil
 }
 
-// FileSchema describes what a file may contain.
+// FileSchema returns the purpose and outline of the configuration file with that name, and the text with which a new one starts.
 func (se *Service) FileSchema(name string) api.ConfigFileSchema {
 	schema, _ := se.env.Schema.Describe(se.env.Schema.StoredPath(name))
 	return api.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}

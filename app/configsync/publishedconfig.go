@@ -19,7 +19,7 @@ import (
 // publishedConfig presents a loaded configuration to the API.
 type publishedConfig struct{ loaded *config.Configuration }
 
-// Configuration returns the configuration itself.
+// Configuration returns the parsed configuration of this published version.
 func (c publishedConfig) Configuration() *config.Configuration { return c.loaded }
 
 // Choices returns the values that a field can take.

@@ -112,7 +112,7 @@ func (se *Service) unpackAll(ctx context.Context) {
 // tentativeReader reads records with their tentative edits applied, in place of the committed ones.
 type tentativeReader struct{ store *store.Store }
 
-// Committed returns the record with its tentative edits.
+// Committed returns the record including its tentative edits, despite its name, so that a repair also finds uncommitted publications.
 func (t tentativeReader) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }
 
 // intactHead returns a branch's commit if everything reachable from it can be read, and otherwise "".

@@ -29,7 +29,8 @@ const missingFileWarning = time.Hour
 
 const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
 
-// filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
+// filesFor returns the files to attach to the mail for a notice: those of the reply that it announces. Other notices have none. An agent
+// who is notified of a reply on a ticket gets none either, and opens them in Holdfast.
 func (s *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
 	source := records.Get(n.Source)
 	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && s.desk.IsAgent(to.ID)) {

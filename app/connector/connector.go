@@ -190,6 +190,7 @@ func (c *Connector) upsert(ctx context.Context, all ...desk.Creation) error {
 	return c.commit(ctx, drafts...)
 }
 
+// peopleRevision returns the version of the people list, by which callers detect that it has changed.
 func (c *Connector) peopleRevision() query.Version {
 	return c.Services.Tables.For(identity.Person).Version()
 }

@@ -100,6 +100,7 @@ func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error 
 	})
 }
 
+// unreadableList returns the descriptions of the unreadable messages, sorted and joined with semicolons.
 func (r *mailReader) unreadableList() string {
 	return strings.Join(slices.Sorted(maps.Values(r.unreadable)), "; ")
 }

@@ -133,6 +133,7 @@ func (j *job) reportFailure(ctx context.Context, failure error) {
 	}
 }
 
+// progress returns the record in which the job saves its position and last error, or nil if there is none yet.
 func (j *job) progress() *record.State { return j.desk.Records().Get(j.id) }
 
 const responseBytesMax = 400

@@ -56,6 +56,7 @@ type pendingNotice struct {
 // envelope holds the notices that go into one mail.
 type envelope []pendingNotice
 
+// deliveries returns the delivery record of each notice in the envelope, which is the group of notices that go out as one mail.
 func (e envelope) deliveries() (all []*record.State) {
 	for _, notice := range e {
 		all = append(all, notice.delivery)
@@ -149,6 +150,7 @@ func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 	return due
 }
 
+// compareByTime orders notices oldest first, and then by delivery id.
 func compareByTime(a, b pendingNotice) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.delivery.ID[:], b.delivery.ID[:]))
 }

@@ -18,8 +18,8 @@ type Keys struct {
 	Recovery   string        // the recovery code; set: used in place of the others
 }
 
-// Means returns the keys in the form that package vault takes.
-func (k Keys) Means() vault.Credentials {
+// Credentials returns the keys in the form that package vault takes.
+func (k Keys) Credentials() vault.Credentials {
 	return vault.Credentials{Keyring: k.Keyring, Passphrase: k.Passphrase, PassphraseAgain: k.Again, Recovery: k.Recovery}
 }
 
@@ -30,7 +30,7 @@ func (f *Folder) Unlock(keys Keys) error {
 	if err != nil || !exists {
 		return err
 	}
-	credentials := keys.Means()
+	credentials := keys.Credentials()
 	if f.Key, err = vault.Open(f.Dir, credentials); err != nil || credentials.Recovery == "" {
 		return err
 	}
@@ -70,7 +70,7 @@ func (f *Folder) Encrypt(wanted bool, passphrase string) (recoveryCode string, e
 		if err := f.Unlock(keys); err != nil {
 			return "", err
 		}
-		return vault.ReplaceRecoveryCode(f.Dir, keys.Means(), f.Random)
+		return vault.ReplaceRecoveryCode(f.Dir, keys.Credentials(), f.Random)
 	case hasVault:
 		if err := vault.Discard(f.Dir); err != nil {
 			return "", err

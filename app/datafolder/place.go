@@ -44,10 +44,11 @@ func readPlace(path string) (at Place, err error) {
 
 func (f *Folder) placeFile() string { return f.Path("device", "place.json") }
 
-// LoadPlace reads the device's place. The error wraps fs.ErrNotExist if none was saved yet.
+// LoadPlace reads what the device remembers of its part in the cluster, such as its listen address and Raft generation. The error wraps
+// fs.ErrNotExist if nothing was saved yet.
 func (f *Folder) LoadPlace() (Place, error) { return diskfile.Load(f.placeFile(), 0o600, readPlace) }
 
-// SavePlace writes the device's place and its spare copy.
+// SavePlace writes what the device remembers of its part in the cluster to its file and to that file's spare copy.
 func (f *Folder) SavePlace(at Place) error {
 	raw, err := json.Marshal(at)
 	if err != nil {

@@ -35,16 +35,19 @@ type adapter struct {
 	}
 }
 
+// openFile shows the system's dialog for opening a file, and returns the chosen path, or "" if the user cancels.
 func (a *adapter) openFile(q FileDialogOptions) (string, error) {
 	return runtime.OpenFileDialog(a.ctx, runtime.OpenDialogOptions{
 		Title: q.Title, DefaultFilename: q.Name, Filters: filters(q)})
 }
 
+// saveFile shows the system's dialog for saving a file, and returns the chosen path, or "" if the user cancels. It writes nothing.
 func (a *adapter) saveFile(q FileDialogOptions) (string, error) {
 	return runtime.SaveFileDialog(a.ctx, runtime.SaveDialogOptions{
 		Title: q.Title, DefaultFilename: q.Name, Filters: filters(q), CanCreateDirectories: true})
 }
 
+// openFolder shows the system's dialog for choosing a folder, and returns its path, or "" if the user cancels.
 func (a *adapter) openFolder(title string) (string, error) {
 	return runtime.OpenDirectoryDialog(a.ctx, runtime.OpenDialogOptions{Title: title, CanCreateDirectories: true})
 }
@@ -116,6 +119,7 @@ func hasSessionBus(env func(string) string) bool {
 	return err == nil
 }
 
+// browse opens an address in the user's browser or mail program.
 func (a *adapter) browse(address string) error { return openInBrowser(address) }
 
 func (a *adapter) setTitle(title string) { runtime.WindowSetTitle(a.ctx, title) }
@@ -144,7 +148,7 @@ func (a *adapter) toFront() {
 	runtime.WindowSetAlwaysOnTop(a.ctx, false)
 }
 
-// background is what shows before the first page is painted, so that a dark window does not flash.
+// background returns the window's colour before the first page is painted, so that a dark window does not flash white.
 func background(theme string) *options.RGBA {
 	if theme == "dark" {
 		return options.NewRGB(0x14, 0x17, 0x1a)
@@ -161,4 +165,6 @@ func (l wailsLog) Debug(message string)   { l.to.Debug(message, "from", "wails")
 func (l wailsLog) Info(message string)    { l.to.Info(message, "from", "wails") }
 func (l wailsLog) Warning(message string) { l.to.Warn(message, "from", "wails") }
 func (l wailsLog) Error(message string)   { l.to.Error(message, "from", "wails") }
-func (l wailsLog) Fatal(message string)   { l.to.Error(message, "from", "wails", "fatal", true) }
+
+// Fatal logs the message as an error. It does not end the program.
+func (l wailsLog) Fatal(message string) { l.to.Error(message, "from", "wails", "fatal", true) }

@@ -59,6 +59,7 @@ type Ready struct {
 	Text  string `json:"text"`  // the visible text, cut at 4,000 characters
 }
 
+// validate fails with fault.Internal if the handler, settings or logger is missing.
 func (o Options) validate() error {
 	const op = "desktop.Run"
 	if o.Handler == nil || o.Prefs == nil || o.Log == nil {
@@ -67,6 +68,7 @@ func (o Options) validate() error {
 	return nil
 }
 
+// title returns the window's title, which defaults to "Holdfast".
 func (o Options) title() string {
 	if o.Title == "" {
 		return "Holdfast"
@@ -74,6 +76,7 @@ func (o Options) title() string {
 	return o.Title
 }
 
+// noWindow returns a NoWindow fault that gives the reason and advises running "holdfast serve" instead.
 func noWindow(op, why string, cause error) error {
 	return &fault.Fault{Code: NoWindow, Op: op, Err: cause,
 		Sentence: why + " Run “holdfast serve” and open the address that it prints in a browser."}

@@ -239,6 +239,7 @@ func (h *host) raiseOnActivate() {
 	}
 }
 
+// emitChanged sends EventChanged to the page, to tell it which data has changed.
 func (h *host) emitChanged(c Changed) { runtime.EventsEmit(h.wails.ctx, EventChanged, c) }
 
 // onMenuAction quits for the Quit entry, and sends any other action to the interface.

@@ -51,12 +51,13 @@ type BindingError struct {
 	Sentence string `json:"sentence"`
 }
 
-// OpenFile asks for a file to read.
+// OpenFile shows the system's dialog for opening a file and returns the chosen path. It does not read the file.
 func (w *Window) OpenFile(q FileDialogOptions) (DialogResult, error) {
 	return runDialog("desktop.OpenFile", func() (string, error) { return w.shell.openFile(q) })
 }
 
-// SaveFile asks for a file to write.
+// SaveFile shows the system's dialog for saving a file and returns the chosen path, with an extension added as in withExtension. It
+// writes nothing.
 func (w *Window) SaveFile(q FileDialogOptions) (DialogResult, error) {
 	result, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
 	result.Path = withExtension(result.Path, q.Extensions)
@@ -88,7 +89,7 @@ func (w *Window) SaveText(q FileDialogOptions, text string) (DialogResult, error
 	return result, nil
 }
 
-// OpenFolder asks for a folder.
+// OpenFolder shows the system's dialog for choosing a folder and returns its path.
 func (w *Window) OpenFolder(title string) (DialogResult, error) {
 	return runDialog("desktop.OpenFolder", func() (string, error) { return w.shell.openFolder(title) })
 }
@@ -128,12 +129,13 @@ func (w *Window) SetTitle(title string) error {
 	return recoverAsFault("desktop.SetTitle", func() error { w.shell.setTitle(title); return nil })
 }
 
-// HandedOver is the page's reply to EventClosing: everything that was typed has been saved.
+// HandedOver lets the window finish closing. The page calls it in reply to EventClosing, once it has saved everything that was typed.
 func (w *Window) HandedOver() error {
 	return recoverAsFault("desktop.HandedOver", func() error { w.handedOver(); return nil })
 }
 
-// Rendered tells the program what the first screen shows. Later calls do nothing.
+// Rendered writes the title, path and text of the first screen to the ready file, if one is configured, for scripts that wait for the
+// window. The page calls it; later calls do nothing.
 func (w *Window) Rendered(title, path, text string) error {
 	return recoverAsFault("desktop.Rendered", func() error {
 		if w.readyFile != "" {

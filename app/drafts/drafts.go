@@ -54,6 +54,7 @@ const (
 	unconfirmedSecretsKey = "\x00unwritten"
 )
 
+// isReservedKey reports whether a key holds the recent records or the unconfirmed secrets, which are stored like drafts but are none.
 func isReservedKey(key string) bool { return key == recentRecordsKey || key == unconfirmedSecretsKey }
 
 // New returns the drafts of a folder, without reading it yet.
@@ -156,6 +157,7 @@ func (d *Drafts) put(draft Draft) error {
 	return nil
 }
 
+// cache stores a draft in memory and updates the total size of all drafts.
 func (d *Drafts) cache(draft Draft) {
 	d.bytes += len(draft.Value) - len(d.drafts[draft.Key].Value)
 	d.drafts[draft.Key] = draft

@@ -58,6 +58,7 @@ func (f *fileStore) name(key string) string {
 	return hex.EncodeToString(sum.Sum(nil)[:16]) + f.suffix()
 }
 
+// suffix returns the extension of draft files, which shows whether they are encrypted.
 func (f *fileStore) suffix() string {
 	if f.aead == nil {
 		return plainSuffix

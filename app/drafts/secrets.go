@@ -24,6 +24,7 @@ func (d *Drafts) UnconfirmedSecrets() (Secrets, error) {
 	return d.unconfirmedSecrets(), nil
 }
 
+// unconfirmedSecrets decodes the cached secrets, which are empty if none are stored. The caller holds mu.
 func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
 	if json.Unmarshal(d.drafts[unconfirmedSecretsKey].Value, &stored) != nil {
 		return Secrets{} // there are none

@@ -61,8 +61,8 @@ type Writer struct {
 	lastError atomic.Value // the message of the last failure
 }
 
-// State returns the current state. It fails with fault.Corrupt if that cannot be read. Nothing is then written until there is a new
-// order, because the old one may have required encryption.
+// State returns the emergency pack's saved settings and the outcome of the last write. It fails with fault.Corrupt if they cannot be
+// read. No pack is then written until Configure is called, because the lost settings may have required encryption.
 func (w *Writer) State() (state State, err error) {
 	raw, err := os.ReadFile(w.File)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -80,8 +80,8 @@ func (w *Writer) State() (state State, err error) {
 	return state, nil
 }
 
-// Configure stores a new order and writes the pack at once. An encrypted order without a passphrase keeps the previous one. On
-// fault.Invalid or a disk error, the previous order stays in force.
+// Configure saves the emergency pack's settings and, if they name a folder, writes the pack at once. With encrypted set, an empty
+// passphrase keeps the previous one. On fault.Invalid or a disk error, the previous settings stay in force.
 func (w *Writer) Configure(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
 	const op = "pack.Place"
 	w.writing.Lock()
@@ -171,6 +171,7 @@ func (w *Writer) writeFiles(ctx context.Context, state State) error {
 	return nil
 }
 
+// writeFault wraps an error from writing the emergency pack with advice for the user. It returns nil for nil.
 func writeFault(err error) error {
 	return fault.Wrap(
 		err, diskfile.Code(err), "pack.write",

@@ -232,7 +232,8 @@ func (f *Files) readInfo(blob store.BlobRef) (fileInfo, bool) {
 	return info, found
 }
 
-// WriteChunk stores part of a file from a peer. It refuses a total size that differs from the attachment's.
+// WriteChunk stores part of a file from a peer, and reports whether the file is now complete and verified. It refuses a total size that
+// differs from the attachment's.
 func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
 	f.mu.Lock()
 	info, known := f.known[h]

@@ -101,6 +101,7 @@ func (f *Folder) Scan(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
+// isUnchanged reports whether a file was seen before and still has the same size and modification time.
 func isUnchanged(before, now fs.FileInfo) bool {
 	return before != nil && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }

@@ -26,7 +26,8 @@ var scriptRoutes = map[string][]string{
 	http.MethodPost: {"/records/{kind}", "/records/{id}/changes", "/records/{id}/links"},
 }
 
-// Scripts serves scriptRoutes to clients whose bearer token authenticate accepts.
+// Scripts returns the endpoint that serves the API operations in scriptRoutes to clients whose bearer token authenticate accepts. A
+// read-only token cannot POST, and any other path gets 404.
 func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 	mux := http.NewServeMux()
 	pass := func(w http.ResponseWriter, r *http.Request) {
@@ -56,6 +57,7 @@ func Scripts(authenticate func(token string) (Script, error)) http.Handler {
 	return mux
 }
 
+// writeProblem writes an error response as application/problem+json.
 func writeProblem(w http.ResponseWriter, status int, code fault.Code, sentence string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)

@@ -22,7 +22,8 @@ const (
 	sampleInterval = 2 * time.Second
 )
 
-// gcPercent returns the GOGC value for the live bytes and the bytes allocated since the last sample.
+// gcPercent returns the GOGC value, at least 10, that limits garbage to garbageMax bytes, or to busyGarbageMax if more than busyBytes
+// were allocated since the last sample. While the live heap is below that limit, it returns the default.
 func gcPercent(live, allocated uint64) int {
 	garbage := uint64(garbageMax)
 	if allocated > busyBytes {

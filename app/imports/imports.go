@@ -297,7 +297,8 @@ func (im *Imports) Plan(_ context.Context, id, mapping string, corrections api.I
 	})
 }
 
-// withValidation rejects the items that the Raft cluster would reject, and remembers them in the job for the run.
+// withValidation wraps source so that it rejects the items that the Raft leader would reject. It saves their reasons in j.refused, so
+// that Run leaves them out.
 func (im *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
 	j.refused = map[record.ID]string{}
 	return exchange.WithValidation(source, func(item *exchange.Item) (string, error) {
@@ -392,7 +393,7 @@ func (im *Imports) update(j *job, change func(*api.Import)) {
 	change(&j.view)
 }
 
-// startRowCheck resets the progress once a table's survey is done and its rows are checked one by one.
+// startRowCheck resets the job's progress to 0 of rows. It is called after the first pass over a table, before each row is checked.
 func (im *Imports) startRowCheck(j *job, rows int) {
 	j.started = im.config.Wall()
 	im.update(j, func(view *api.Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })

@@ -120,6 +120,7 @@ func (im *Imports) detectFormat(s *source) (string, error) {
 	return "csv", nil
 }
 
+// space returns the space that imports write to: that of the importing user's site.
 func (im *Imports) space() record.Space { return record.SiteSpace(im.config.Actor.Site) }
 
 // openExport makes s read a Holdfast export, and maps its records to those that already exist under other ids. It fails for any other

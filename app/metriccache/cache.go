@@ -118,7 +118,8 @@ func (c *Cache) reset(from snapshot) {
 	c.snapshot, c.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
-// put stores or replaces a record's fact and counts it as unsaved. A fact without points is not added for a new record.
+// put stores or replaces a record's fact, which is the data that reports need about it, and counts it as unsaved. A fact without data
+// points is not added for a new record.
 func (c *Cache) put(f metrics.Fact) {
 	at, known := c.indexes[f.ID]
 	if !known && len(f.Points) == 0 {
@@ -132,6 +133,7 @@ func (c *Cache) put(f metrics.Fact) {
 	}
 }
 
+// add appends the fact of a record that is not in the cache yet, and indexes it by record id.
 func (c *Cache) add(f metrics.Packed) {
 	c.indexes[f.ID], c.Facts.Packed = int32(len(c.Facts.Packed)), append(c.Facts.Packed, f)
 }
@@ -172,6 +174,7 @@ func ReadFact(ctx context.Context, from *store.Store, at *desk.Desk, id record.I
 	return factOf(ctx, from, at.FactReader(), state, now)
 }
 
+// factOf computes a record's fact, giving reader access to the record's history in the store.
 func factOf(ctx context.Context, from *store.Store, reader *desk.FactReader, state *record.State, now time.Time) (metrics.Fact, error) {
 	return reader.Fact(state, func() ([]record.Change, error) { return from.History(ctx, state.ID) }, now)
 }

@@ -39,6 +39,7 @@ type fileHeader struct {
 	Words    []string
 }
 
+// save replaces the cache file with the current facts.
 func (c *Cache) save() error { return diskfile.Write(c.File, 0o600, c.write) }
 
 // write writes the header and the facts as compressed, encrypted chunks.

@@ -25,10 +25,12 @@ func (v *visit) mailbox() *record.State {
 	})...)
 }
 
+// canMailLinks reports whether sign-in by mailed link is enabled and a mailbox can send it.
 func (v *visit) canMailLinks() bool {
 	return !v.settings.Shown(connection.FieldNoLinks).AsFlag() && v.mailbox() != nil
 }
 
+// directory returns the connection record of the LDAP directory against which the portal checks passwords, or nil.
 func (v *visit) directory() *record.State {
 	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(connection.FieldDirectory))
 }
@@ -77,11 +79,12 @@ func (v *visit) sendLink(address string) error {
 	return v.linkSentPage()
 }
 
-// internalError hides from visitors an error that is meant for administrators.
+// internalError wraps an error that is meant for administrators as fault.Unavailable, so that visitors see only a general message.
 func internalError(err error) error {
 	return fault.Wrap(err, fault.Unavailable, "portal", "A server that the portal needs fails.")
 }
 
+// linkSentPage shows the page that tells the visitor to look for the sign-in link in their mail.
 func (v *visit) linkSentPage() error {
 	return v.render("link-sent", v.Translate("Look into your mail"), nil)
 }
@@ -158,6 +161,7 @@ func (v *visit) startSession(user mail.Address, field, account string) error {
 	return v.redirect(strings.TrimPrefix(v.signedCookie(returnCookie), connection.PortalPath))
 }
 
+// signOut deletes the session cookie and redirects to the sign-in page.
 func (v *visit) signOut() error {
 	v.setSignedCookie(sessionCookie, "", 0)
 	return v.redirect("sign-in")

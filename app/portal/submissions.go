@@ -69,6 +69,7 @@ func (v *visit) readMessage() (*ticketservice.Message, error) {
 	return m, nil
 }
 
+// incidentPage shows the form for reporting an incident.
 func (v *visit) incidentPage() error { return v.render("report", v.Translate("Report a problem"), nil) }
 
 // submitIncident creates an incident from the form with the visitor as requester, or shows the form again if the title is empty or too

@@ -142,6 +142,7 @@ func (v *visit) renderError(err error) {
 	}
 }
 
+// redirect responds with a 303 redirect to a page below the portal's path. It always returns nil.
 func (v *visit) redirect(page string) error {
 	http.Redirect(v.w, v.r, connection.PortalPath+page, http.StatusSeeOther)
 	return nil
@@ -167,6 +168,7 @@ func (v *visit) site() string {
 	return v.records.SiteOf(v.person, v.node.SiteFor(v.records, v.settings))
 }
 
+// zone returns the time zone of the visitor's site, or else of the portal's.
 func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
 // isOwnDomain reports whether an address is in one of the organisation's mail domains.

@@ -145,8 +145,9 @@ func (t *Tracker) PeerConnected() {
 	}
 }
 
-func isTyping(g *viewerState, now time.Time) bool {
-	return !g.typed.IsZero() && now.Sub(g.typed) < typingTimeout
+// isTyping reports whether a viewer has typed within the last typingTimeout.
+func isTyping(viewer *viewerState, now time.Time) bool {
+	return !viewer.typed.IsZero() && now.Sub(viewer.typed) < typingTimeout
 }
 
 // expire drops the pages and viewers that have been silent for too long.

@@ -62,7 +62,7 @@ func BenchmarkAssets(b *testing.B) {
 		b.Run(fmt.Sprint(count, "/inventory"), func(b *testing.B) {
 			for n := 0; b.Loop(); n++ {
 				told, _ := inventory.Read(inventoryOf(fmt.Sprint("nb-", count-1-n), "Book", "Editor"))
-				if err := p.TakeInventories(b.Context(), told)[0]; err != nil {
+				if err := p.ImportInventories(b.Context(), told)[0]; err != nil {
 					b.Fatal(err)
 				}
 			}

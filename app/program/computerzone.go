@@ -23,8 +23,8 @@ func (s *site) zone() *time.Location {
 	return s.program.ComputerZone()
 }
 
-// namedZone returns the first candidate that agrees with the clock; a candidate may be a name or the path of a zoneinfo file. If none
-// does, it returns the fixed zone with the clock's offset in whole hours.
+// namedZone returns the first time zone whose UTC offsets match those of now's location, trying that location's own name and then the
+// candidates, which are IANA names or paths of zoneinfo files. If none does, it returns the fixed zone with now's offset in whole hours.
 func namedZone(now time.Time, candidates []string) *time.Location {
 	for _, name := range append([]string{now.Location().String()}, candidates...) {
 		if _, inFolder, isPath := strings.Cut(name, "zoneinfo/"); isPath {
@@ -44,7 +44,8 @@ func namedZone(now time.Time, candidates []string) *time.Location {
 	return time.UTC
 }
 
-// agreesWithClock compares offsets in summer and winter, because files such as /etc/timezone are often out of date.
+// agreesWithClock reports whether zone has the same UTC offset as now's location, both now and six months ago. The check is needed
+// because files such as /etc/timezone are often out of date.
 func agreesWithClock(zone *time.Location, now time.Time) bool {
 	for _, at := range []time.Time{now, now.AddDate(0, -6, 0)} {
 		_, want := at.Zone()

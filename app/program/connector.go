@@ -35,9 +35,9 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	return p.site.connector, nil
 }
 
-// ScriptOf authenticates an API token and returns the API acting as the token's person, and whether the token may write. Only committed
-// tokens count. It fails with fault.Forbidden for an invalid token, and with fault.Unavailable if this is no running node.
-func (p *Program) ScriptOf(token string) (gateway.Script, error) {
+// AuthenticateScript checks an API token and returns the API acting as the token's person, and whether the token may write. Only
+// committed tokens count. It fails with fault.Forbidden for an invalid token, and with fault.Unavailable if this is no running node.
+func (p *Program) AuthenticateScript(token string) (gateway.Script, error) {
 	node, err := p.Connector()
 	if err != nil {
 		return gateway.Script{}, err

@@ -16,9 +16,9 @@ import (
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
-// TakeInventories imports the inventories that agents have sent. It returns an error or nil for each; all fail with fault.Unavailable
+// ImportInventories imports the inventories that agents have sent. It returns an error or nil for each; all fail with fault.Unavailable
 // if no site is open.
-func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Inventory) []error {
+func (p *Program) ImportInventories(ctx context.Context, all ...*inventory.Inventory) []error {
 	p.mu.Lock()
 	s := p.site
 	p.mu.Unlock()
@@ -44,9 +44,9 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 	return secret, fault.Wrap(err, fault.Unavailable, op, "The data folder's device folder cannot be read. Check its permissions.")
 }
 
-// AlertsOf authenticates an alert source and returns the function that records its alerts. It fails with fault.Forbidden for an unknown
-// source or wrong token, and with fault.Unavailable if this is no running node.
-func (p *Program) AlertsOf(source, token string) (gateway.RecordAlerts, error) {
+// AuthenticateAlertSource checks an alert source's token and returns the function that records its alerts. It fails with fault.Forbidden
+// for an unknown source or wrong token, and with fault.Unavailable if this is no running node.
+func (p *Program) AuthenticateAlertSource(source, token string) (gateway.RecordAlerts, error) {
 	s := p.currentSite()
 	if s == nil || s.cluster.Node() == nil {
 		return nil, fault.New(

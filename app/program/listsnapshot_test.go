@@ -127,7 +127,7 @@ func rebuiltListContents(t *testing.T, p *Program) []string {
 	t.Helper()
 	anew := query.NewTables(query.TablesConfig{
 		Store: p.site.store, Kinds: p.site.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: p.site.desk.PhaseOf,
-		Provisional: p.site.provisional, Parked: p.site.feed.ParkedEdits, Due: p.site.desk.Due,
+		Provisional: p.site.provisionalNumber, Parked: p.site.feed.ParkedEdits, Due: p.site.desk.Due,
 	})
 	if _, err := anew.Load(t.Context()); err != nil {
 		t.Fatal(err)

@@ -230,10 +230,12 @@ func (p *Program) upgradeAndLoadDevice(ctx context.Context) error {
 	return p.folder.LoadDevice()
 }
 
+// settingsFile returns the path of the settings file: c.Prefs, or else settings.json in the data folder.
 func (c *Config) settingsFile() string {
 	return cmp.Or(c.Prefs, filepath.Join(c.Data, "settings.json"))
 }
 
+// folder returns a description of the configured data folder, without opening or unlocking it.
 func (c *Config) folder() *datafolder.Folder {
 	return &datafolder.Folder{Dir: c.Data, Keys: c.Keys, Wall: c.Wall, Random: c.Random, Log: c.Log}
 }

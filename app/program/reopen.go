@@ -140,7 +140,8 @@ func (s *site) dropForeignSpaces(ctx context.Context) error {
 	return err
 }
 
-// standDown reopens the site in the role that the latest recovery leaves to this device.
+// standDown closes the site and opens it again after a recovery or a new generation has replaced this node's Raft cluster, so that it
+// stops acting as a member of the old one. It notifies the interface, and only logs failures.
 func (p *Program) standDown() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -202,7 +202,7 @@ func (s *site) startProjection(ctx context.Context) error {
 	}
 	p := s.program
 	s.feed = projection.New(projection.Config{
-		Store: s.store, Desk: s.desk, Configuration: s.config, Modules: s.lists, Changes: p.changes, Provisional: s.provisional,
+		Store: s.store, Desk: s.desk, Configuration: s.config, Modules: s.lists, Changes: p.changes, Provisional: s.provisionalNumber,
 		Pending: s.pending, Overdue: &s.overdue,
 		SnapshotDir: p.folder.Path(projection.SnapshotFolder), Key: p.folder.Key, Version: p.config.Version, Log: p.config.Log,
 	})
@@ -244,7 +244,9 @@ func (s *site) prepareJobs(context.Context) error {
 	return nil
 }
 
-func (s *site) provisional(state *record.State) string { return desk.ProvisionalNumber(s.kinds, state) }
+func (s *site) provisionalNumber(state *record.State) string {
+	return desk.ProvisionalNumber(s.kinds, state)
+}
 
 // startFiles starts the attachment cache. A node keeps all attachments, so that other devices may drop theirs.
 func (s *site) startFiles(context.Context) error {
@@ -345,7 +347,7 @@ func (s *site) newServices() *api.Services {
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
 		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
-		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall,
+		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}
 }

@@ -15,6 +15,7 @@ import (
 // the command line, where the error is read.
 var unlockableCodes = []fault.Code{vault.PassphraseMissing, vault.PassphraseWrong, vault.KeyringMissing, vault.KeyringChanged}
 
+// canUnlockInInterface reports whether err means that the data folder is locked in a way that the user can resolve on the unlock screen.
 func canUnlockInInterface(err error) bool {
 	return err != nil && slices.Contains(unlockableCodes, fault.CodeOf(err))
 }

@@ -44,7 +44,8 @@ func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 	return saved, nil
 }
 
-// secretsToWriteDown returns the secrets that the first run keeps until they are written down.
+// secretsToWriteDown returns the recovery code as a secret to store until the user confirms writing it down, or no secrets unless keep is
+// set.
 func secretsToWriteDown(keep bool, recoveryCode string) drafts.Secrets {
 	if !keep {
 		return drafts.Secrets{}

@@ -50,7 +50,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if again := unwritten(t, p); again != made {
 		t.Errorf("after a start %+v is kept, want %+v", again, made)
 	}
-	if _, err := vault.ReplaceRecoveryCode(folder, keys.Means(), rand.Reader); err != nil {
+	if _, err := vault.ReplaceRecoveryCode(folder, keys.Credentials(), rand.Reader); err != nil {
 		t.Fatal(err)
 	}
 	if left := unwritten(t, p); left != (drafts.Secrets{RecoveryKey: made.RecoveryKey}) {

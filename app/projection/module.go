@@ -36,6 +36,7 @@ func collect[T any](modules Modules, get func(*Module) []T) (all []T) {
 	return all
 }
 
+// sharedTables returns, from all areas, the groups of kinds that share one list table.
 func (ms Modules) sharedTables() [][]string {
 	return collect(ms, func(m *Module) [][]string { return m.SharedTables })
 }

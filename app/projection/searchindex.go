@@ -36,7 +36,7 @@ const indexBatchSize = 1000
 // that many again.
 const maxUnmarkedDocuments = 2000
 
-// loadIndex indexes what changed since the index's mark, or starts a rebuild if that is unknown.
+// loadIndex indexes the records that changed since the store position saved in the search index, or starts a rebuild if that is unknown.
 func (f *Feed) loadIndex(ctx context.Context) error {
 	ids, ok, err := f.UnindexedRecords(ctx)
 	if err != nil {
@@ -56,7 +56,7 @@ func (f *Feed) loadIndex(ctx context.Context) error {
 	return nil
 }
 
-// UnindexedRecords returns the records that changed since the index's mark, or false if any record may have.
+// UnindexedRecords returns the records that changed since the store position saved in the search index, or false if any record may have.
 func (f *Feed) UnindexedRecords(ctx context.Context) ([]record.ID, bool, error) {
 	var header indexMark
 	if f.index.WasReset() || record.Decode([]byte(f.index.Checkpoint()), &header) != nil || header.Version != f.version {
@@ -93,7 +93,8 @@ func (f *Feed) RebuildIndex() {
 	})
 }
 
-// encodeMark returns the index mark for a store position.
+// encodeMark encodes a store position, with the feed's version and record count, as the search index's checkpoint. It returns "" on
+// failure.
 func (f *Feed) encodeMark(position store.Position) string {
 	raw, err := record.Encode(indexMark{f.version, position, f.tables.Len()})
 	if err != nil {
@@ -115,8 +116,8 @@ func (f *Feed) indexRecords(states []*record.State, gone []record.ID) {
 	f.indexState.unmarked.Add(int64(len(documents)))
 }
 
-// markIndex saves the index's position if more than ahead documents were indexed since the last mark. It returns false if it must be
-// called again.
+// markIndex saves the current store position as the search index's checkpoint if more than ahead documents were indexed since the last
+// one and no rebuild is running. It returns false if it must be called again because the feed is behind the store.
 func (f *Feed) markIndex(ahead int) bool {
 	if int(f.indexState.unmarked.Load()) <= ahead || f.indexState.rebuilding.Load() > 0 {
 		return true

@@ -46,11 +46,11 @@ func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 	if anyway {
 		return nil
 	}
-	book, err := r.openBook()
+	history, err := r.openGenerationHistory()
 	if err != nil {
 		return err
 	}
-	former := cluster.FormerNodes(book)
+	former := cluster.FormerNodes(history)
 	others, nodes, own, err := r.listCandidates(ctx, former)
 	if err != nil {
 		return err

@@ -228,7 +228,7 @@ func (r *recovery) salvageRaftLog(ctx context.Context) error {
 
 // beginGeneration signs and saves the statement of the new generation, and returns its number.
 func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
-	book, err := r.openBook()
+	history, err := r.openGenerationHistory()
 	if err != nil {
 		return 0, err
 	}
@@ -236,7 +236,7 @@ func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 		Folder: r.folder, Store: r.store, Cluster: r.membership.Cluster.String(), Authority: r.authority,
 		Salvaged: r.result.Salvaged > 0, Before: r.beforeSalvage,
 	}
-	signed, err := next.Sign(ctx, book, nil)
+	signed, err := next.Sign(ctx, history, nil)
 	if err != nil {
 		return 0, err
 	}
@@ -246,21 +246,21 @@ func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
 	r.result.Cluster, r.result.Generation, r.result.Former = r.membership.ClusterName, generation.Name(signed.Number), signed.LeftBehind
 	r.result.Pending = r.store.PendingCount()
 	r.membership.Recovery = signed.Statement
-	return signed.Number, book.Learn(ctx, [][]byte{signed.Statement})
+	return signed.Number, history.Learn(ctx, [][]byte{signed.Statement})
 }
 
-// openBook loads the history of the cluster's recoveries from the store.
-func (r *recovery) openBook() (*generation.History, error) {
+// openGenerationHistory loads the history of the cluster's recoveries from the store.
+func (r *recovery) openGenerationHistory() (*generation.History, error) {
 	return generation.OpenHistory(r.store, r.membership.Cluster.String(), r.trust.VerifyStatement, nil)
 }
 
 // learnRecoveries saves the statements of earlier recoveries that a backup contains.
 func (r *recovery) learnRecoveries(ctx context.Context, statements [][]byte) error {
-	book, err := r.openBook()
+	history, err := r.openGenerationHistory()
 	if err != nil {
 		return err
 	}
-	return book.Learn(ctx, statements)
+	return history.Learn(ctx, statements)
 }
 
 // becomeNode saves a node's certificate and the cluster's authority on this device.

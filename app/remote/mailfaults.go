@@ -60,11 +60,11 @@ func enhancedStatus(err error) string {
 	return fmt.Sprintf("%d.%d.%d", response.EnhancedCode[0], response.EnhancedCode[1], response.EnhancedCode[2])
 }
 
-// mailFault is NetworkFault for IMAP and SMTP servers.
+// mailFault wraps an error from an IMAP or SMTP server in a fault that explains it to the user. Faults and nil are returned unchanged.
 func mailFault(err error) error { return responseFault(err, NetworkFault) }
 
-// responseFault explains the responses that mean the same at every step of a session. It leaves any other refusal to the step's
-// own explanation, which never sees a network failure.
+// responseFault wraps a mail error in a fault that explains throttling, a mailbox without IMAP, a temporary failure or a network failure.
+// Any other IMAP or SMTP refusal is passed to otherwise. Faults and nil are returned unchanged.
 func responseFault(err error, otherwise func(error) error) error {
 	if _, explained := errors.AsType[*fault.Fault](err); explained || err == nil {
 		return err

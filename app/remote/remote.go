@@ -135,6 +135,7 @@ func NetworkFault(err error) error {
 	return fault.Wrap(err, fault.Unavailable, op, sentence)
 }
 
+// credentialsFault wraps a refused sign-in as fault.Forbidden, with the advice to check the user name and secret.
 func credentialsFault(err error) error {
 	return fault.Wrap(err, fault.Forbidden, op, "The server refuses the sign-in. Check the user name, and enter the secret again.")
 }

@@ -50,6 +50,7 @@ type Job struct {
 	Failure string
 }
 
+// isInRound reports whether the job is a leader's job without an interval of its own. runRounds runs those jobs one after the other.
 func (j *Job) isInRound() bool { return j.On == OnLeader && j.Interval == 0 }
 
 // Env is what jobs work with. One Env lasts for as long as a site is open.

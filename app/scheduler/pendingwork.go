@@ -36,7 +36,8 @@ func NewQueue(d *desk.Desk, now time.Time) *Queue {
 	return &Queue{desk: d, recent: clock.At(now.AddDate(0, 0, -recentDays)), added: make(chan struct{}, 1), ids: map[record.ID]bool{}}
 }
 
-// addAtLoad is Add for a record that is read during a full load. It skips old records without persistent work.
+// addAtLoad queues a record that is read during a full load if it may have pending work. It skips records that have not changed recently,
+// unless their work must be done however old they are.
 func (q *Queue) addAtLoad(state *record.State) {
 	if q.desk.Jobs().HasPersistentWork(state) || state.Changed.At >= q.recent {
 		q.Add(state)

@@ -93,6 +93,7 @@ func (s *Scheduler) RunJob(ctx context.Context, name string) error {
 	return fmt.Errorf("scheduler: there is no job %q", name)
 }
 
+// isDeciding reports whether this device is the Raft leader and is ready to commit or park edits.
 func (s *Scheduler) isDeciding() bool { return s.raft != nil && s.raft.IsDeciding() }
 
 // runsHere reports whether the job's placement matches this device at the moment.
@@ -122,7 +123,8 @@ func (s *Scheduler) logFailure(ctx context.Context, message string, err error) {
 	}
 }
 
-// runRounds proposes pending work as soon as it is queued, and follows it with the jobs of the round when they are due.
+// runRounds proposes pending work as soon as it is queued, until ctx ends. At the start, every roundInterval and on each leadership
+// change it also runs the leader's jobs that have no interval of their own.
 func (s *Scheduler) runRounds(ctx context.Context) {
 	leadership, done := s.raft.LeadershipChanges()
 	defer done()

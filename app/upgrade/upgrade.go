@@ -44,7 +44,7 @@ type Copy struct {
 	Made    time.Time `json:"made"`
 }
 
-// FindCopy describes the copy in a data folder, or returns false if there is none.
+// FindCopy returns the release and time of a data folder's pre-upgrade copy, or false if there is none.
 func FindCopy(data string) (Copy, bool) {
 	folder := filepath.Join(data, Folder, copyName)
 	info, err := os.Stat(filepath.Join(folder, releaseFile))
@@ -54,7 +54,7 @@ func FindCopy(data string) (Copy, bool) {
 	return Copy{readRelease(folder), info.ModTime()}, true
 }
 
-// RemoveCopy deletes the copy.
+// RemoveCopy deletes a data folder's pre-upgrade copy, if there is one.
 func RemoveCopy(data string) error {
 	err := os.Remove(filepath.Join(data, Folder, copyName, releaseFile)) // first, so that a partly deleted copy is not taken for one
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -127,6 +127,7 @@ func readRelease(folder string) string {
 	return firstRelease
 }
 
+// writeRelease records in a folder which release last opened it.
 func writeRelease(folder, release string) error {
 	return diskfile.Replace(filepath.Join(folder, releaseFile), []byte(release+"\n"), 0o600)
 }

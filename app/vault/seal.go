@@ -128,6 +128,7 @@ func (p *passphraseSeal) deriveKey(passphrase string) []byte {
 	return argon2.IDKey(norm.NFC.Bytes([]byte(passphrase)), p.Salt, p.Passes, p.MemoryKiB, p.Lanes, KeyBytes)
 }
 
+// hasSafeParameters reports whether the salt and the Argon2id parameters are within bounds: neither too weak nor too costly to compute.
 func (p *passphraseSeal) hasSafeParameters() bool {
 	return len(p.Salt) == saltBytes && p.Lanes > 0 && p.MemoryKiB >= argonMemoryKiBMin && p.MemoryKiB <= argonMemoryKiBMax &&
 		p.Passes >= argonPassesMin && p.Passes <= argonPassesMax

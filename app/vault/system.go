@@ -11,7 +11,7 @@ type SystemKeyring struct{}
 
 const service = "Holdfast"
 
-// Get implements Keyring.
+// Get returns the named secret from the operating system's keyring, or ErrNoSecret.
 func (SystemKeyring) Get(name string) (string, error) {
 	secret, err := keyring.Get(service, name)
 	if errors.Is(err, keyring.ErrNotFound) {
@@ -20,5 +20,5 @@ func (SystemKeyring) Get(name string) (string, error) {
 	return secret, err
 }
 
-// Set implements Keyring.
+// Set stores a secret under a name in the operating system's keyring.
 func (SystemKeyring) Set(name, secret string) error { return keyring.Set(service, name, secret) }

@@ -107,6 +107,7 @@ var Certificate = sync.OnceValues(func() (string, string) {
 	)
 })
 
+// writeCertificate writes the test TLS certificate and its key into the server's folder.
 func (s *Server) writeCertificate(t testing.TB) {
 	certificate, key := Certificate()
 	s.write(t, "certificate", certificate)

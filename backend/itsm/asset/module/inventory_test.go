@@ -53,7 +53,9 @@ func assetNamed(t *testing.T, p *apptest.App, name string) *record.State {
 
 func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 	p := apptest.New(t)
-	addresses := p.ServeGateway(t, map[string]http.Handler{"inventory": gateway.Agents(p.TakeInventories), "other": http.NotFoundHandler()})
+	addresses := p.ServeGateway(t, map[string]http.Handler{
+		"inventory": gateway.Agents(p.ImportInventories), "other": http.NotFoundHandler(),
+	})
 	address := addresses["inventory"]
 	post := func(address string, raw []byte, want int) {
 		t.Helper()
@@ -111,7 +113,7 @@ func TestPostedInventoryUpdatesAssetAndKeepsManualEdits(t *testing.T) {
 func TestInventoriesAreImportedFromDropFolder(t *testing.T) {
 	p := apptest.New(t)
 	path := t.TempDir()
-	folder, err := gateway.OpenFolder(path, p.TakeInventories)
+	folder, err := gateway.OpenFolder(path, p.ImportInventories)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,7 +153,7 @@ func TestInventoryKeepsManuallyEnteredName(t *testing.T) {
 	p.Create(t, "asset", map[string]any{"name": "Front desk", "class": "laptop", "serial": "SN-nb-1"})
 	for _, model := range []string{"Book", "Book 2"} {
 		report, _ := inventory.Read(laptopInventory("nb-1", model))
-		if err := p.TakeInventories(t.Context(), report)[0]; err != nil {
+		if err := p.ImportInventories(t.Context(), report)[0]; err != nil {
 			t.Fatal(err)
 		}
 		if got := assetNamed(t, p, "Front desk").Shown("model").AsText(); got != model {

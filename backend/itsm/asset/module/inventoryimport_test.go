@@ -76,7 +76,7 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := p.TakeInventories(t.Context(), empty)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
+	if err := p.ImportInventories(t.Context(), empty)[0]; !strings.Contains(fault.SentenceOf(err), "no device name") {
 		t.Errorf("an empty inventory is answered with %v", err)
 	}
 }

@@ -88,7 +88,7 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	})
 	token := apptest.Post[integrationapi.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	p.WaitCommitted(t)
-	server := httptest.NewServer(gateway.Scripts(p.ScriptOf))
+	server := httptest.NewServer(gateway.Scripts(p.AuthenticateScript))
 	defer server.Close()
 	page, _ := os.ReadFile(testinput.Repository("build/docs/examples.md"))
 	script := exec.Command(

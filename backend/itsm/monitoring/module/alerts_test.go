@@ -37,7 +37,7 @@ func newSource(t testing.TB, p *apptest.App) monitoringapi.SourceToken {
 func postAlert(p *apptest.App, source monitoringapi.SourceToken, body string) int {
 	call, answer := httptest.NewRequest("POST", source.Path, strings.NewReader(body)), httptest.NewRecorder()
 	call.Header.Set("Authorization", "Bearer "+source.Token)
-	gateway.Alerts(p.AlertsOf).ServeHTTP(answer, call)
+	gateway.Alerts(p.AuthenticateAlertSource).ServeHTTP(answer, call)
 	return answer.Code
 }
 
