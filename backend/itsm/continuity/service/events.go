@@ -53,10 +53,11 @@ func StartEvent(
 		Kind: plan.KindEvent, Items: map[string][]record.Value{plan.FieldStepSnapshot: plan.EncodeSteps(steps)},
 		Fields: map[string]record.Value{
 			trait.FieldTitle: planRecord.Shown(trait.FieldTitle), plan.FieldPlan: record.Ref(planRecord.ID),
-			plan.FieldOccasion: record.Text(occasion),
-			trait.FieldStart:   record.Instant(clock.At(start)), plan.FieldAcknowledgeMinutes: planRecord.Shown(plan.FieldAcknowledgeMinutes),
-			trait.FieldDescription: planRecord.Shown(trait.FieldDescription),
-			bia.FieldRTO:           record.Integer(int64(plan.RTO(planRecord, services, objectives))),
+			plan.FieldOccasion:           record.Text(occasion),
+			trait.FieldStart:             record.Instant(clock.At(start)),
+			plan.FieldAcknowledgeMinutes: planRecord.Shown(plan.FieldAcknowledgeMinutes),
+			trait.FieldDescription:       planRecord.Shown(trait.FieldDescription),
+			bia.FieldRTO:                 record.Integer(int64(plan.RTO(planRecord, services, objectives))),
 		},
 	}
 	for _, service := range services {
